@@ -24,9 +24,10 @@ test("an adoption's decree is exported only with the court's key, and leaves the
     order: "Erase it.",
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(home, name), text, { mode: 0o600 });
-  async function expectExit(code: number, command: string): Promise<void> {
+  async function expectExit(code: number, command: string): Promise<string> {
     const result = await run([...command.split(" "), "--server", server.url, "--token-file", "token"], { home });
     assert.equal(result.code, code, result.stdout + result.stderr);
+    return result.stderr;
   }
   const countDecrees = (): number => globSync(`out/**/${ids.adopted}.pdf`, { cwd: home }).length;
 
@@ -34,7 +35,8 @@ test("an adoption's decree is exported only with the court's key, and leaves the
   assert.equal(countDecrees(), 0);
   await expectExit(0, "export out --key judge.pem");
   assert.equal(countDecrees(), 1);
-  await expectExit(0, `register erase births B1 --paper ${ids.adopted} --order order --reason ordered`);
+  assert.match(await expectExit(2, `vault erase ${ids.adopted} --order 1 --purpose ordered`), /Add --yes/);
+  await expectExit(0, "register erase births B1 --paper all --order order --reason ordered");
   await expectExit(1, "export out");
   assert.equal(countDecrees(), 0);
 });

@@ -33,7 +33,8 @@ const eraseNotes: readonly string[] = [
     "hides the whole order.",
   "In a recorder's index, --holder also erases a shielded name or value. The scan stays stored, and the public " +
     "gets no image until a clerk releases it again.",
-  "--paper takes the id from the paper's page in Stored files. --all erases no paper.",
+  "--paper takes the id from the paper's page in Stored files, the file's SHA-256, or the word all. The paper's " +
+    "redacted copies are erased with it. --all erases no paper.",
   "If it fails with UNAVAILABLE_MISMATCH, nothing was erased.",
 ];
 
@@ -100,7 +101,7 @@ export function addDataCommands(command: Command): void {
   eraseCommand.option("--field <name...>", "these fields");
   eraseCommand.option("--holder <name...>", "the names of these people");
   eraseCommand.option("--all", "all names and values of the record");
-  eraseCommand.option("--paper <id>", "a scan or document of the record, by its id in the stored files");
+  eraseCommand.option("--paper <id>", "a scan or document of the record, by its id or SHA-256; or all");
   addExamplesHelp(eraseCommand, {
     'attestry register erase births B17 --order order.pdf --reason "order 26-7" --all': "cannot be undone",
   });
@@ -133,10 +134,8 @@ async function eraseValues(
     ...(paper !== undefined && { paper }),
   });
   output.printJson({ ...result, order: orderHash });
-  const countText = result.erased === 1 ? "1 value" : `${result.erased} values`;
-  output.line(
-    `Erased ${paper === undefined ? countText : "1 paper"} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`,
-  );
+  const countText = `${result.erased} ${paper === undefined ? "value" : "paper"}${result.erased === 1 ? "" : "s"}`;
+  output.line(`Erased ${countText} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`);
   output.note("Backups and extracts that were handed out may still have them.");
   output.note("Run attestry backup now: until then a restore brings them back.");
   return 0;

@@ -169,8 +169,9 @@ async function changeRecord(
 
 export const eraseRecord: RecordChange = async (vault, ref, { order, purpose, yes }) => {
   if (yes) return vault.erase(ref, order, purpose);
-  const { id, subject, privateName, size: bytes, hash, parts = [], paper } = await vault.object(ref);
-  const ownerText = paper === undefined ? "" : `, a paper of ${describeOwner(paper)}`;
+  const { id, subject, privateName, size: bytes, hash, parts = [], paper, releases } = await vault.object(ref);
+  const ownerText =
+    paper === undefined ? "" : `, a paper of ${describeOwner(paper)}${releases ? ", with its redacted copies" : ""}`;
   const partsText = parts.map((part) => `, and ${part.privateName ?? part.subject}`).join("");
   const message = `This would permanently erase ${id} (record ${privateName ?? subject}, ${formatSize(bytes)}, SHA-256 ${hash})${ownerText}${partsText}. Add --yes to do it.`;
   throw new AttestryError("USAGE", message);

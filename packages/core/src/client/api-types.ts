@@ -673,8 +673,8 @@ export interface Disclosure {
   readonly madeAt: string;
   /** ISO 8601 */
   readonly expiresAt: string;
-  /** unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary */
-  readonly state: "packing" | "unsent" | "delivered" | "received" | "withdrawn" | "expired" | "interrupted";
+  /** unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers */
+  readonly state: "packing" | "unsent" | "delivered" | "received" | "withdrawn" | "expired" | "interrupted" | "stopped";
   /** ISO 8601 */
   readonly receivedAt?: string;
 }
@@ -755,7 +755,7 @@ export interface ErasureRequest {
   readonly reason: string;
   readonly fields?: readonly string[] | undefined;
   readonly holders?: readonly string[] | undefined;
-  /** In place of values: the stored file of a scan or document */
+  /** In place of values: a scan or document, by its stored file's id or its own SHA-256, or `all` */
   readonly paper?: string;
 }
 
@@ -2389,6 +2389,8 @@ export interface VaultObject {
       readonly register: string;
       readonly number: string;
     }[];
+    /** You may see its state, but not its content or its records */
+    readonly isWithheld?: boolean;
   };
   /** The recording whose proof or sidecar this is */
   readonly partOf?: string;

@@ -63,3 +63,14 @@ export async function storeOwnedPapers(
   await court.take("PO-3", "expunge", { change: [{ verb: "add", kind: "expungement" }] }, court.judge, court.clerk);
   return { ids, people, court };
 }
+
+/** Blacks out an area of the first page. Returns the copy's id. */
+export async function redactPaper({ url, token }: Pick<TestServer, "url" | "token">, id: string): Promise<string> {
+  const response = await fetch(`${url}/v1/objects/${id}/redactions`, {
+    method: "POST",
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    body: JSON.stringify({ purpose: "for counsel", pages: { areas: [{ ...secretArea, reason: "address" }] } }),
+  });
+  const lastLine = (await response.text()).trim().split("\n").at(-1) ?? "";
+  return JSON.parse(lastLine).release ?? assert.fail(lastLine);
+}

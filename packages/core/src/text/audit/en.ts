@@ -93,6 +93,8 @@ export const englishLimits = {
     "Whether the photo {name} was meant to be erased. An earlier version made it a part of the recording of the same name. Its custody report names the order.",
   "lost-paper":
     "Whether the paper {name} of record {record} in “{register}” was meant to be erased. An earlier version erased it without asking the register. Its custody report names the order.",
+  "ownerless-paper":
+    "Whether the paper {name} should be kept. An earlier version stored it, and no record names it: it was never recorded, or its record’s values were erased. A custodian who is also a registrar can erase it.",
   "lost-paper-hidden":
     "Whether a paper of a register was meant to be erased by an earlier version. An auditor can see which.",
   "misread-copy":

@@ -103,6 +103,8 @@ export const spanishWords: AuditWords = {
       "Si la foto {name} debía borrarse. Una versión anterior la hizo parte de la grabación del mismo nombre. Su informe de custodia indica la orden.",
     "lost-paper":
       "Si el documento {name} de {record} en “{register}” debía borrarse. Una versión anterior lo borró sin consultar al registro. Su informe de custodia indica la orden.",
+    "ownerless-paper":
+      "Si el documento {name} debe conservarse. Lo guardó una versión anterior y ninguna inscripción lo nombra: nunca se inscribió, o se borraron los valores de su inscripción. Un custodio que también sea registrador puede borrarlo.",
     "lost-paper-hidden": "Si una versión anterior debía borrar un documento de un registro. Un auditor puede ver cuál.",
     "misread-copy":
       "Si la copia con partes ocultas {name} lleva en su sonido imágenes que se taparon. Una versión anterior leyó mal su original. Haga la copia de nuevo y vea en su informe de custodia quién recibió esta.",

@@ -77,6 +77,11 @@ export async function addStoredObject(
     });
     return "no-content";
   }
+  if (details === "ownerless") {
+    const message = `The stored file ${id} was left out: no record has this paper, so nothing says who may read it.`;
+    page.addProblem({ code: "sealed", item: id, message });
+    return "no-content";
+  }
   if (typeof details === "string") return details;
   const { entry, label, exhibit, events, custody, proof, paper } = details;
   const recordClass = paper === undefined ? object.recordClass : undefined;
@@ -86,7 +91,7 @@ export async function addStoredObject(
   const { file, notes } = label ?? {};
   if (entry !== undefined) page.addStoredFile(entry, id);
   page.addJson(`${folderOf(id)}/${id}.about.json`, {
-    ...toObjectJson({ ...object, ...(paper && { retainUntil }) }),
+    ...toObjectJson({ ...object, ...(paper && { retainUntil: storedAt }) }),
     paper,
     file: entry?.path,
     label: label && { file, notes },
@@ -114,8 +119,11 @@ async function readDetails(deps: StoredFileDeps, object: VaultObject) {
   if (
     paper !== undefined &&
     !(await vault.papers.allows(deps.requester, isErased ? "custody:read" : "object:export", object))
-  )
-    return paper.claims.length > 0 || paper.awaitsUpgrade ? "withheld" : "no-content";
+  ) {
+    if (paper.claims.length > 0 || paper.awaitsUpgrade) return "withheld";
+    if (isErased) return "no-content";
+    return (await vault.papers.allows(deps.requester, "custody:read", object)) ? "ownerless" : "withheld";
+  }
   return {
     paper: paper && { records: isErased ? [] : await vault.papers.requireOwner().listRecords(paper) },
     entry: isErased ? undefined : await locateStoredFile(vault, object),

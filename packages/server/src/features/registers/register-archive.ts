@@ -2,6 +2,7 @@
  * Whole records for the export of all data: every version with its signed step, the values behind its hashes, and its
  * files. The register's view decides what the exporter gets, and what is marked as public.
  */
+
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { parseWrongReferences } from "@attestry/core/internal/register";
@@ -11,7 +12,7 @@ import { documentsOf } from "./applications/application-documents.ts";
 import { isOriginalOpenTo } from "./records/audience/sealed-original.ts";
 import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";
 import { changesOn } from "./records/mentions.ts";
-import { isScanPublic } from "./records/record-scans.ts";
+import { findRecordedScan, isScanPublic } from "./records/record-scans.ts";
 import { scanSubjectOf } from "./records/scan-hashes.ts";
 import type { ValueOpening } from "./store/secrets/secrets.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
@@ -194,7 +195,7 @@ function listClosedReasons(
 
 /** Every scan that the record has had, oldest first. */
 async function listScans(
-  { vaultPapers }: RegisterContext,
+  context: RegisterContext,
   record: RegisterRecord,
   versions: readonly ArchivedVersion[],
   isCurrentPublic: boolean,
@@ -204,9 +205,9 @@ async function listScans(
   );
   return Array.fromAsync(scans, async (scan): Promise<Attachment> => {
     // The export reports an image without an object as unreadable.
-    const object = await vaultPapers
-      ?.find(scanSubjectOf(record.register, scan.id))
-      .catch(fallbackIf(isDamage, undefined));
+    const object = await findRecordedScan(context, record, scanSubjectOf(record.register, scan.id)).catch(
+      fallbackIf(isDamage, undefined),
+    );
     const isCurrent = scan === scans.at(-1) && scan.id === readField(record, scanField);
     return {
       version: scan.version,

@@ -55,7 +55,11 @@ export function createCases(deps: CaseDeps): CaseActions & PendingFilings {
         await custody.placeHold(id, sourceFilingOrder(source.id), actor);
       });
       for (const { number } of cases) await addCase(id, number, actor);
-      if (retentionEndFor(deps.recordClasses(), source.recordClass, redactedCopy.storedAt) >= redactedCopy.retainUntil)
+      const hasClass = !(await deps.papers.isPaper(source));
+      if (
+        hasClass &&
+        retentionEndFor(deps.recordClasses(), source.recordClass, redactedCopy.storedAt) >= redactedCopy.retainUntil
+      )
         await deps.reclassify(id, source.recordClass, actor);
       await labels.removeFiling(id);
     }
@@ -75,7 +79,10 @@ export function createCases(deps: CaseDeps): CaseActions & PendingFilings {
 
     async fileWithSource(id, sourceRef, actor) {
       checkActor(actor);
-      await labels.addFiling(id, { source: (await exhibits.readExhibit(sourceRef)).object.id, actor });
+      const { object: source } = await exhibits.readExhibit(sourceRef);
+      // A paper's erasure must find the copy, even if a crash or a deleted row prevents its filing.
+      if (await deps.papers.isPaper(source)) await caseMembers.add(source.id, id);
+      await labels.addFiling(id, { source: source.id, actor });
       await finishFiling(id);
     },
 

@@ -63,6 +63,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const eventLogger = createCustodyEventLogger({ catalogue, reader, objects: guardedObjects, issuer, now, logger });
   const uploadReader = createUploadReader(catalogue, issuer, reader);
   const lookup = createObjectLookup(reader, options.notary);
+  const caseMembers = createCaseMembers(reader, issuer);
   const deps = {
     ...options,
     objects: guardedObjects,
@@ -70,7 +71,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     uploadReader,
     eventLogger,
     lookup,
-    papers: createVaultPapers(reader, issuer),
+    papers: createVaultPapers(reader, issuer, caseMembers),
     recordClasses,
     clock,
     now,
@@ -85,7 +86,6 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const rotation = createKeyRotation({ ...deps, rewrap: housekeeping.rewrap });
   const contentReader = createContentReader(deps);
   const feedVehicles = createFeedVehicles({ labels, contentReader, logger });
-  const caseMembers = createCaseMembers(reader, issuer);
   const binding = createExhibitBinding({ ...deps, contentReader, sidecarLinks });
   const caseFiles = createCaseFiles({ ...deps, uploads, labels });
   const exhibits = createExhibits({ ...deps, binding, caseFiles, caseMembers });

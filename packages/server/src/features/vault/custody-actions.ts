@@ -55,6 +55,8 @@ export interface CustodyOperations {
    * If these protect a redacted copy, `data.release` names it: only the original shows that nothing else in it differs.
    */
   findRetentionError(exhibit: ExhibitGroup): Promise<AttestryError | undefined>;
+  /** Returns what is left of the paper and its redacted copies. @throws POLICY_RETAINED if any of it is kept */
+  listErasablePaperFiles(id: string): Promise<ObjectFacts[]>;
   /**
    * Erases an object, and then those of its parts that no other recording has. If that breaks off,
    * `finishPartErasures` finds the parts that are left.
@@ -82,13 +84,15 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
     ));
 
   async function findUpgradeError(objects: readonly ObjectFacts[]): Promise<AttestryError | undefined> {
-    const message = "This record is kept until it is upgraded. Run attestry vault sweep, and see the notary's log.";
+    const keptError = (advice: string) =>
+      new AttestryError("POLICY_RETAINED", `This record is kept until it is upgraded. ${advice}`);
     // Only versions up to 0.5.0 made a photo the part of a recording.
     const isJoinedPhoto = async (object: ObjectFacts): Promise<boolean> =>
       isPhoto(object) && (await binding.recordingsOf(object)).length > 0;
-    for (const object of objects.filter(isUnerased))
-      if ((await deps.awaitsUpgrade(object.id)) || (await isJoinedPhoto(object)))
-        return new AttestryError("POLICY_RETAINED", message);
+    for (const object of objects.filter(isUnerased)) {
+      if (await deps.awaitsUpgrade(object.id)) return keptError("Run attestry vault sweep, and see the notary's log.");
+      if (await isJoinedPhoto(object)) return keptError("That runs by itself. See the check file-owners.");
+    }
     return undefined;
   }
 
@@ -143,6 +147,17 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
   return {
     liftHold,
     findRetentionError,
+    async listErasablePaperFiles(id) {
+      const files = await deps.papers.listUnerased(await lookup.findLatest(id));
+      for (const file of files.toReversed()) {
+        const refusal = await findRetentionError(await exhibits.loadGroup(file));
+        if (refusal === undefined) continue;
+        if (file.id === id) throw refusal;
+        const message = `The redacted copy ${file.id} is kept. ${refusal.message}`;
+        throw new AttestryError("POLICY_RETAINED", message, { data: { ...refusal.data, release: file.id } });
+      }
+      return files;
+    },
     async withExhibit(ref, actor, action) {
       checkActor(actor);
       const initialObject = await lookup.findUnique(ref);
@@ -182,7 +197,10 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
 /** For how long a repeated request for an export gets no event of its own. */
 export const repeatedRequestSeconds = 86_400;
 
-type CustodyActions = Pick<Vault, "hold" | "release" | "erase" | "erasePaper" | "reclassify" | "logDisclosure">;
+type CustodyActions = Pick<
+  Vault,
+  "hold" | "release" | "erase" | "erasePaper" | "checkPaperErasable" | "reclassify" | "logDisclosure"
+>;
 
 export function createCustodyActions(
   { eventLogger, reader, recordClasses, now }: VaultDeps,
@@ -203,12 +221,12 @@ export function createCustodyActions(
     ref: string,
     order: string,
     actor: Actor,
-    prepare: (exhibit: ExhibitGroup) => void | Promise<void>,
+    prepare: (exhibit: ExhibitGroup, target: ObjectFacts) => void | Promise<void>,
   ): Promise<VaultObject> {
     checkCustodyText(order, "order");
     let isCiphertextGone = true;
     const object = await custody.withExhibit(ref, actor, async (exhibit, target) => {
-      await prepare(exhibit);
+      await prepare(exhibit, target);
       isCiphertextGone = await custody.eraseWithParts(target, order, actor);
     });
     return isCiphertextGone ? object : { ...object, keptByStorage: true };
@@ -269,13 +287,20 @@ export function createCustodyActions(
 
     erase: (ref, order, actor) => erase(ref, order, actor, checkNotPaper),
 
-    erasePaper: (ref, order, actor, logForRecord) =>
-      erase(ref, order, actor, async (exhibit) => {
-        if (!isUnerased(exhibit.mainObject)) return;
-        const refusal = await custody.findRetentionError(exhibit);
-        if (refusal !== undefined) throw refusal;
-        await logForRecord?.();
-      }),
+    checkPaperErasable: async (id) => void (await custody.listErasablePaperFiles(id)),
+
+    async erasePaper(ref, order, actor, logForRecord) {
+      const paper = await erase(ref, order, actor, async (_exhibit, { id }) => {
+        const files = await custody.listErasablePaperFiles(id);
+        if (files.length > 0) await logForRecord?.();
+        // The copies go first, so that a failure leaves none behind a paper that looks erased.
+        for (const file of files) if (file.id !== id) await custody.eraseWithParts(file, order, actor);
+      });
+      // Another notary may have stored a copy meanwhile.
+      for (const file of await custody.listErasablePaperFiles(paper.id))
+        await custody.eraseWithParts(file, order, actor);
+      return paper;
+    },
   };
 }
 

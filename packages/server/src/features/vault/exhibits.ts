@@ -67,9 +67,11 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
     const recordings = isUnerased(object) ? parentRecordings.filter(isUnerased) : parentRecordings;
     const isPaper = await papers.isPaper(object);
     // Versions up to 0.5.0 gave papers the retention of a class.
-    const [mainObject = isPaper ? { ...object, retainUntil: object.storedAt } : object] = recordings;
-    const parts = await binding.partsOf(mainObject);
-    const objects = [mainObject, ...recordings.slice(1), ...parts];
+    const withRetention = <File extends ObjectFacts>(file: File): File =>
+      isPaper ? { ...file, retainUntil: file.storedAt } : file;
+    const [mainObject = withRetention(object), ...otherRecordings] = recordings.map(withRetention);
+    const parts = (await binding.partsOf(mainObject)).map(withRetention);
+    const objects = [mainObject, ...otherRecordings, ...parts];
     const liveObjects = [mainObject, ...objects.slice(1).filter(isUnerased)];
     const longestRetained = liveObjects.reduce((best, candidate) =>
       candidate.retainUntil > best.retainUntil ? candidate : best,
@@ -120,8 +122,15 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
     return true;
   }
 
-  async function filterAllowed(requester: Requester, permission: Permission, objects: readonly ProvedObject[]) {
-    const isAllowed = await Array.fromAsync(objects, (object) => papers.allows(requester, permission, object));
+  async function filterAllowed(
+    requester: Requester,
+    permission: Permission,
+    objects: readonly ProvedObject[],
+    isKeeping?: boolean,
+  ) {
+    const isAllowed = await Array.fromAsync(objects, (object) =>
+      papers.allows(requester, permission, object, isKeeping),
+    );
     const [first, ...others] = objects.filter((_, index) => isAllowed[index]);
     if (first === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
     return [first, ...others] as const;
@@ -136,15 +145,15 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
       const exhibits = await Array.fromAsync(await listFiledInCase(number), describeExhibit);
       return [...new Map(exhibits.map((exhibit) => [exhibit.object.id, exhibit])).values()];
     },
-    async skipHiddenPapers(requester, permission, ref) {
+    async skipHiddenPapers(requester, permission, ref, isKeeping) {
       const objects = await lookup.findAll(ref);
-      const allowed = await filterAllowed(requester, permission, objects);
+      const allowed = await filterAllowed(requester, permission, objects, isKeeping);
       if (allowed.length === objects.length) return ref;
       const isChange = permission === "object:erase" || mutatingPermissions.includes(permission);
       return ((isChange ? pickUnerased(allowed) : undefined) ?? allowed[0]).id;
     },
-    async authorize(principal, permission, ref) {
-      const objects = await filterAllowed(principal, permission, await lookup.findAll(ref));
+    async authorize(principal, permission, ref, isKeeping) {
+      const objects = await filterAllowed(principal, permission, await lookup.findAll(ref), isKeeping);
       if (can(principal, permission)) return toVaultObject(objects[0]);
       let isVisible = can(principal, "object:read");
       for (const object of objects) {
@@ -166,8 +175,7 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
 /** @throws POLICY_RETAINED */
 export function checkNotPaper({ isPaper }: ExhibitGroup): void {
   if (!isPaper) return;
-  const message =
-    "This file belongs to a register, and is kept as long as its record. It has no class and no disposal.";
+  const message = "This file belongs to a register, so it has no class and no disposal.";
   throw new AttestryError("POLICY_RETAINED", message);
 }
 

@@ -19,7 +19,6 @@ import { createSegmentStream, newDataKey } from "./format/segment-stream.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { toVaultObject } from "./object-lookup.ts";
 import { checkObjectId, discardCiphertext, newObjectId } from "./objects/object-store.ts";
-import { readPaperKind } from "./papers/paper-kind.ts";
 import { defaultRecordClass, retentionEndFor } from "./retention.ts";
 import type { SidecarLinks } from "./sidecar-links.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
@@ -240,7 +239,7 @@ async function commitUpload(
         const { hash: contentHash, size, segments } = content;
         const file = { id, subject, contentHash, contentType, size, entryIndex, storedAt: deps.now() };
         await deps.issuer.notaryState.log.refresh();
-        const isPaper = (await readPaperKind(deps.issuer.notaryState, file)) !== undefined;
+        const isPaper = await deps.papers.isPaper(file);
         const buildAct = (time: number): CustodyAct => {
           const retainUntil = isPaper ? time : retentionEndFor(recordClasses(), recordClass, time);
           return { action: "stored", size, segments, recordClass, contentType, retainUntil, entryIndex };

@@ -280,10 +280,12 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /**
-   * As `erase`, for a paper whose register has decided on it.
+   * As `erase`, for a paper whose register has decided on it. Its redacted copies are erased too.
    * @param logForRecord called first, once nothing is found to keep the paper
    */
   erasePaper(ref: string, order: string, actor: Actor, logForRecord?: () => Promise<void>): Promise<VaultObject>;
+  /** @throws POLICY_RETAINED if anything keeps the paper, or one of its redacted copies */
+  checkPaperErasable(id: string): Promise<void>;
   /** Tries to complete the erasures that are in the log, and returns those that still fail. */
   finishErasures(): Promise<UnfinishedEvent[]>;
   /** Calls the listener with the id of each object that this notary erases. It must not reject. */
@@ -299,11 +301,12 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   /**
    * The object, if the principal has that permission everywhere or in one of its exhibit's cases. For a paper,
    * its register must allow it too.
+   * @param isKeeping as for `VaultPapers.allows`
    * @throws NOT_FOUND, as for an unknown object, if they may not even read it; otherwise POLICY_FORBIDDEN
    */
-  authorize(principal: Requester, permission: Permission, ref: string): Promise<VaultObject>;
+  authorize(principal: Requester, permission: Permission, ref: string, isKeeping?: boolean): Promise<VaultObject>;
   /** Returns `ref`, or an id in place of a hash that also names a hidden paper. @throws NOT_FOUND, CONFLICT_EXISTS */
-  skipHiddenPapers(requester: Requester, permission: Permission, ref: string): Promise<string>;
+  skipHiddenPapers(requester: Requester, permission: Permission, ref: string, isKeeping?: boolean): Promise<string>;
   find(query: VaultQuery): Promise<VaultObjectPage>;
   /**
    * A page of all objects that were stored before that entry of the log, newest first. `unreadableCount` counts those

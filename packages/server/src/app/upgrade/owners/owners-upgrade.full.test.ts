@@ -58,7 +58,7 @@ test("the files of version 0.5.0 get their owners at the first start", async (t)
     const sealed = await vault.object(ids.sealed);
     assert.deepEqual(sealed.paper, { records: [{ register: "court-orders", number: "PO-2" }] });
     assert.equal(sealed.retainUntil, undefined);
-    await assert.rejects(vault.object(ids.adopted), { code: "NOT_FOUND" });
+    await assert.rejects(vault.label(ids.adopted), { code: "NOT_FOUND" });
     assert.equal((await vault.object(ids.expunged)).state, "erased");
   });
 
@@ -93,6 +93,7 @@ test("the files of version 0.5.0 get their owners at the first start", async (t)
         [ids.loosePhoto]: "joined-photo",
         [ids.erasedPhoto]: "joined-photo-erased",
         [ids.lost]: "lost-paper",
+        [ids.unrecorded]: "ownerless-paper",
       },
     );
     const report: Partial<AuditReport> = { named: [], limits: audit.value.limits, notChecked: audit.value.notChecked };
@@ -107,7 +108,10 @@ test("until the upgrade has reached a file it is kept and closed, and a deleted 
   const { vault = assert.fail(), upgrade, ownersUpgrade } = await openBareFeatures(t, options);
   const actor = { who: "Custodian", purpose: "ordered" };
   assert.equal(await vault.disposeApproved(), 0);
-  await assert.rejects(vault.erase(ids.secondVideo, "order 3", actor), { code: "POLICY_RETAINED" });
+  await assert.rejects(vault.erase(ids.secondVideo, "order 3", actor), {
+    code: "POLICY_RETAINED",
+    message: /file-owners/,
+  });
   await assert.rejects(vault.authorize(localPrincipal, "object:read", ids.adopted), { code: "NOT_FOUND" });
   using db = new DatabaseSync(join(options.data, "vault.db"));
   db.prepare("DELETE FROM vault_object WHERE id = ?").run(ids.loosePhoto);

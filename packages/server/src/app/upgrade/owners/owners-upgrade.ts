@@ -15,7 +15,13 @@ import { createObjectListing } from "../../../features/vault/list-all-objects.ts
 import type { Paper } from "../../../features/vault/papers/paper-owner.ts";
 import { isPhoto } from "../../../features/vault/sidecar-rules.ts";
 import { predatesOwners } from "../../../features/vault/state/custody-facts.ts";
-import { isStated, lostPaperFactOf, ownersNotedFact, stateOnce } from "../../../features/vault/state/owner-facts.ts";
+import {
+  isStated,
+  lostPaperFactOf,
+  ownerlessFactOf,
+  ownersNotedFact,
+  stateOnce,
+} from "../../../features/vault/state/owner-facts.ts";
 import { withTimeout } from "../../../platform/system/with-timeout.ts";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { claimPapers } from "./claim-papers.ts";
@@ -102,9 +108,12 @@ async function upgradeFile(deps: OwnersUpgradeDeps, object: ObjectFacts): Promis
   const paper = await vault.papers.read(object);
   if (!paper?.awaitsUpgrade) return true;
   if (object.state === "whole") await cancelDisposal(deps, paper);
-  else if (registers !== undefined && (await isLost(vault, registers, paper)))
+  if (registers === undefined) return false;
+  if (paper.id !== paper.originalId) return true;
+  if (object.state === "whole" && paper.claims.length === 0) await stateOnce(vault.issuer, ownerlessFactOf(paper.id));
+  if (object.state === "erased" && (await isLost(vault, registers, paper)))
     await stateOnce(vault.issuer, lostPaperFactOf(paper.id));
-  return registers !== undefined;
+  return true;
 }
 
 async function cancelDisposal({ vault, notices }: OwnersUpgradeDeps, { id }: Paper): Promise<void> {

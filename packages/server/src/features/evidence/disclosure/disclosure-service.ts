@@ -10,6 +10,7 @@ import { hashSecret } from "../../../access/secrets.ts";
 import { leaderDuty } from "../../../notary/peers/peers.ts";
 import { checkWereShown } from "../../vault/check-were-shown.ts";
 import { repeatedRequestSeconds } from "../../vault/custody-actions.ts";
+import { createDisclosedPapers, type DisclosedPapers } from "./disclosed-papers.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { type DisclosureDeps, deriveDisclosureSecret, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
 import { createDisclosures, type Disclosures } from "./disclosures.ts";
@@ -41,6 +42,7 @@ export interface DisclosureService {
   readonly deps: DisclosureDeps;
   readonly archiveStore: ArchiveStore;
   readonly disclosures: Disclosures;
+  readonly papers: DisclosedPapers;
   /** Both give the progress until they are done. The caller has checked that `principal` may export each exhibit. */
   export(principal: Principal, request: ExportRequest): Promise<Archive | PackingProgress>;
   disclose(principal: Principal, request: DisclosureRequest): Promise<Disclosure | PackingProgress>;
@@ -56,6 +58,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
   const archiveStore = createArchiveStore(deps);
   const jobs = createPackageJobs({ peers: notary.peers, secret: deriveDisclosureSecret(deps, "jobs") });
   const disclosures = createDisclosures(deps, archiveStore);
+  const papers = createDisclosedPapers(deps, archiveStore);
   // The address at which the client has reached this notary may differ from one repetition to the next.
   const idOf = (principal: Principal, { page: _page, ...request }: ExportRequest): string =>
     hashSecret(JSON.stringify([ownerKeyOf(principal), request])).slice(0, 20);
@@ -71,6 +74,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
     deps,
     archiveStore,
     disclosures,
+    papers,
     async export(principal, request) {
       checkCustodyText(request.purpose, "purpose");
       const id = idOf(principal, request);
@@ -78,6 +82,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       if (archive !== undefined) return archive;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
         if ((await archiveStore.get("export", id)) !== undefined) return; // another notary has just finished it
+        const decision = await papers.decide(principal, request.exhibits);
         await readVerifierPage(deps);
         await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
@@ -88,7 +93,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
         const assembled = await assemblePackage(deps, { ...request, id, by: labelOf(principal) }, exhibits, scope);
         await archiveStore.put(
           "export",
-          { ...assembled, owner: ownerKeyOf(principal) },
+          { ...assembled, decision, owner: ownerKeyOf(principal) },
           now() + repeatedRequestSeconds,
         );
       });
@@ -106,6 +111,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       if (existingDisclosure !== undefined) return existingDisclosure;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
         if ((await disclosures.read(id)) !== undefined) return; // another notary has just made it
+        const decision = await papers.decide(principal, request.exhibits);
         await readVerifierPage(deps);
         await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
@@ -132,7 +138,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
         const pack = async (): Promise<void> =>
           archiveStore.put(
             "disclosure",
-            await assemblePackage(deps, { ...request, id, by: labelOf(principal) }, exhibits, scope),
+            { ...(await assemblePackage(deps, { ...request, id, by: labelOf(principal) }, exhibits, scope)), decision },
             row.expires_at,
           );
         await disclosures.create(principal, row, pack, scope.caseFile?.id);

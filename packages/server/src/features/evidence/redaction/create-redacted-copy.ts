@@ -101,11 +101,12 @@ export async function createEditedCopy(
   const proof = await readOriginalProof(deps, request);
   const recipe = { ...request.recipe, by: request.actor.who };
   for (const id of digest === undefined ? [] : (await vault.readExhibit(request.source.id)).redactedCopyIds) {
-    const { state, entryIndex } = await vault.readObject(id);
-    const { statement } = await notary.entry(entryIndex);
+    const { object, parts } = await vault.readExhibit(id);
+    const isComplete = object.state === "whole" && parts.length > 0;
+    const { statement } = await notary.entry(object.entryIndex);
     const isSameOrder =
       isDeepStrictEqual(statement.recipe, recipe) && statement.redaction?.subject === proof.statement.subject;
-    if (state === "whole" && isSameOrder && digest && equalBytes(statement.digest, digest)) return { release: id };
+    if (isComplete && isSameOrder && digest && equalBytes(statement.digest, digest)) return { release: id };
   }
   const copy = { ...(await produce(request)), recipe, source: encodeUnprovenSource(proof) };
   return { release: await fileCopy(deps, request, proof, copy) };
@@ -128,6 +129,7 @@ async function fileCopy(
   redactedCopy: CopyContent & Pick<RedactedCopy, "recipe" | "source">,
 ): Promise<string> {
   const { source, actor, signal } = request;
+  const isOfPaper = await vault.papers.isPaper(source);
   const uploadIds: string[] = [];
   async function upload(contentType: string, bytes: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<CompleteUpload> {
     const { id } = await vault.beginUpload({ who: actor.who, recordClass: source.recordClass, contentType });
@@ -156,9 +158,17 @@ async function fileCopy(
         encodeProofFile({ ...registeredProof, receipts, source: { bytes: redactedCopy.source } }),
       ]);
       await vault.fileWithSource(fileUpload.id, source.id, actor);
-      await vault.commitUpload(proofUpload.id, await sign(proofUpload, `${subject}.proof`), actor);
+      const proofStatement = await sign(proofUpload, `${subject}.proof`);
+      // A proof obeys a register through its copy, so it must not be there without that.
+      if (!isOfPaper) await vault.commitUpload(proofUpload.id, proofStatement, actor);
       await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
+      if (isOfPaper) await vault.commitUpload(proofUpload.id, proofStatement, actor);
     });
+    // Another notary may have erased the paper meanwhile.
+    if (isOfPaper && (await vault.readObject(source.id)).state === "erased") {
+      await vault.erasePaper(fileUpload.id, `the erasure of ${source.id}`, actor);
+      throw new AttestryError("POLICY_ERASED");
+    }
     return fileUpload.id;
   } catch (error) {
     await Promise.allSettled(uploadIds.map((id) => vault.cancelUpload(id))); // harmless: clean-up; the sweep removes the rest

@@ -92,6 +92,12 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     const editedFile =
       elsewhere &&
       (await readUnerased(deps.vault, (await deps.vault.authorize(maker, config.permission, elsewhere.file)).id));
+    const editedPaper = editedFile && (await deps.vault.papers.read(editedFile));
+    if (editedPaper !== undefined && editedPaper.originalId !== source.id)
+      throw new AttestryError(
+        "POLICY_FORBIDDEN",
+        "That file belongs to a register, so it cannot be another file's copy.",
+      );
     // The work outlasts the maker's session, so it counts as a session of its own.
     const sessionStart = Math.floor(Date.now() / 1000);
     async function checkMayRedact(): Promise<void> {

@@ -131,7 +131,7 @@ async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise
   if (scanId === undefined)
     throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the office for a copy.`);
   const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
-  const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
+  const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker, number);
   const scan = await arrangeAsRecorded(request, scanId, receivedScan);
   const redraw = () =>
     request.redrawnScans.redraw(

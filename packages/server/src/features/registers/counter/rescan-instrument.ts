@@ -1,9 +1,12 @@
 /** Replaces the scan of a recorded instrument. The earlier scan stays in the vault and in the record's history. */
+
 import { AttestryError } from "@attestry/core";
 import type { Rescan } from "@attestry/core/client";
 import { rescanStepName } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
+import { findRecordedScan } from "../records/record-scans.ts";
+import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
 import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
@@ -36,7 +39,8 @@ async function readIndexedNames(context: ReadContext, record: RecordState): Prom
 }
 
 /**
- * It also gives an imported instrument its first image. The fees stay as they were charged. Whoever follows one of the
+ * It also gives an imported instrument its first image, and brings an erased image back.
+ * The fees stay as they were charged. Whoever follows one of the
  * instrument's names is alerted of a replaced scan, since a swapped page is as good as a forged deed.
  * @throws MALFORMED_REQUEST; CONFLICT_EXISTS if the record has changed, or the scan is another instrument's
  */
@@ -57,7 +61,8 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
     // A field cannot be emptied, so an earlier choice of pages is replaced with a list of all.
     const pagesValue =
       keptPages ?? (Object.hasOwn(values, "counter-pages") ? JSON.stringify(allPagesOf(scan.pages)) : undefined);
-    if (values["counter-scan"] === rescan.scan && values["counter-pages"] === pagesValue) {
+    const isErased = (await findRecordedScan(tx, record, scanSubjectOf(register, rescan.scan)))?.state === "erased";
+    if (!isErased && values["counter-scan"] === rescan.scan && values["counter-pages"] === pagesValue) {
       const lastStep = (await tx.reader.readSteps(register, number)).at(-1)?.parsedStep;
       const hidesAsAsked =
         values["counter-hidden"] === encodeAreas(hiddenAreas) && (!rescan.isWithheld || values["copy"] === "withheld");

@@ -5,6 +5,7 @@ import type { Hash } from "@attestry/core/register";
 import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
 import { type DocumentVault, readMimeWrapped, storeMimeWrapped } from "../applications/application-documents.ts";
+import { findRecordedScan } from "../records/record-scans.ts";
 import { computeScanHashes, scanHashesOf, scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
@@ -18,8 +19,12 @@ export interface Scan extends ParsedScan {
 export interface ScanStore {
   /** Stores the file, unless it is stored already. @throws MALFORMED_REQUEST */
   store(register: string, file: Uint8Array, actorName: string): Promise<Scan & { readonly id: Hash }>;
-  /** @param pdfWorker reads it, unless it was read a moment ago @throws NOT_FOUND, POLICY_ERASED */
-  load(register: string, id: Hash, actorName: string, pdfWorker: PdfWorker): Promise<Scan>;
+  /**
+   * @param pdfWorker reads it, unless it was read a moment ago
+   * @param number the record whose image is wanted. Without it, a scan that no step has taken is loaded too.
+   * @throws NOT_FOUND, POLICY_ERASED
+   */
+  load(register: string, id: Hash, actorName: string, pdfWorker: PdfWorker, number?: string): Promise<Scan>;
   /** The SHA-256 of the file; undefined if it was erased. */
   readHash(register: string, id: Hash): Promise<Hash | undefined>;
 }
@@ -85,8 +90,11 @@ export function createScanStore(
       });
       return { id, ...(await cache(id, async () => ({ ...parsedScan, saltedHash }))) };
     },
-    async load(register, id, actorName, pdfWorker) {
-      const object = await vault.papers.find(scanSubjectOf(register, id));
+    async load(register, id, actorName, pdfWorker, number) {
+      const subject = scanSubjectOf(register, id);
+      const object = await (number === undefined
+        ? vault.papers.find(subject)
+        : findRecordedScan(context, { register, number }, subject));
       if (object === undefined)
         throw new AttestryError("NOT_FOUND", "The counter has no such scan. Drop the file again.");
       const readScan = async (): Promise<Scan> => {

@@ -11,12 +11,12 @@ import type { Logger } from "pino";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { RecordName } from "../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../vault/vault.ts";
-import { documentsOf } from "../applications/application-documents.ts";
+import { listDocuments } from "../papers/record-papers.ts";
 import { eraseValues } from "../records/erase-values.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import type { StepFollower } from "./follow-steps.ts";
 
-type ErasingVault = Pick<Vault, "erasePaper" | "readObject">;
+type ErasingVault = Pick<Vault, "erasePaper" | "readObject" | "papers">;
 
 export interface ErasureFailure {
   /** The stored file that is left. Undefined if the record's values are. */
@@ -130,17 +130,14 @@ async function eraseRecord(
   if (vault === undefined) return failures;
   const erasePaper = async (id: string): Promise<void> => {
     try {
-      if ((await vault.readObject(id)).state !== "erased")
-        await vault.erasePaper(id, order, { who: "the notary", purpose: reason });
+      for (const original of await vault.papers.listOriginals((await vault.readObject(id)).subject))
+        if ((await vault.papers.listUnerased(original)).length > 0)
+          await vault.erasePaper(original.id, order, { who: "the notary", purpose: reason });
     } catch (error) {
       failures.push({ id, error });
     }
   };
   for (const id of furtherPaperIds) await erasePaper(id);
-  const { knownItems: listed } = await reader.listApplications(register, { record: number }, 10_000);
-  for (const applicationNumber of new Set([...steps, ...listed].map((item) => item.number))) {
-    const application = await reader.readApplication(register, applicationNumber);
-    for (const { object } of application === undefined ? [] : documentsOf(application)) await erasePaper(object);
-  }
+  for await (const { object } of listDocuments(context, record)) await erasePaper(object);
   return failures;
 }

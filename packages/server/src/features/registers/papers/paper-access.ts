@@ -1,11 +1,12 @@
 /** Decides by a record's rules who gets one of its papers from the stored files. */
+import { isExpunged } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { Paper, PaperClaim } from "../../vault/papers/paper-owner.ts";
 import { documentsOf } from "../applications/application-documents.ts";
 import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { isSealedFrom, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
-import { isScanPublic, listScanSubjects } from "../records/record-scans.ts";
+import { findRecordedScan, isScanPublic, listScanSubjects } from "../records/record-scans.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { findRelation } from "../views/application-view.ts";
 import { documentAccessOf } from "../views/approver-view.ts";
@@ -30,11 +31,14 @@ export async function listValidClaims(
 
 export async function isPublicPaper(
   context: ReadContext,
-  { kind, subject }: Paper,
+  { kind, subject, originalId }: Paper,
   record: RecordState,
 ): Promise<boolean> {
   return (
-    kind === "scan" && (await listScanSubjects(context, record)).at(-1) === subject && isScanPublic(context, record)
+    kind === "scan" &&
+    (await listScanSubjects(context, record)).at(-1) === subject &&
+    (await findRecordedScan(context, record, subject))?.id === originalId &&
+    isScanPublic(context, record)
   );
 }
 
@@ -50,7 +54,7 @@ export async function mayReadPaper(
   // No document is public. Reading its record could only tell an outsider that the record is damaged.
   if (paper.kind === "document" && viewer.roles.length + viewer.parties.length === 0) return false;
   const record = await reader.readRecord(register, number);
-  if (record !== undefined && isSealedFrom(rules, viewer, record)) return false;
+  if (record !== undefined && (isExpunged(rules, record) || isSealedFrom(rules, viewer, record))) return false;
   const attachment = paper.kind === "document" ? await findAttachment(context, paper, claim) : undefined;
   if (attachment !== undefined) {
     const relation = await findRelation(context, rules, viewer, attachment.application);
@@ -65,14 +69,14 @@ export async function mayReadPaper(
 }
 
 /** Undefined for a document that no application has taken, such as a feed's that waits for an officer's decision. */
-async function findAttachment({ reader }: ReadContext, { id }: Paper, claim: PaperClaim) {
+async function findAttachment({ reader }: ReadContext, { originalId }: Paper, claim: PaperClaim) {
   const numbers =
     claim.application === undefined
       ? (await reader.readSteps(claim.register, claim.number)).map(({ number }) => number)
       : [claim.application];
   for (const number of numbers) {
     const application = await reader.readApplication(claim.register, number);
-    const note = application && documentsOf(application).find(({ object }) => object === id);
+    const note = application && documentsOf(application).find(({ object }) => object === originalId);
     if (application !== undefined && note !== undefined) return { application, note };
   }
   return undefined;

@@ -1,21 +1,32 @@
 /** The registers as the owner of their papers in the vault. */
-import { AttestryError } from "@attestry/core";
+
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ErasureAnswer } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { hasCounterSteps, isExpunged } from "@attestry/core/internal/register";
-import type { RegisterParty } from "@attestry/core/register";
+import { hasCounterSteps } from "@attestry/core/internal/register";
+import { isPublicRegister, type RegisterParty } from "@attestry/core/register";
 import type { AccessControl } from "../../../access/access-control.ts";
 import { labelOf, type Principal, withRegisterRoles } from "../../../access/roles.ts";
-import type { Paper, PaperClaim, PaperOwner, RecordName, Requester } from "../../vault/papers/paper-owner.ts";
+import { isObjectId } from "../../vault/objects/object-store.ts";
+import type {
+  Paper,
+  PaperAccess,
+  PaperClaim,
+  PaperOwner,
+  RecordName,
+  Requester,
+} from "../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../vault/vault.ts";
-import { confidentialityOf } from "../records/audience/confidential.ts";
-import { accountViewerFor, registrarViewer, type Viewer, withParties } from "../records/audience/viewer.ts";
+import { accountViewerFor, type Viewer, withParties } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { isDamaged } from "../records/erase-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { grantsAllValues, isPublicPaper, listValidClaims, mayReadPaper } from "./paper-access.ts";
+import { grantsAllValues, listValidClaims, mayReadPaper } from "./paper-access.ts";
+import { isClosedPaper, mayStayDisclosed } from "./paper-disclosure.ts";
+import { listPaperSubjects } from "./record-papers.ts";
 
 export interface PaperErasure {
-  /** The stored file's id. */
+  /** The stored file's id, the SHA-256 of the file as it was handed in, or `all`. */
   readonly paper: string;
   readonly order: string;
   readonly reason: string;
@@ -27,10 +38,13 @@ export interface RegisterPapers extends PaperOwner {
 }
 
 export interface RegisterPaperDeps {
-  readonly vault: Pick<Vault, "papers" | "readObject" | "erasePaper" | "readCustodyEvents">;
+  readonly vault: Pick<Vault, "papers" | "readObject" | "erasePaper" | "checkPaperErasable" | "readCustodyEvents">;
   readonly actions: Pick<AccessControl["actions"], "record">;
   checkPass(register: string, pass: string): Promise<readonly RegisterParty[]>;
 }
+
+const createUpgradeError = () =>
+  new AttestryError("POLICY_RETAINED", "This paper is kept until the upgrade has found its record.");
 
 const accountIn = (register: string, principal: Principal): Viewer =>
   accountViewerFor(withRegisterRoles(principal, register));
@@ -39,7 +53,7 @@ export function createRegisterPapers(
   context: ReadContext,
   { vault, actions, checkPass }: RegisterPaperDeps,
 ): RegisterPapers {
-  const { reader, ruleBook } = context;
+  const { ruleBook } = context;
   const rulesOf = (register: string) => ruleBook.current(register).rules;
 
   async function viewerIn(register: string, requester: Requester): Promise<Viewer> {
@@ -84,8 +98,7 @@ export function createRegisterPapers(
 
   async function authorizeErasure(paper: Paper, principal: Principal): Promise<() => Promise<void>> {
     const records = await listRecords(paper);
-    if (records.length === 0 && paper.awaitsUpgrade)
-      throw new AttestryError("POLICY_RETAINED", "This paper is kept until the upgrade has found its record.");
+    if (records.length === 0 && paper.awaitsUpgrade) throw createUpgradeError();
     if (holdsInRegisters(paper, records, (register) => accountIn(register, principal).roles.includes("officers")))
       return createErasureLogger(paper, records, principal);
     const message =
@@ -95,49 +108,70 @@ export function createRegisterPapers(
     throw new AttestryError("POLICY_FORBIDDEN", message);
   }
 
+  async function decideAccess(paper: Paper, requester: Requester): Promise<PaperAccess> {
+    const claims = await listValidClaims(context, paper);
+    if (await mayRead(paper, claims, requester)) return "read";
+    const isStaff = (register: string): boolean => accountIn(register, requester).roles.length > 0;
+    return holdsInRegisters(paper, claims, isStaff) ? "keep" : "none";
+  }
+
+  async function listNamedFiles(record: RecordName, name: PaperErasure["paper"]) {
+    if (isObjectId(name)) return vault.readObject(name).then((file) => [file], fallbackIf(hasCode("NOT_FOUND"), []));
+    const subjects = await listPaperSubjects(context, vault, record, name === "all" ? undefined : name);
+    return (await Array.fromAsync(subjects, (subject) => vault.papers.listOriginals(subject))).flat();
+  }
+
+  /** The refusal names the file, so that staff can end what keeps it. Only they learn the hold or the case. */
+  async function checkErasable(paper: Paper, principal: Principal): Promise<void> {
+    try {
+      await vault.checkPaperErasable(paper.id);
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "POLICY_RETAINED") throw error;
+      const isHidden = (await decideAccess(paper, principal)) === "none";
+      const cause = isHidden ? "A custodian who is also a registrar can see why, and end that." : error.message;
+      const message = `Nothing was erased: the stored file ${paper.id} is kept. ${cause}`;
+      throw new AttestryError("POLICY_RETAINED", message, { data: isHidden ? {} : error.data });
+    }
+  }
+
+  async function listErasable({ register, number }: RecordName, name: string, principal: Principal): Promise<Paper[]> {
+    const papers: Paper[] = [];
+    for (const file of await listNamedFiles({ register, number }, name)) {
+      const paper = await vault.papers.read(file);
+      if (paper === undefined) continue;
+      const records = await listRecords(paper);
+      if (records.length === 0 && paper.awaitsUpgrade) throw createUpgradeError();
+      if (!records.some((record) => record.register === register && record.number === number)) continue;
+      if (records.length > 1) {
+        const message = `Nothing was erased: another record has the same paper. To erase it for all, a custodian who is also a registrar runs: attestry vault erase ${paper.id}`;
+        throw new AttestryError("POLICY_FORBIDDEN", message);
+      }
+      await checkErasable(paper, principal);
+      papers.push(paper);
+    }
+    if (papers.length > 0) return papers;
+    // The custodian may lack the right to read records, so neither error tells which of the two is unknown.
+    if (!isPublicRegister(rulesOf(register)) && isDamaged(context, register))
+      throw new AttestryError("UNAVAILABLE_MISMATCH");
+    throw new AttestryError("NOT_FOUND", `The register has no record ${number}, or that has no such paper.`);
+  }
+
   return {
     listRecords,
     authorizeErasure,
-    async decideAccess(paper, requester) {
-      const claims = await listValidClaims(context, paper);
-      if (await mayRead(paper, claims, requester)) return "read";
-      const isStaff = (register: string): boolean => accountIn(register, requester).roles.length > 0;
-      return holdsInRegisters(paper, claims, isStaff) ? "keep" : "none";
-    },
-    async mayStayDisclosed(paper, madeAt) {
-      const claims = await listValidClaims(context, paper);
-      for (const claim of claims) {
-        const { register, number } = claim;
-        const record = await reader.readRecord(register, number);
-        if (record === undefined) continue;
-        if (isExpunged(rulesOf(register), record) || !(await mayReadPaper(context, paper, claim, registrarViewer)))
-          return false;
-        // Staff may disclose a closed paper. But their decision does not cover a step that came after it.
-        const isClosed =
-          paper.kind === "scan"
-            ? !(await isPublicPaper(context, paper, record))
-            : (await confidentialityOf(context, record)) !== "no";
-        const steps = isClosed ? await reader.readSteps(register, number) : [];
-        if (steps.some(({ registeredStep }) => registeredStep.entered > madeAt)) return false;
-      }
-      return claims.length > 0 || !paper.awaitsUpgrade;
-    },
-    async erase({ register, number }, { paper: id, order, reason }, principal) {
-      const object = await vault.readObject(id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-      const paper = object && (await vault.papers.read(object));
-      const records = paper === undefined ? [] : await listRecords(paper);
-      // The custodian may lack the right to read records, so the error does not tell which of the two is unknown.
-      if (paper === undefined || !records.some((record) => record.register === register && record.number === number))
-        throw new AttestryError("NOT_FOUND", `The register has no record ${number}, or that has no such paper.`);
-      if (records.length > 1) {
-        const message = `Nothing was erased: another record has the same paper. To erase it for all, a custodian who is also a registrar runs: attestry vault erase ${id}`;
-        throw new AttestryError("POLICY_FORBIDDEN", message);
-      }
+    decideAccess,
+    isClosed: (paper) => isClosedPaper(context, paper),
+    mayStayDisclosed: (paper, decision) => mayStayDisclosed(context, paper, decision),
+    async erase(record, { paper: name, order, reason }, principal) {
+      const papers = await listErasable(record, name, principal);
       const actor = { who: labelOf(principal), purpose: reason };
-      await vault.erasePaper(id, order, actor, createErasureLogger(paper, records, principal));
-      const erasure = (await vault.readCustodyEvents(id)).at(-1);
-      if (erasure === undefined) throw new AttestryError("FATAL_INTERNAL");
-      return { erased: 1, entryIndex: erasure.entryIndex };
+      let entryIndex = 0;
+      for (const paper of papers) {
+        await vault.erasePaper(paper.id, order, actor, createErasureLogger(paper, [record], principal));
+        for (const event of await vault.readCustodyEvents(paper.id))
+          entryIndex = Math.max(entryIndex, event.entryIndex);
+      }
+      return { erased: new Set(papers.map(({ subject }) => subject)).size, entryIndex };
     },
   };
 }

@@ -62,7 +62,7 @@ export async function eraseValues(
  * UNAVAILABLE_MISMATCH. That error must not reveal which hidden record exists, so until the register is repaired every
  * erasure that finds nothing gets it.
  */
-function isDamaged({ issuer }: ReadContext, register: string): boolean {
+export function isDamaged({ issuer }: ReadContext, register: string): boolean {
   return issuer.notaryState.log.mismatches.has({ register });
 }
 

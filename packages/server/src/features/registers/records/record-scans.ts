@@ -1,6 +1,9 @@
 /** The scans that a record has had, and whether the public may have one exactly as it is stored. */
+
 import { hasPublicCopies } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
+import type { ObjectFacts } from "../../vault/catalogue/catalogue.ts";
+import type { RecordName } from "../../vault/papers/paper-owner.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { readAccess } from "./audience/restricted-kinds.ts";
 import { fieldsSetBy, readValueSetBy } from "./earlier-fields.ts";
@@ -26,4 +29,27 @@ export async function isScanPublic(context: ReadContext, record: RecordState): P
     (await readAccess(context, record)) === "public" &&
     (await readValueSetBy(context, record, await context.reader.readSteps(register, number), "copy")) === "whole"
   );
+}
+
+/** The log entry of the last step that gave the record this scan; 0 if none names it. */
+async function readScanStepIndex(
+  context: ReadContext,
+  { register, number }: RecordName,
+  subject: string,
+): Promise<number> {
+  const record = await context.reader.readRecord(register, number);
+  for (const step of (await context.reader.readSteps(register, number)).toReversed()) {
+    const id = record && (await readValueSetBy(context, record, [step], "counter-scan"));
+    if (id !== undefined && scanSubjectOf(register, id) === subject) return step.entry;
+  }
+  return 0;
+}
+
+/** The stored file that the record took. A scan that was erased and then merely dropped again is not the record's. */
+export async function findRecordedScan(
+  context: ReadContext,
+  record: RecordName,
+  subject: string,
+): Promise<ObjectFacts | undefined> {
+  return context.vaultPapers?.find(subject, () => readScanStepIndex(context, record, subject));
 }

@@ -131,8 +131,8 @@ export const erasureBody: TSchema = defineResource(
     holders: Type.Optional(Type.Array(textSchema, { maxItems: 256 })),
     paper: Type.Optional(
       Type.String({
-        pattern: "^[a-z2-7]{26}$",
-        description: "In place of values: the stored file of a scan or document",
+        pattern: "^([a-z2-7]{26}|[0-9a-f]{64}|all)$",
+        description: "In place of values: a scan or document, by its stored file's id or its own SHA-256, or `all`",
       }),
     ),
   },

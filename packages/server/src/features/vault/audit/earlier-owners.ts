@@ -5,7 +5,7 @@ import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { StoredObject } from "../catalogue/catalogue.ts";
 import { readClaims } from "../papers/paper-claims.ts";
 import { isPhoto } from "../sidecar-rules.ts";
-import { isStated, lostPaperFactOf, separatedFactOf } from "../state/owner-facts.ts";
+import { isStated, lostPaperFactOf, ownerlessFactOf, separatedFactOf } from "../state/owner-facts.ts";
 
 export async function describeEarlierOwner(notaryState: NotaryState, object: StoredObject): Promise<AuditLimit[]> {
   const { id, subject, state } = object;
@@ -13,6 +13,10 @@ export async function describeEarlierOwner(notaryState: NotaryState, object: Sto
     return [
       createAuditLimit(state === "erased" ? "joined-photo-erased" : "joined-photo", { name: `${id} (${subject})` }),
     ];
+  if (state === "whole" && (await isStated(notaryState, ownerlessFactOf(id))))
+    return (await readClaims(notaryState, object)).length > 0
+      ? []
+      : [createAuditLimit("ownerless-paper", { name: id })];
   if (state !== "erased" || !(await isStated(notaryState, lostPaperFactOf(id)))) return [];
   return (await readClaims(notaryState, object)).map(({ register, number }) =>
     createAuditLimit("lost-paper", { name: id, register, record: number }),

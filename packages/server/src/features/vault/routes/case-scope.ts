@@ -10,10 +10,18 @@ import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { can, type Permission, permittedCaseNumbers } from "../../../access/roles.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isWithinCases } from "../event-cases.ts";
+import { isObjectId } from "../objects/object-store.ts";
 import type { Requester } from "../papers/paper-owner.ts";
 import { privateCopyNameOf, privateNameOf } from "../private-name.ts";
 import type { Vault, VaultCase, VaultObject } from "../vault.ts";
 import { type ObjectJson, toCustodyJson, toObjectJson, toWithheldJson } from "./vault-schemas.ts";
+
+declare module "fastify" {
+  interface FastifyContextConfig {
+    /** Whether a request with this body is also open to staff who may keep a register's paper, but not read it. */
+    isKeeping?: (body: unknown) => boolean;
+  }
+}
 
 /** Stands for the orders of holds that may be another case's. */
 const withheldOrder = "Withheld";
@@ -35,11 +43,12 @@ export function authorizeRefs(app: FastifyInstance, vault: Vault): void {
     const params = request.params as { ref?: string };
     if (permission === undefined || params.ref === undefined) return;
     const requester = requesterOf(request);
+    const isKeeping = isObjectId(params.ref) && request.routeOptions.config.isKeeping?.(request.body);
     if (can(requester, permission)) {
-      params.ref = await vault.skipHiddenPapers(requester, permission, params.ref);
+      params.ref = await vault.skipHiddenPapers(requester, permission, params.ref, isKeeping);
       return;
     }
-    params.ref = (await vault.authorize(requester, permission, params.ref)).id;
+    params.ref = (await vault.authorize(requester, permission, params.ref, isKeeping)).id;
     const [caseFile, otherCase] = filterVisibleCases(request, (await vault.readExhibit(params.ref)).cases, permission);
     if (caseFile !== undefined && otherCase === undefined) actingCaseIds.set(request, caseFile.id);
   });
@@ -150,8 +159,10 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
     redactedCopyIds: releaseIds,
     disposalAt,
   } = await vault.readExhibit(object.id);
-  const isVisible = (id: string): Promise<boolean> =>
-    vault.authorize(requesterOf(request), "object:read", id).then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+  const isVisible = (id: string, isKeeping = true): Promise<boolean> =>
+    vault
+      .authorize(requesterOf(request), "object:read", id, isKeeping)
+      .then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
   const releases: string[] = [];
   for (const id of releaseIds) if (await isVisible(id)) releases.push(id);
   const cases = filterVisibleCases(request, allCases).map(({ number, isOpen }) => ({ number, isOpen }));
@@ -168,15 +179,16 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
     return privateName === undefined ? {} : { privateName };
   };
   const paper = await vault.papers.read(object);
-  const records = paper && (await isVisible(object.id)) ? await vault.papers.requireOwner().listRecords(paper) : [];
+  const isWithheld = paper !== undefined && !(await isVisible(object.id, false));
+  const records = paper && !isWithheld ? await vault.papers.requireOwner().listRecords(paper) : [];
   return {
     ...toObjectJson({
       ...object,
-      ...(paper && { retainUntil }),
+      ...(paper && { retainUntil: object.storedAt }),
       ...(object.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
     }),
     ...nameOf(object.subject),
-    ...(paper && { paper: { records } }),
+    ...(paper && { paper: { records, ...(isWithheld && { isWithheld }) } }),
     ...(!isMain && (await isVisible(mainObject.id)) && { partOf: mainObject.id }),
     ...(isMain &&
       parts.length > 0 && { parts: parts.map(({ id, subject, role }) => ({ id, subject, ...nameOf(subject), role })) }),

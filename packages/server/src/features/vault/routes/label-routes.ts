@@ -8,7 +8,7 @@ import { Type } from "typebox";
 import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
-import { authorizeRefs, filterVisibleCases, permittedCasesOf } from "./case-scope.ts";
+import { authorizeRefs, filterVisibleCases, permittedCasesOf, requesterOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import { checkUploader } from "./upload-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
@@ -67,7 +67,8 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
   authorizeRefs(app, vault);
 
   const readVisibleLabel = async (request: FastifyRequest, id: string): Promise<ObjectLabel> => {
-    const storedLabel = await vault.readLabel(id);
+    const mayRead = await vault.papers.allows(requesterOf(request), "object:read", await vault.readObject(id));
+    const storedLabel = mayRead ? await vault.readLabel(id) : {};
     const cases = filterVisibleCases(request, (await vault.readExhibit(id)).cases).map(({ number }) => number);
     return { ...storedLabel, ...(cases.length > 0 && { cases }) };
   };
@@ -130,7 +131,11 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
   });
 
   app.post<{ Params: RefParams; Body: { number: string; remove?: boolean } }>("/v1/objects/:ref/cases", {
-    config: { permission: "object:classify", allowsCaseScope: true },
+    config: {
+      permission: "object:classify",
+      allowsCaseScope: true,
+      isKeeping: (body) => (body as { remove?: boolean }).remove === true,
+    },
     schema: {
       ...labelResponse,
       operationId: "changeCases",

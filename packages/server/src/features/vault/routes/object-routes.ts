@@ -140,7 +140,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   });
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref", {
-    config: { permission: "object:read", allowsCaseScope: true },
+    config: { permission: "object:read", allowsCaseScope: true, isKeeping: () => true },
     schema: { summary: "One object", params: refParams, response: { 200: objectSchema } },
     handler: async (request) => describeObject(vault, request, await vault.readObject(request.params.ref)),
   });

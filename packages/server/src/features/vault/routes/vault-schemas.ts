@@ -98,7 +98,12 @@ export const objectSchema: TSchema = defineResource(
     ),
     paper: Type.Optional(
       Type.Object(
-        { records: Type.Array(Type.Object({ register: Type.String(), number: Type.String() })) },
+        {
+          records: Type.Array(Type.Object({ register: Type.String(), number: Type.String() })),
+          isWithheld: Type.Optional(
+            Type.Boolean({ description: "You may see its state, but not its content or its records" }),
+          ),
+        },
         { description: "It belongs to a register, and is kept as long as its records. `recordClass` has no effect" },
       ),
     ),

@@ -19,6 +19,9 @@ export const separatedFactOf = (photoId: string): StatedFact => flagOf(`vault se
 /** The record's paper was erased before the upgrade, and not by an expungement. */
 export const lostPaperFactOf = (paperId: string): StatedFact => flagOf(`vault lost paper ${paperId}`);
 
+/** The upgrade found no record of the paper. */
+export const ownerlessFactOf = (paperId: string): StatedFact => flagOf(`vault ownerless paper ${paperId}`);
+
 /** The upgrade has reached every file of the versions that noted no owners. */
 export const ownersNotedFact: StatedFact = flagOf("vault owners noted");
 

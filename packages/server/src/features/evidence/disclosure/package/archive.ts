@@ -2,10 +2,12 @@
  * A package as a ZIP archive whose bytes are fixed once and for all. It has the papers and the archive's frame; the
  * exhibits stay in the vault, and are read while they are sent.
  */
+
 import { crc32 } from "node:zlib";
 import type { ExhibitList } from "@attestry/core/internal/package";
 import { layOutZip } from "@attestry/core/internal/zip";
 import type { ByteRange } from "../../../../platform/http/range.ts";
+import type { DisclosureDecision } from "../../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../../vault/vault.ts";
 
 export type ArchiveMember =
@@ -30,6 +32,8 @@ export interface Archive {
   readonly by: string;
   /** Who may download an export, as `ownerKeyOf` gives it. Earlier versions stored only `by`. */
   readonly owner?: string;
+  /** Versions up to 0.5.0 noted none. */
+  readonly decision?: DisclosureDecision;
   readonly list: ExhibitList;
   readonly files: readonly ArchiveFile[];
   /** The archive without the content of objects. */

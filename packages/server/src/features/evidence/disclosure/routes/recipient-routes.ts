@@ -8,7 +8,6 @@ import { passkeyOriginOf } from "../../../../access/people/passkey-address.ts";
 import { type ChallengeResponse, challengeResponseProperties } from "../../../../access/people/passkey-challenge.ts";
 import { generateSecret } from "../../../../access/secrets.ts";
 import { forbidCaching } from "../../../../platform/http/no-store.ts";
-import { createDisclosedPaperCheck } from "../check-disclosed-papers.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import type { Archive } from "../package/archive.ts";
 import { createRecipientAuth } from "../recipient-auth.ts";
@@ -28,10 +27,9 @@ export async function recipientRoutes(
 ): Promise<void> {
   if (disclosureService === undefined) return;
   forbidCaching(app);
-  const { disclosures, archiveStore, deps } = disclosureService;
+  const { disclosures, archiveStore, papers, deps } = disclosureService;
   const { address, challenges } = deps.access;
   const recipientAuth = createRecipientAuth(disclosureService);
-  const checkDisclosedPapers = createDisclosedPaperCheck(deps.vault);
   const challengeCookie = createCookieJar("attestry-challenge", address);
   const passCookieOf = (id: string) => createCookieJar(`attestry-received-${id}`, address);
   const readPassCookie = (request: RecipientRequest): string | undefined =>
@@ -67,9 +65,9 @@ export async function recipientRoutes(
     return {};
   }
 
-  async function requireArchive({ id, objects, made_at: madeAt }: Disclosure): Promise<Archive> {
-    await checkDisclosedPapers(objects.split(" "), madeAt);
-    const archive = await archiveStore.get("disclosure", id);
+  async function requireArchive(disclosure: Disclosure): Promise<Archive> {
+    await papers.checkDisclosure(disclosure);
+    const archive = await archiveStore.get("disclosure", disclosure.id);
     if (archive !== undefined) return archive;
     throw new AttestryError("UNAVAILABLE_MISMATCH", "The package is lost. Ask the sender to disclose it again.");
   }
@@ -146,6 +144,7 @@ export async function recipientRoutes(
       changeCount = disclosures.changeCount();
       checkedAt = performance.now();
       await recipientAuth.findByPass(disclosure.id, recipientAuth.issuePass(disclosure));
+      await papers.checkDisclosure(disclosure);
     });
   });
 }

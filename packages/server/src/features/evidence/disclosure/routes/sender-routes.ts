@@ -19,7 +19,6 @@ import { type CaseAttribution, isWithinCases } from "../../../vault/event-cases.
 import { includesCase } from "../../../vault/exhibits.ts";
 import { permittedCasesOf } from "../../../vault/routes/case-scope.ts";
 import type { VaultObject } from "../../../vault/vault.ts";
-import { createDisclosedPaperCheck } from "../check-disclosed-papers.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import type { DisclosureRequest, ExportRequest } from "../disclosure-service.ts";
 import { exportCasesOf, readDisclosureCases } from "../package/package-scope.ts";
@@ -68,8 +67,9 @@ const disclosureSchema = defineResource("Disclosure", "Exhibits that were sent t
   exhibits: Type.Array(Type.String()),
   madeAt: timeSchema,
   expiresAt: timeSchema,
-  state: Type.Enum(["packing", "unsent", "delivered", "received", "withdrawn", "expired", "interrupted"], {
-    description: "unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary",
+  state: Type.Enum(["packing", "unsent", "delivered", "received", "withdrawn", "expired", "interrupted", "stopped"], {
+    description:
+      "unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers",
   }),
   receivedAt: Type.Optional(timeSchema),
 });
@@ -79,11 +79,10 @@ type RequestBody<Request> = Omit<Request, "page" | "language"> & Partial<Pick<Ex
 export async function senderRoutes(app: FastifyInstance, { disclosureService }: DisclosureRouteContext): Promise<void> {
   if (disclosureService === undefined) return;
   forbidCaching(app);
-  const { disclosures, archiveStore, deps } = disclosureService;
+  const { disclosures, archiveStore, papers, deps } = disclosureService;
   const { vault, access, mail, now } = deps;
   const { publicUrl } = access.address;
   const guardRequestKey = createRequestKeyGuard(access, now);
-  const checkDisclosedPapers = createDisclosedPaperCheck(vault);
   addPreviewRoute(app, deps);
 
   function withRequestKey<T>(request: FastifyRequest<{ Body: { key: string } }>, act: () => Promise<T>): Promise<T> {
@@ -103,14 +102,18 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
   const publicUrlOf = (request: FastifyRequest): string =>
     publicUrl ?? passkeyAddressOf(undefined, requestOriginOf(request)).page ?? requestOriginOf(request);
 
-  function publicStateOf(disclosure: Disclosure): string {
+  async function readPublicState(disclosure: Disclosure): Promise<string> {
     if (disclosure.ending !== null || disclosure.state === "packing") return disclosure.ending ?? disclosure.state;
     if (!disclosures.isActive(disclosure)) return now() < disclosure.expires_at ? "interrupted" : "expired";
+    const isStopped = await papers
+      .checkDisclosure(disclosure)
+      .then(() => false, fallbackIf(hasCode("POLICY_FORBIDDEN"), true));
+    if (isStopped) return "stopped";
     if (disclosure.received_at !== null) return "received";
     return disclosure.state === "packed" ? "unsent" : "delivered";
   }
 
-  function toDisclosureJson(disclosure: Disclosure, { cases }: CaseAttribution): object {
+  async function toDisclosureJson(disclosure: Disclosure, { cases }: CaseAttribution): Promise<object> {
     const { id, recipient, address, sender, purpose, received_at } = disclosure;
     return {
       id,
@@ -119,7 +122,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
       purpose,
       ...(cases.length === 1 && { case: cases[0]?.number }),
       exhibits: disclosure.exhibits.split(" "),
-      state: publicStateOf(disclosure),
+      state: await readPublicState(disclosure),
       madeAt: toIsoTime(disclosure.made_at),
       expiresAt: toIsoTime(disclosure.expires_at),
       ...(address !== null && { address }),
@@ -163,6 +166,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
         const message = "A file of this package was erased after it was made. Export the other exhibits again.";
         throw new AttestryError("POLICY_ERASED", message);
       }
+      await papers.checkPackage(archive);
       return sendArchive(request, reply, disclosureService, archive);
     },
   });
@@ -189,14 +193,13 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     async handler(request) {
       const { body } = request;
       await requirePermitted(request, body.exhibits);
-      await checkDisclosedPapers(body.exhibits, now());
       const page = body.address === undefined ? passkeyOriginOf(request, access.address) : publicUrlOf(request);
       const result = await withRequestKey(request, () =>
         disclosureService.disclose(principalOf(request), { language: "en", ...body, page }),
       );
       if ("read" in result) return { progress: result };
       const isHandedOver = result.address === null && disclosures.isActive(result);
-      const disclosure = toDisclosureJson(result, await readDisclosureCases(vault, result));
+      const disclosure = await toDisclosureJson(result, await readDisclosureCases(vault, result));
       return { disclosure, ...(isHandedOver && { link: disclosureLinkOf(deps, result) }) };
     },
   });
@@ -231,7 +234,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
         const isOfCase =
           attribution.isUnfiled || includesCase(attribution.cases, [normalizeCaseNumber(caseNumber ?? "")]);
         if (isOfCase || disclosure.exhibits.split(" ").includes(exhibit ?? ""))
-          visibleDisclosures.push(toDisclosureJson(disclosure, attribution));
+          visibleDisclosures.push(await toDisclosureJson(disclosure, attribution));
       }
       return { disclosures: visibleDisclosures, hasMail: mail.isEnabled() };
     },

@@ -1,0 +1,70 @@
+/** Asks the registers whether a package or a disclosure may serve their papers. */
+import { AttestryError } from "@attestry/core";
+import type { Principal } from "../../../access/roles.ts";
+import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
+import type { DisclosureDecision } from "../../vault/papers/paper-owner.ts";
+import type { Disclosure } from "./disclosure-collections.ts";
+import type { DisclosureDeps } from "./disclosure-deps.ts";
+import type { Archive } from "./package/archive.ts";
+import type { ArchiveStore } from "./package/archive-store.ts";
+
+/** All methods throw POLICY_FORBIDDEN if a register does not release one of the papers. */
+export interface DisclosedPapers {
+  /** Notes the state in which the sender hands these exhibits over. */
+  decide(sender: Principal, ids: readonly string[]): Promise<DisclosureDecision>;
+  checkPackage(archive: Archive): Promise<void>;
+  checkDisclosure(disclosure: Disclosure): Promise<void>;
+}
+
+export function createDisclosedPapers({ vault, access }: DisclosureDeps, archiveStore: ArchiveStore): DisclosedPapers {
+  // A player asks for many ranges of a package, and an exhibit never becomes a paper.
+  const knownExhibits = createBoundedCache<true>(20_000);
+
+  async function* readPapers(ids: readonly string[]) {
+    for (const id of ids.filter((id) => !knownExhibits.get(id))) {
+      const paper = await vault.papers.read(await vault.readObject(id));
+      if (paper === undefined) knownExhibits.set(id, true);
+      else yield paper;
+    }
+  }
+
+  async function check(ids: readonly string[], readDecision: (id: string) => Promise<DisclosureDecision>) {
+    for await (const paper of readPapers(ids))
+      if (!(await vault.papers.requireOwner().mayStayDisclosed(paper, await readDecision(paper.id))))
+        throw new AttestryError("POLICY_FORBIDDEN", "This package has a paper that its register no longer releases.");
+  }
+
+  /** Versions up to 0.5.0 noted no decision, so the disclosure's custody event stands for it. */
+  async function readEarlierDecision(disclosureId: string, objectId: string): Promise<DisclosureDecision> {
+    const record = (await vault.readCustodyEvents(objectId)).find(
+      ({ event }) => event.action === "disclosed" && event.order === `Disclosure ${disclosureId}`,
+    );
+    return { logSize: record?.entryIndex ?? 0 };
+  }
+
+  return {
+    async decide(sender, ids) {
+      const { log } = access.notaryIssuer.notaryState;
+      await log.refresh();
+      const closedIds: string[] = [];
+      const decision = { logSize: await log.read(() => log.coveredSize()), closedIds };
+      for await (const paper of readPapers(ids)) {
+        if (await vault.papers.requireOwner().isClosed(paper)) closedIds.push(paper.originalId);
+        // A seal may have come since the route asked.
+        await vault.authorize(sender, "object:export", paper.id);
+      }
+      await check(ids, async () => decision);
+      return decision;
+    },
+    checkPackage: ({ files, decision = { logSize: 0 } }) =>
+      check(
+        files.flatMap(({ object }) => object ?? []),
+        async () => decision,
+      ),
+    checkDisclosure: ({ id, exhibits }) =>
+      check(
+        exhibits.split(" "),
+        async (objectId) => (await archiveStore.get("disclosure", id))?.decision ?? readEarlierDecision(id, objectId),
+      ),
+  };
+}
