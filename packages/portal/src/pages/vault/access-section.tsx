@@ -20,6 +20,8 @@ export interface AccessSectionProps {
   readonly object: VaultObject;
   /** Called when an access has been recorded. */
   onAccessed(): void;
+  /** Called when a disclosure, and so its hold, has ended. */
+  onWithdrawn(): void;
 }
 
 interface AccessRequest {
@@ -29,7 +31,7 @@ interface AccessRequest {
   readonly attempt: number;
 }
 
-export function AccessSection({ context, object, onAccessed }: AccessSectionProps): VNode | null {
+export function AccessSection({ context, object, onAccessed, onWithdrawn }: AccessSectionProps): VNode | null {
   const words = context.words.access;
   const draft = useDraft("purpose");
   const [purpose, setPurpose] = useDraftState(draft, "purpose", "");
@@ -48,6 +50,23 @@ export function AccessSection({ context, object, onAccessed }: AccessSectionProp
   const hasPages = isPaper(object) && context.hasPermission("object:read");
   const isViewable = kind !== "file" || isRecording === true || hasPages;
   if (!context.hasPermission("object:read", "object:export")) return null;
+  const disclosureList = context.hasPermission("object:export") && (
+    <DisclosureList
+      filter={{ exhibit: object.id }}
+      reloadKey={reloadCount}
+      onWithdrawn={() => {
+        onChanged();
+        onWithdrawn();
+      }}
+    />
+  );
+  if (object.paper?.isWithheld)
+    return (
+      <>
+        <p>{context.words.storedFile.withheld}</p>
+        {disclosureList}
+      </>
+    );
   const requestAccess = (mode: AccessRequest["mode"]): void => {
     const text = purpose.trim();
     setInvalid(!isCustodyText(text));
@@ -115,9 +134,7 @@ export function AccessSection({ context, object, onAccessed }: AccessSectionProp
           onAccessed={onAccessed}
         />
       )}
-      {context.hasPermission("object:export") && (
-        <DisclosureList filter={{ exhibit: object.id }} reloadKey={reloadCount} onWithdrawn={onChanged} />
-      )}
+      {disclosureList}
     </section>
   );
 }

@@ -43,7 +43,7 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
       />
       {object.releases && (
         <>
-          <p>{confirm.releases}</p>
+          <p>{object.paper ? confirm.paperReleases : confirm.releases}</p>
           <ul>
             {object.releases.map((id) => (
               <ObjectLink key={id} context={context} id={id} />

@@ -8,10 +8,14 @@ export function isScan({ subject }: Pick<VaultObject, "subject">): boolean {
   return /^scan [0-9a-f]{64}$/.test(subject);
 }
 
-type NamedObject = Pick<VaultObject, "subject" | "hash" | "privateName">;
+const isDocument = ({ subject }: Pick<VaultObject, "subject">): boolean => /^document [0-9a-f]{32}$/.test(subject);
+
+type NamedObject = Pick<VaultObject, "subject" | "hash" | "privateName" | "paper">;
 
 /** The name by which staff know the object. It must not go into anything that leaves the agency. */
 export function recordName(object: NamedObject, words: VaultWords): string {
+  const [record] = object.paper?.records ?? [];
+  if (record !== undefined && isDocument(object)) return words.storedFile.documentOf(record.number);
   return object.privateName ?? publicRecordName(object, words);
 }
 
@@ -19,7 +23,7 @@ export function recordName(object: NamedObject, words: VaultWords): string {
 export function publicRecordName({ subject, hash }: NamedObject, words: VaultWords): string {
   const { storedFile } = words;
   if (isScan({ subject })) return storedFile.scan;
-  if (/^document [0-9a-f]{32}$/.test(subject)) return storedFile.applicationDocument;
+  if (isDocument({ subject })) return storedFile.applicationDocument;
   const guard = /^guard:([^/]+)\/[0-9a-f]+$/.exec(subject)?.[1];
   if (guard !== undefined) return storedFile.databaseScan(guard);
   return subject.startsWith("ni:///") ? `${words.noSubject} (${hash.slice(0, 8)}…)` : subject; // RFC 6920

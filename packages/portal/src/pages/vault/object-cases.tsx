@@ -65,7 +65,7 @@ export function ObjectCases({ context, object, onDone }: ObjectCasesProps): VNod
         ))}
       </ul>
       {error && <FailureAlert words={context.words} error={error} />}
-      {context.hasGlobalPermission("object:classify") && (
+      {context.hasGlobalPermission("object:classify") && !object.paper?.isWithheld && (
         <form class="use" onSubmit={submit}>
           <TextField
             id="case"

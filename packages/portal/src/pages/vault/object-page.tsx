@@ -77,7 +77,9 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
       {object !== undefined && (
         <>
           <RegistrationWarning words={words} object={object} />
-          {object.state === "whole" && <AccessSection context={context} object={object} onAccessed={onCustodyEvent} />}
+          {object.state === "whole" && (
+            <AccessSection context={context} object={object} onAccessed={onCustodyEvent} onWithdrawn={reload} />
+          )}
           {object.state === "whole" && mayRedact(context, object) && (
             <RedactedElsewhere context={context} object={object} onDone={reload} />
           )}

@@ -56,7 +56,7 @@ export function RetentionBanner({ words, object, erasure }: RetentionBannerProps
       <Icon name={icons[retention]} size={32} />
       <div>
         <h2 id="retention">{words[retention]}</h2>
-        {retention === "whole" && <p>{object.paper ? words.paperText : words.wholeText}</p>}
+        {retention === "whole" && <p>{describeStored(object, words)}</p>}
         {retention === "inCase" && <p>{words.inCaseText}</p>}
         {retention === "approved" && (
           <p>
@@ -95,6 +95,12 @@ export function RetentionBanner({ words, object, erasure }: RetentionBannerProps
       </div>
     </section>
   );
+}
+
+function describeStored({ paper }: VaultObject, words: Words): string {
+  if (paper === undefined) return words.wholeText;
+  if (paper.isWithheld) return words.withheldPaperText;
+  return paper.records.length > 0 ? words.paperText : words.unrecordedText;
 }
 
 function RetentionDeadline({

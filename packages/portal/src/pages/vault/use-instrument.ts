@@ -21,7 +21,10 @@ const answerSchema = v.object({
 /** Undefined until it is loaded, and for any other object. */
 export function useInstrument(context: VaultContext, object: VaultObject | undefined): Instrument | undefined {
   const { language } = useShell();
-  const id = object && isScan(object) && context.hasGlobalPermission("object:read") ? object.id : undefined;
+  const id =
+    object && isScan(object) && !object.paper?.isWithheld && context.hasGlobalPermission("object:read")
+      ? object.id
+      : undefined;
   return useRemote(async () => {
     if (id === undefined) return undefined;
     const response = await requestNotary(`/v1/objects/${id}/instrument?language=${language}`, {});

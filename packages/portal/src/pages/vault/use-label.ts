@@ -3,9 +3,9 @@ import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import { useRemote } from "../../use-remote.ts";
 import type { VaultContext } from "./vault-context.ts";
 
-/** Undefined until the label has loaded, and for an erased object. */
+/** Undefined until the label has loaded, and for an erased object or a withheld paper. */
 export function useLabel({ vault }: VaultContext, object: VaultObject | undefined): ObjectLabel | undefined {
-  const id = object?.state === "whole" ? object.id : undefined;
+  const id = object?.state === "whole" && !object.paper?.isWithheld ? object.id : undefined;
   return useRemote(async () => (id === undefined ? undefined : vault.label(id)), `${id}`).value;
 }
 

@@ -87,6 +87,7 @@ export const words = {
       received: "Receipt confirmed",
       withdrawn: "Withdrawn",
       expired: "Expired",
+      stopped: "Stopped: a register no longer releases one of its papers, so the link does not work",
       interrupted: "Interrupted: disclose it again",
     },
   },

@@ -4,6 +4,8 @@ export const storedFile = {
   instrument: "Recorded as",
   paperOf: "Belongs to",
   erasedByRegistrar: "This paper belongs to a register. A custodian who is also its registrar can erase it here.",
+  withheld: "Its register does not show you this paper. You can see what keeps it, and a custodian can end that.",
+  documentOf: (number: string): string => `Document of ${number}`,
   applicationDocument: "Document of an application",
   databaseScan: (guard: string): string => `Scan of the database “${guard}”`,
   kinds: {

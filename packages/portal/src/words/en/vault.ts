@@ -106,6 +106,9 @@ export const words = {
     retained: "Retention period",
     erased: "Erased",
     paperText: "This paper belongs to a register, and is kept as long as its record. It never comes up for disposal.",
+    unrecordedText:
+      "This paper was stored for a register, but no record has it. It stays until a custodian who is also a registrar erases it.",
+    withheldPaperText: "No hold or case keeps this paper. It never comes up for disposal.",
     wholeText: "The content is stored, encrypted. There is no legal hold and no retention period.",
     inCase: "In an open case",
     keptByRedactedCopy: "While a hold, an open case or a disclosure keeps a redacted copy, it keeps this original too.",
@@ -396,6 +399,7 @@ export const words = {
     },
     confirm: {
       parts: "Erased with it",
+      paperReleases: "Its redacted copies are erased with it:",
       releases: "Its redacted copies are not erased with it. If the order covers them, erase each one too:",
       title: "Erase permanently?",
       text: "Nobody can restore it: neither the agency nor its IT staff.",

@@ -90,6 +90,7 @@ export const words: typeof en = {
       received: "Recepción confirmada",
       withdrawn: "Retirada",
       expired: "Vencida",
+      stopped: "Detenida: un registro ya no facilita uno de sus documentos, por lo que el enlace no funciona",
       interrupted: "Interrumpida: entréguela de nuevo",
     },
   },

@@ -7,6 +7,8 @@ export const storedFile: typeof en = {
   paperOf: "Pertenece a",
   erasedByRegistrar:
     "Este documento pertenece a un registro. Un custodio que también sea su registrador puede borrarlo aquí.",
+  withheld: "Su registro no le muestra este documento. Puede ver qué lo retiene, y un custodio puede ponerle fin.",
+  documentOf: (number) => `Documento de ${number}`,
   applicationDocument: "Documento de una solicitud",
   databaseScan: (guard) => `Revisión de la base de datos “${guard}”`,
   kinds: {

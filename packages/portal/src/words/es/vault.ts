@@ -109,6 +109,9 @@ export const words: typeof en = {
     erased: "Borrado",
     paperText:
       "Este documento pertenece a un registro y se conserva tanto como su inscripción. Nunca se propone para eliminación.",
+    unrecordedText:
+      "Este documento se guardó para un registro, pero ninguna inscripción lo tiene. Se conserva hasta que lo borre un custodio que también sea registrador.",
+    withheldPaperText: "Ninguna orden ni caso retiene este documento. Nunca se propone para eliminación.",
     wholeText: "El contenido se guarda cifrado. Ninguna orden lo retiene y no corre ningún plazo de conservación.",
     inCase: "En un caso abierto",
     keptByRedactedCopy:
@@ -410,6 +413,7 @@ export const words: typeof en = {
     },
     confirm: {
       parts: "Se borran con él",
+      paperReleases: "Sus copias con partes ocultas se borran con él:",
       releases: "Sus copias con partes ocultas no se borran con él. Si la orden las abarca, borre también cada una:",
       title: "¿Borrar para siempre?",
       text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el sistema.",

@@ -64,10 +64,15 @@ function DisclosureItem({ disclosure, onWithdrawn }: { readonly disclosure: Disc
         {disclosure.case !== undefined && <bdi>{words.case(disclosure.case)} </bdi>}
         <bdi>{purpose}</bdi>: {words.summary(exhibits.length, disclosure.sender)} <Time at={madeAt} />
       </p>
-      {["packing", "unsent", "delivered", "received"].includes(state) && (
+      {["packing", "unsent", "delivered", "received", "stopped"].includes(state) && (
         <>
           <p>
-            {words.openUntil} <Time at={expiresAt} />. {isConfirming && words.withdrawWarning}
+            {state !== "stopped" && (
+              <>
+                {words.openUntil} <Time at={expiresAt} />.{" "}
+              </>
+            )}
+            {isConfirming && words.withdrawWarning}
           </p>
           <Button
             variant={isConfirming ? "secondary" : "outline"}

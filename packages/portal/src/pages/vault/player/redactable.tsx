@@ -16,8 +16,8 @@ interface RedactableProps<Editor> {
   readonly children: ComponentChildren;
 }
 
-export const mayRedact = (context: VaultContext, { subject }: VaultObject): boolean =>
-  context.hasPermission("object:export") && !isRedactedCopyName(subject);
+export const mayRedact = (context: VaultContext, { subject, paper }: VaultObject): boolean =>
+  context.hasPermission("object:export") && !isRedactedCopyName(subject) && !paper?.isWithheld;
 
 export function Redactable<Editor>({
   context,
