@@ -1,31 +1,43 @@
 // Crosses each owner and state of a stored file with each role, and with each route and job that reads or deletes one.
 
 import assert from "node:assert/strict";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type CheckItem, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { acceptLink } from "../../test-kit/access/staff.ts";
-import { findingsOf } from "../../test-kit/backup.ts";
+import { confirmRestore, findingsOf, startCopy } from "../../test-kit/backup.ts";
 import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
 import { randomContent } from "../../test-kit/http/vault.ts";
 import { startMailServer } from "../../test-kit/mail.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { passOf } from "../../test-kit/register.ts";
 import { vitalOfficeAt } from "../../test-kit/registers/vital.ts";
-import { fileRequests, otherFileRoutes, readFileRoutePolicies } from "../../test-kit/vault/file-routes.ts";
-import { ownedPapersRegisters, type PaperState, storeOwnedPapers } from "../../test-kit/vault/owned-papers.ts";
+import { fileRequests, inRegister, otherFileRoutes, readFileRoutePolicies } from "../../test-kit/vault/file-routes.ts";
+import {
+  ownedPapersRegisters,
+  type PaperState,
+  redactPaper,
+  storeOwnedPapers,
+} from "../../test-kit/vault/owned-papers.ts";
+import { listRegisterRequests } from "../../test-kit/vault/register-requests.ts";
 import { can, type Permission, type Role } from "../access/roles.ts";
 import type { ExportPart } from "../features/export/export-page.ts";
+import { backUp } from "./backup/backup.ts";
+import { restore } from "./backup/restore.ts";
+import { repair } from "./repair/repair.ts";
 
-type FileName = PaperState | "exhibit";
+type FileName = PaperState | "exhibit" | "copy" | "copyProof";
 
 const open: readonly FileName[] = ["exhibit", "open"];
-const atCounter: readonly FileName[] = [...open, "withheld", "shielded", "unrecorded"];
+/** The copy is a redacted one of the shielded scan. */
+const atCounter: readonly FileName[] = [...open, "withheld", "shielded", "unrecorded", "copy", "copyProof"];
+const forStaff: readonly FileName[] = [...atCounter, "order", "sealed"];
 /** The expunged order's paper is under a hold. */
-const forStaff: readonly FileName[] = [...atCounter, "order", "sealed", "expunged"];
-const all: readonly FileName[] = [...forStaff, "adopted"];
+const all: readonly FileName[] = [...forStaff, "expunged", "adopted"];
 
-/** What each account reaches, by the routes that its roles permit. `keeps`: by those that hold, erase or show custody. */
+/** What each account reaches, by the routes that its roles permit. `keeps`: by those that show no content. */
 const accounts: Readonly<Record<string, { reads: readonly FileName[]; keeps?: readonly FileName[] }>> = {
   reader: { reads: open },
   "reader:7": { reads: open },
@@ -36,10 +48,27 @@ const accounts: Readonly<Record<string, { reads: readonly FileName[]; keeps?: re
   "administrator creator device issuer registrar": { reads: [] },
 };
 
+const recorded: readonly FileName[] = ["open", "withheld", "shielded"];
+/** What the registers' own routes serve. A shielded scan's public form has its black areas. */
+const servedByRegister: Readonly<Record<string, { public?: readonly FileName[]; staff: readonly FileName[] }>> = {
+  "GET applications/:application/documents": { staff: ["order", "sealed"] },
+  "GET applications/:application/documents/:sha256": { staff: ["order", "sealed"] },
+  "POST records/:number/certified-copy": { public: ["open", "shielded"], staff: ["open", "shielded"] },
+  "POST records/:number/order-copy": { staff: ["order", "sealed"] },
+  "POST records/:number/stamped-copy": { staff: recorded },
+  "GET records/:number/pages/:page": { public: ["open", "shielded"], staff: ["open", "shielded"] },
+  "GET records/:number/scans-and-bills": { staff: recorded },
+  "GET scans/:scan/pages/:page": { staff: [...recorded, "unrecorded"] },
+};
+
 const policies = readFileRoutePolicies();
 
 test("every route that reaches a stored file is listed", () => {
-  const listed = [...Object.keys(fileRequests), ...Object.values(otherFileRoutes).flat()];
+  const listed = [
+    ...Object.keys(fileRequests),
+    ...Object.keys(servedByRegister).map(inRegister),
+    ...Object.values(otherFileRoutes).flat(),
+  ];
   assert.deepEqual(listed.sort(), [...policies.keys()].sort());
 });
 
@@ -57,10 +86,22 @@ test("a stored file obeys its owner", async (t) => {
   const vault = createVaultClient({ url, token: server.token });
   assert.equal((await ask("POST", "/v1/record-classes", { body: { name: "general", retention: 86_400 } })).status, 200);
   const keep = (id: string) => vault.hold(id, "suit 7", "a suit").then(() => vault.addCase(id, "7"));
-  const { ids: paperIds, people, court } = await storeOwnedPapers(server, keep);
+  const registerRequests = new Map<string, Map<string, string>>();
+  const {
+    ids: paperIds,
+    people,
+    court,
+  } = await storeOwnedPapers(server, async (id) => {
+    await keep(id);
+    registerRequests.set(id, await listRegisterRequests(server, id, Object.keys(servedByRegister)));
+  });
+  const copy = await redactPaper(server, paperIds.shielded);
+  await keep(copy);
   // Its signer has given it a scan's subject.
   const ids = {
     ...paperIds,
+    copy,
+    copyProof: (await vault.object(copy)).parts?.[0]?.id ?? assert.fail(),
     exhibit: (await server.store(randomContent(50), { subject: `scan ${"a".repeat(64)}` })).id,
   };
   await keep(ids.exhibit);
@@ -83,6 +124,28 @@ test("a stored file obeys its owner", async (t) => {
       member.fetch(url + path, { method, ...(body && { headers, body: JSON.stringify(body) }) });
   }
 
+  async function checkRegisterRoutes(account: string, askAs: typeof ask): Promise<void> {
+    const served: Record<string, FileName[]> = {};
+    const expected: Record<string, readonly FileName[]> = {};
+    for (const [route, names] of Object.entries(servedByRegister)) {
+      const [method = ""] = route.split(" ");
+      const isStaff =
+        account.endsWith("registrar") ||
+        (account === "auditor" && route.includes("documents")) ||
+        (account.endsWith(":instruments") && names.staff.includes("open"));
+      expected[route] = isStaff ? names.staff : (names.public ?? []);
+      served[route] = [];
+      for (const name of all) {
+        const address = registerRequests.get(ids[name])?.get(route);
+        if (address === undefined) continue;
+        const response = await askAs(method, address, method === "POST" ? { body: {} } : {});
+        const text = await response.text();
+        if (response.ok && (!route.endsWith("documents") || text.includes("readable"))) served[route].push(name);
+      }
+    }
+    assert.deepEqual(served, expected);
+  }
+
   for (const [account, { reads, keeps = reads }] of Object.entries(accounts))
     await t.test(`as ${account}`, async () => {
       const askAs = await signIn(account);
@@ -102,15 +165,16 @@ test("a stored file obeys its owner", async (t) => {
         const [permission = "", byCase] = policies.get(route)?.split(", ") ?? [];
         const isPermitted =
           can({ roles }, permission as Permission) && (account !== "reader:7" || byCase !== undefined);
-        const expected = /\/(hold|release|erase|disposal|custody)$/.test(route) ? keeps : reads;
+        const expected = /\/(:ref|cases|hold|release|erase|disposal|custody)$/.test(route) ? keeps : reads;
         const reached = all.filter((_, index) => answers[index] !== unknownAnswer);
         assert.deepEqual(reached, isPermitted ? expected : [], `${route}: ${reached}; unknown: ${unknownAnswer}`);
       }
       for (const query of ["", "case=7"]) assert.deepEqual(await find(query, askAs), reads);
       assert.deepEqual(
-        await find("text=pdf", askAs),
-        reads.filter((name) => !atCounter.includes(name)),
+        (await find("text=pdf", askAs)).filter((name) => name !== "shielded"), // its copy names it
+        reads.filter((name) => /copy|order|sealed/.test(name)),
       );
+      await checkRegisterRoutes(account, askAs);
     });
 
   await t.test(
@@ -139,7 +203,7 @@ test("a stored file obeys its owner", async (t) => {
       assert.match(plain, /were left out/);
       const headers = { "x-attestry-pass": await passOf(server, people.judge) };
       const opened = await readExport(headers);
-      assert.deepEqual(namesIn(opened), all);
+      assert.deepEqual(namesIn(opened), [...forStaff, "adopted"]);
       assert.match(opened, /Zelda Quist/);
       const download = await ask("POST", `/v1/objects/${ids.adopted}/export`, { headers, body: { purpose: "export" } });
       assert.match(await download.text(), /Decree/);
@@ -168,7 +232,7 @@ test("a stored file obeys its owner", async (t) => {
         .map(({ result, code, about, names }) => ({ result, code, about, names }));
     const failure = { result: "fail", about: "court-orders/PO-3", names: [ids.expunged] };
     assert.deepEqual(await readCheck(), [{ ...failure, code: "erasure-held" }]);
-    for (const name of all) await vault.release(ids[name], "suit 7", "settled");
+    for (const name of all.filter((name) => name !== "copyProof")) await vault.release(ids[name], "suit 7", "settled");
     assert.deepEqual(await readCheck(), [{ ...failure, code: "erasure-in-case" }]);
     await vault.setCase("7", { isOpen: false });
     assert.deepEqual(await readCheck(), []);
@@ -222,6 +286,30 @@ test("a stored file obeys its owner", async (t) => {
     const copy = await server.store(bytes, { recordClass: "scratch" });
     assert.equal((await createVaultClient(custodian).erase(copy.hash, "order 2", "ordered")).id, copy.id);
     assert.equal((await vault.object(ids.sealed)).state, "whole");
+  });
+
+  await t.test("a backup has the closed papers, and neither a repair nor a restore opens one", async (t) => {
+    const [location, restored] = [join(temporaryFolder(t), "backup"), join(temporaryFolder(t), "notary")];
+    async function listWhole(url: string): Promise<FileName[][]> {
+      return Array.fromAsync([custodian.token, server.token], async (token) =>
+        namesIn(JSON.stringify(await createVaultClient({ url, token }).find({ state: "whole" }))),
+      );
+    }
+    const expected = [[], forStaff.filter((name) => !open.includes(name))];
+    await backUp({ data, location });
+    await server.close();
+    {
+      using db = new DatabaseSync(join(data, "vault.db"));
+      db.prepare("UPDATE vault_object SET subject = 'memo' WHERE id IN (?, ?)").run(ids.sealed, ids.copy);
+    }
+    assert.ok((await repair({ data })).ok);
+    await restore({ location, data: restored });
+    for (const folder of [data, restored]) {
+      const notary = await startCopy(t, { data: folder, clock: () => Date.now() + time.aheadMs });
+      if (folder === restored) await confirmRestore(notary);
+      assert.deepEqual(await listWhole(notary.url), expected);
+      assert.match(Buffer.from(await notary.read(ids.copy)).toString(), /^%PDF/);
+    }
   });
 
   assert.deepEqual(await findingsOf({ data }), []);

@@ -48,7 +48,7 @@ export const fileRequests: Readonly<Record<string, RequestFor>> = {
   "POST /v1/disclosures": (id) => ({ body: { ...scopeOf(id), key: randomUUID(), purpose, recipient: "Roe", days: 1 } }),
 };
 
-const inRegister = (route: string): string => route.replace(" ", " /v1/registers/:register/");
+export const inRegister = (route: string): string => route.replace(" ", " /v1/registers/:register/");
 
 export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
   "has a case of its own in the test": [
@@ -56,11 +56,6 @@ export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
     ...["GET /v1/disclosures", "POST /v1/disclosures/:id/withdrawal"],
     ...["GET /receive/:id/contents", "GET /receive/:id/package.zip", inRegister("POST records/:number/erasures")],
   ],
-  "is the register's own way to a paper, through its view": [
-    ...["GET applications/:application/documents", "GET applications/:application/documents/:sha256"],
-    ...["POST records/:number/certified-copy", "POST records/:number/order-copy", "POST records/:number/stamped-copy"],
-    ...["GET records/:number/pages/:page", "GET records/:number/scans-and-bills", "GET scans/:scan/pages/:page"],
-  ].map(inRegister),
   "only adds a file": [
     ...["PUT /v1/objects/:hash", "POST /v1/uploads", "POST /v1/uploads/:id/commit", "POST /v1/uploads/:id/label"],
     ...["DELETE", "GET", "HEAD", "PATCH"].map((method) => `${method} /v1/uploads/:id`),
