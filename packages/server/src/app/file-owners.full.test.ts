@@ -252,7 +252,7 @@ test("a stored file obeys its owner", async (t) => {
     await vault.approveDisposal(ids.exhibit, "schedule");
     time.aheadMs += 8 * 86_400_000;
     await ask("POST", "/v1/vault/sweep");
-    assert.deepEqual(await find("state=erased"), ["exhibit", "expunged"]);
+    assert.deepEqual(await find("state=erased"), ["exhibit"]);
   });
 
   await t.test(

@@ -1,15 +1,18 @@
 /** The registers' part of an export: a file for each record, and its rows in the tables. */
+
 import { encodeBase64, encodeHex } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Notary } from "../../notary/notary.ts";
 import type { ArchivedRecord, Attachment, RegisterDescription } from "../registers/register-archive.ts";
+import type { Requester } from "../vault/papers/paper-owner.ts";
 import type { Vault } from "../vault/vault.ts";
 import { type ExportPage, type Row, type TableName, toSafeName } from "./export-page.ts";
 import { isDamage, locateStoredFile } from "./export-stored-files.ts";
 
 interface RecordDeps {
   readonly vault?: Vault | undefined;
+  readonly requester: Requester;
   readonly notary: Pick<Notary, "proofFile">;
 }
 
@@ -39,7 +42,9 @@ export async function addRecord(page: ExportPage, deps: RecordDeps, archived: Ar
   const name = toSafeName(number, 16);
   const path = `${folderOf(register)}/records/${name.slice(-2)}/${name}.json`;
   const proofOf = async (index: number): Promise<string> => encodeBase64(await deps.notary.proofFile(index));
-  const images = await Array.fromAsync(attachments, (attachment) => describeImage(deps.vault, attachment));
+  const images = (await Array.fromAsync(attachments, (attachment) => describeImage(deps, attachment))).filter(
+    (image) => image !== undefined,
+  );
   page.addJson(path, {
     closed,
     record,
@@ -88,12 +93,18 @@ interface Image extends Omit<Attachment, "ref"> {
   readonly file?: string;
 }
 
-async function describeImage(vault: Vault | undefined, { ref, ...attachment }: Attachment): Promise<Image> {
+/** Undefined for a document that the export leaves out, and reports with the stored files. */
+async function describeImage(
+  { vault, requester }: RecordDeps,
+  { ref, ...attachment }: Attachment,
+): Promise<Image | undefined> {
   const unreadable: Image = { ...attachment, isPublic: false, state: "unreadable" };
   if (vault === undefined || ref === undefined) return unreadable;
-  const describe = async (): Promise<Image> => {
+  const describe = async (): Promise<Image | undefined> => {
     const object = await vault.readObject(ref);
     if (object.state === "erased") return { ...attachment, isPublic: false, state: "erased", id: object.id };
+    if (attachment.kind === "document" && !(await vault.papers.allows(requester, "object:export", object)))
+      return undefined;
     return { ...attachment, state: "whole", id: object.id, file: (await locateStoredFile(vault, object)).path };
   };
   return describe().catch(fallbackIf(isDamage, unreadable));

@@ -16,7 +16,7 @@ export interface DisclosedPapers {
   checkDisclosure(disclosure: Disclosure): Promise<void>;
 }
 
-export function createDisclosedPapers({ vault, access }: DisclosureDeps, archiveStore: ArchiveStore): DisclosedPapers {
+export function createDisclosedPapers({ vault, notary }: DisclosureDeps, archiveStore: ArchiveStore): DisclosedPapers {
   // A player asks for many ranges of a package, and an exhibit never becomes a paper.
   const knownExhibits = createBoundedCache<true>(20_000);
 
@@ -44,7 +44,7 @@ export function createDisclosedPapers({ vault, access }: DisclosureDeps, archive
 
   return {
     async decide(sender, ids) {
-      const { log } = access.notaryIssuer.notaryState;
+      const log = notary.state;
       await log.refresh();
       const closedIds: string[] = [];
       const decision = { logSize: await log.read(() => log.coveredSize()), closedIds };
@@ -61,9 +61,9 @@ export function createDisclosedPapers({ vault, access }: DisclosureDeps, archive
         files.flatMap(({ object }) => object ?? []),
         async () => decision,
       ),
-    checkDisclosure: ({ id, exhibits }) =>
+    checkDisclosure: ({ id, objects }) =>
       check(
-        exhibits.split(" "),
+        objects.split(" "),
         async (objectId) => (await archiveStore.get("disclosure", id))?.decision ?? readEarlierDecision(id, objectId),
       ),
   };

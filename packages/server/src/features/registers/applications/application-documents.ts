@@ -232,6 +232,12 @@ export function createDocumentLister(vault: DocumentVault, application: Register
     );
 }
 
+/** The document as it is listed for somebody who may not read it. An erased one stays as it is. */
+export function withhold(document: ApplicationDocument): ApplicationDocument {
+  const { object: _object, name: _name, ...summary } = document;
+  return document.state === "readable" ? { ...summary, state: "withheld" } : document;
+}
+
 /**
  * Reads a document from the vault, which records the access as a custody event.
  * @throws POLICY_ERASED, FATAL_CORRUPT

@@ -285,7 +285,7 @@ test("a legal hold keeps an expunged order's document, which is erased at the ne
     () => readDocument(admin, vacating),
     (document) => document?.state === "erased",
   );
-  assert.equal((await readDocument(admin, entering))?.state, "readable");
+  assert.equal((await readDocument(admin, entering))?.state, "withheld");
   await vault.release(...hold);
   await server.close();
   const restarted = countyAt(await startTestServer(t, { ...options, data: server.data }));

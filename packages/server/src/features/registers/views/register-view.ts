@@ -18,7 +18,7 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
-import { canHideRecords, hasCounterSteps } from "@attestry/core/internal/register";
+import { canHideRecords, hasCounterSteps, isExpunged } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -30,6 +30,7 @@ import {
 } from "@attestry/core/register";
 import type { ApplicationOutcome } from "../applications/advance-application.ts";
 import type { ListDocuments } from "../applications/application-documents.ts";
+import { withhold } from "../applications/application-documents.ts";
 import { createDescriber, describeOutcome } from "../applications/describe-application.ts";
 import { orderNotFoundError, readOrder } from "../applications/orders/court-orders.ts";
 import { isConfidentialOrder, readPublicGrants } from "../records/audience/confidential.ts";
@@ -321,9 +322,11 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     },
     async showDocuments(application, listDocuments) {
       const relation = await findViewerRelation(application);
-      return (
-        relation && markAsShown(await listDocuments((note) => documentAccessOf(rules, application, relation, note)))
-      );
+      if (relation === undefined) return undefined;
+      const documents = await listDocuments((note) => documentAccessOf(rules, application, relation, note));
+      const isAnyReadable = documents.some(({ state }) => state === "readable");
+      const record = isAnyReadable ? await reader.readRecord(register, application.record) : undefined;
+      return markAsShown(record !== undefined && isExpunged(rules, record) ? documents.map(withhold) : documents);
     },
     showOutcome: async (outcome, sentKind) =>
       markAsShown(await toVisibleOutcome(outcome, describeOutcome(context, rules, outcome), sentKind)),
