@@ -53,10 +53,10 @@ const recorded: readonly FileName[] = ["open", "withheld", "shielded"];
 const servedByRegister: Readonly<Record<string, { public?: readonly FileName[]; staff: readonly FileName[] }>> = {
   "GET applications/:application/documents": { staff: ["order", "sealed"] },
   "GET applications/:application/documents/:sha256": { staff: ["order", "sealed"] },
-  "POST records/:number/certified-copy": { public: ["open", "shielded"], staff: ["open", "shielded"] },
+  "POST records/:number/certified-copy": { public: ["open", "shielded"], staff: recorded },
   "POST records/:number/order-copy": { staff: ["order", "sealed"] },
   "POST records/:number/stamped-copy": { staff: recorded },
-  "GET records/:number/pages/:page": { public: ["open", "shielded"], staff: ["open", "shielded"] },
+  "GET records/:number/pages/:page": { public: ["open", "shielded"], staff: recorded },
   "GET records/:number/scans-and-bills": { staff: recorded },
   "GET scans/:scan/pages/:page": { staff: [...recorded, "unrecorded"] },
 };
@@ -210,12 +210,29 @@ test("a stored file obeys its owner", async (t) => {
     },
   );
 
+  await t.test("a backup has every paper, and neither a restore nor a repair opens one", async (t) => {
+    const [location, restored] = [join(temporaryFolder(t), "backup"), join(temporaryFolder(t), "notary")];
+    await backUp({ data, location });
+    await restore({ location, data: restored });
+    {
+      using db = new DatabaseSync(join(restored, "vault.db"));
+      db.prepare("UPDATE vault_object SET subject = 'memo' WHERE id IN (?, ?)").run(ids.sealed, ids.copy);
+    }
+    assert.ok((await repair({ data: restored })).ok);
+    assert.deepEqual(await findingsOf({ data: restored }), []);
+    const notary = await startCopy(t, { data: restored });
+    await confirmRestore(notary);
+    const vaultAs = (token: string) => createVaultClient({ url: notary.url, token });
+    assert.deepEqual(namesIn(JSON.stringify(await vaultAs(custodian.token).find({}))), open);
+    assert.deepEqual(namesIn(JSON.stringify(await vaultAs(notary.token).find({}))), forStaff);
+    for (const name of all) assert.equal((await vaultAs(notary.token).object(ids[name])).state, "whole");
+  });
+
   await t.test("a disclosure stops serving an order that is sealed afterwards, and can be withdrawn", async () => {
     await server.sender.disclose(wishFor([ids.order], "roe@example.org"));
     const counsel = holderOf(url, await linkMailedTo(mail, "roe@example.org"));
     await enterByCode(mail, counsel);
     assert.match(await (await counsel.download()).text(), /%PDF/);
-    time.aheadMs += 2000;
     await court.take("PO-1", "seal-record", { change: [{ verb: "add", kind: "seal" }] });
     assert.equal((await counsel.download()).status, 403);
     await assert.rejects(counsel.readContents(), { code: "POLICY_FORBIDDEN" });
@@ -286,30 +303,6 @@ test("a stored file obeys its owner", async (t) => {
     const copy = await server.store(bytes, { recordClass: "scratch" });
     assert.equal((await createVaultClient(custodian).erase(copy.hash, "order 2", "ordered")).id, copy.id);
     assert.equal((await vault.object(ids.sealed)).state, "whole");
-  });
-
-  await t.test("a backup has the closed papers, and neither a repair nor a restore opens one", async (t) => {
-    const [location, restored] = [join(temporaryFolder(t), "backup"), join(temporaryFolder(t), "notary")];
-    async function listWhole(url: string): Promise<FileName[][]> {
-      return Array.fromAsync([custodian.token, server.token], async (token) =>
-        namesIn(JSON.stringify(await createVaultClient({ url, token }).find({ state: "whole" }))),
-      );
-    }
-    const expected = [[], forStaff.filter((name) => !open.includes(name))];
-    await backUp({ data, location });
-    await server.close();
-    {
-      using db = new DatabaseSync(join(data, "vault.db"));
-      db.prepare("UPDATE vault_object SET subject = 'memo' WHERE id IN (?, ?)").run(ids.sealed, ids.copy);
-    }
-    assert.ok((await repair({ data })).ok);
-    await restore({ location, data: restored });
-    for (const folder of [data, restored]) {
-      const notary = await startCopy(t, { data: folder, clock: () => Date.now() + time.aheadMs });
-      if (folder === restored) await confirmRestore(notary);
-      assert.deepEqual(await listWhole(notary.url), expected);
-      assert.match(Buffer.from(await notary.read(ids.copy)).toString(), /^%PDF/);
-    }
   });
 
   assert.deepEqual(await findingsOf({ data }), []);

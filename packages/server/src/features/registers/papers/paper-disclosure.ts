@@ -1,5 +1,6 @@
 /** Staff may hand a closed paper over. But their decision does not cover what happens to its record afterwards. */
-import type { RecordState } from "@attestry/core/register";
+import { hasPublicCopies, isSealed } from "@attestry/core/internal/register";
+import type { RecordState, Rules } from "@attestry/core/register";
 import type { DisclosureDecision, Paper } from "../../vault/papers/paper-owner.ts";
 import { confidentialityOf } from "../records/audience/confidential.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
@@ -33,7 +34,10 @@ async function isCovered(
   if ((await reader.listErasures(register, number)).some(({ entryIndex }) => entryIndex >= logSize)) return false;
   if (closedIds !== undefined) return closedIds.includes(paper.originalId);
   // Later rules, or the office's own profile, may be what closed it.
-  if ((ruleBook.current(register).entryIndex ?? logSize) >= logSize) return false;
+  const effectOf = (rules: Rules): string =>
+    [hasPublicCopies(rules), isSealed(rules, record), rules.visibility.confidentialBy].join();
+  const earlier = ruleBook.history(register).findLast(({ entryIndex = logSize }) => entryIndex < logSize);
+  if (earlier === undefined || effectOf(earlier.rules) !== effectOf(ruleBook.current(register).rules)) return false;
   return (await readAccess(context, record)) === "public" || (await profiles.read(register)).version === 0;
 }
 
