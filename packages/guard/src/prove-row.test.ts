@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, before, describe, test } from "node:test";
+import { before, describe, test } from "node:test";
 import { decodeBase64Url, encodeHex } from "@attestry/core";
 import { readRowProof } from "@attestry/core/row";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
 import { createSampleGuard, deeds, editState, type SampleGuard } from "../test-kit/sample-guard.ts";
 import { proveRow, type RowProofRequest } from "./prove-row.ts";
 
@@ -21,7 +22,7 @@ const ada = { id: "1", owner: "Ada Quill", price: "100" };
 
 describe("a guard that keeps no values", () => {
   let guard: SampleGuard;
-  const scope = { after };
+  const scope = createSuiteScope();
   before(async () => {
     const schema = `${deeds} INSERT INTO deeds VALUES (3, NULL, 300), (4, 'Gone Soon', 400);
       CREATE TABLE lots (block TEXT, lot TEXT, "size, net" TEXT, PRIMARY KEY (block, lot));
@@ -82,7 +83,7 @@ describe("a guard that keeps no values", () => {
 
 describe("a guard that keeps values", () => {
   let guard: SampleGuard;
-  const scope = { after };
+  const scope = createSuiteScope();
   before(async () => {
     guard = await createSampleGuard(scope, { keep: true });
     await guard.scan();

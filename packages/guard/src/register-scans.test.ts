@@ -1,15 +1,16 @@
 import assert from "node:assert/strict";
-import { after, before, describe, type TestContext, test } from "node:test";
+import { before, describe, type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import { hashDocument } from "@attestry/core/row";
+import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
 import { createSampleGuard, editState, type SampleGuard } from "../test-kit/sample-guard.ts";
 import { findNewestLoggedHash, readLoggedScan, registerScans, signScan } from "./register-scans.ts";
 import { readScan } from "./state/stored-scans.ts";
 
 describe("a guard with three scans", () => {
   let guard: SampleGuard;
-  const scope = { after };
+  const scope = createSuiteScope();
   before(async () => {
     guard = await createSampleGuard(scope);
     for (let scans = 0; scans < 3; scans++) await guard.scan();

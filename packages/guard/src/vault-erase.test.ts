@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { after, before, describe, type TestContext, test } from "node:test";
+import { before, describe, type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
+import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
 import { createSampleGuard, deeds, editState, holdLock, type SampleGuard } from "../test-kit/sample-guard.ts";
 import { eraseRow, proveRow } from "./prove-row.ts";
 import { cellSaltOf, toBufferView } from "./state/cells.ts";
@@ -46,7 +47,7 @@ async function createDeletedRow(t: TestContext, options: Parameters<typeof creat
 
 describe("an erasure that is not carried out", () => {
   let guard: SampleGuard;
-  const scope = { after };
+  const scope = createSuiteScope();
   before(async () => {
     guard = await createHistory(scope);
   });

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
-import { after, before, describe, test } from "node:test";
+import { before, describe, test } from "node:test";
 import { AttestryError, decodeUtf8, encodeUtf8 } from "@attestry/core";
+import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
 import { createSampleGuard, deeds, type SampleGuard } from "../test-kit/sample-guard.ts";
 import { moveToVault, readStoredValues } from "./vaulted-values.ts";
 
@@ -14,7 +15,7 @@ const keptValues = ({ state }: SampleGuard): string[] =>
 
 describe("a value that is no longer current", () => {
   let guard: SampleGuard;
-  const scope = { after };
+  const scope = createSuiteScope();
   before(async () => {
     guard = await createSampleGuard(scope, withVault, `CREATE TABLE agents (name TEXT PRIMARY KEY); ${deeds}`);
     await guard.scan();
