@@ -126,9 +126,10 @@ const briefRowNames = ["signed by", "record", "existed by", "ledger", "original 
 const summarizedCheckNames = ["later", "anchors", "time_stamps"];
 
 function formatBriefLines(headline: string, report: FileReport): string[] {
-  const particulars = sanitize(describeParticulars(report));
-  // Why a paper has ended stays in its first line, as for a negative verdict.
-  const separator = ["ended", "disputed"].includes(report.standing.state) ? " " : "\n  ";
+  const { issuerText, rest } = describeParticulars(report);
+  // The first line names the agency, and says why a paper has ended, as for a negative verdict.
+  const hasEnded = ["ended", "disputed"].includes(report.standing.state);
+  const firstLine = `${headline} ${sanitize(hasEnded ? issuerText + rest : issuerText)}`.trimEnd();
   const rows = detailRowsOf(report).filter(([name]) => briefRowNames.includes(name));
   if (report.vouchedBy !== undefined) rows.push(["who else", describeOtherParties(report.vouchedBy, report)]);
   // An anchor that gave the verdict its time is worth keeping in the proof.
@@ -137,7 +138,8 @@ function formatBriefLines(headline: string, report: FileReport): string[] {
     ({ name, status }) => status !== "pass" && !summarizedCheckNames.includes(name),
   );
   return [
-    particulars === "" ? headline : headline + separator + particulars,
+    firstLine,
+    ...(hasEnded || rest === "" ? [] : [`  ${sanitize(rest)}`]),
     ...rows.map(formatDetailRow),
     ...openChecks.map(({ detail }) => formatDetailRow(["left open", detail])),
   ];

@@ -75,7 +75,7 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
 
   await t.test("the command's headline, and its exit code with and without --in-force", async () => {
     for (const [name, label, plainCode, inForceCode] of [
-      ["open-mortgage-copy.pdf", /^✓ \S+ verified\./, 0, 0],
+      ["open-mortgage-copy.pdf", /^✓ \S+ verified\. It is in force.*copy of instrument/, 0, 0],
       ["released-mortgage-copy.pdf", /^✗ \S+ genuine, but RELEASED\. .* recorded as \d{4}-\d+/, 0, 1],
       ["permit-signed-before-copy.pdf", /^! \S+ genuine, but DISPUTED\. .*"issued in error"/, 0, 1],
       ["struck-lien-scan.pdf", /^✗ \S+ VOID\. .*court order recorded as \d{4}-\d+/, 1, 1],

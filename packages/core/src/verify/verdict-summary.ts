@@ -27,20 +27,20 @@ export function summarizeVerdict(verdict: Verdict, problem: Check | undefined, i
 
 const unchangedText = "This is the content that was signed and registered.";
 
-/** What a verified file's summary says beyond who has signed it. Empty for a plain file. */
+/** A verified file's summary, without what every plain file's says. `issuerText` is empty, or ends with a space. */
 export function describeParticulars({
   summary,
   issuedBy,
   vouchedBy,
-}: Pick<Report, "summary" | "issuedBy" | "vouchedBy">): string {
+}: Pick<Report, "summary" | "issuedBy" | "vouchedBy">): { readonly issuerText: string; readonly rest: string } {
   const issuerText = issuedBy === undefined ? "" : `${describeIssuer(issuedBy)}. `;
   // That a trusted log does not vouch for a signer's name is worth its sentence: the name may imitate the agency's.
   const isPlainSigner = issuedBy?.role === "issuer" && (issuedBy.name !== undefined || vouchedBy?.signer === "nobody");
-  if (!summary.startsWith(issuerText)) return summary;
+  if (!summary.startsWith(issuerText)) return { issuerText: "", rest: summary };
   const finding = summary.slice(issuerText.length);
   const rest = finding.startsWith(unchangedText) ? finding.slice(unchangedText.length).trimStart() : finding;
-  if (isPlainSigner || issuedBy === undefined) return rest;
-  return `${vouchedBy?.signer === "nobody" ? "It claims: " : ""}${issuerText}${rest}`.trimEnd();
+  if (isPlainSigner || issuedBy === undefined) return { issuerText: "", rest };
+  return { issuerText: vouchedBy?.signer === "nobody" ? `It claims: ${issuerText}` : issuerText, rest };
 }
 
 function describeVerdict(
