@@ -151,6 +151,12 @@ function withStoreCheck(vault: Vault, check: () => Promise<void>): Vault {
     commitUpload: withCheck(vault.commitUpload),
     erase: withCheck(vault.erase),
     erasePaper: withCheck(vault.erasePaper),
+    // Whoever has an order to erase must hear of the wrong store, and not that the file does not exist.
+    skipHiddenPapers: (requester, permission, ...rest) =>
+      vault.skipHiddenPapers(requester, permission, ...rest).catch(async (error: unknown) => {
+        if (permission === "object:erase") await check();
+        throw error;
+      }),
     sweep: withCheck(vault.sweep),
     disposeApproved: withCheck(vault.disposeApproved),
   };
