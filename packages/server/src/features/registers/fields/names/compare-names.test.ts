@@ -35,6 +35,11 @@ test("the keys find every name that the comparison accepts", () => {
   fc.assert(property, { numRuns: runs(2000) });
 });
 
+test("the keys find a middle name by its initial, beside a surname that looks like an ending", () => {
+  assert.ok(isCandidate("J Senior", "Senior, A Jane"));
+  assert.ok(isCandidate("A Co", "Co, Mary Ann"));
+});
+
 test("many equal words are compared without trying every pairing", () => {
   assert.equal(compare(`${"ab ".repeat(40)}zed`, "ab ".repeat(60)), undefined);
   assert.notEqual(compare("ab ".repeat(41), "ab ".repeat(40)), "exact");

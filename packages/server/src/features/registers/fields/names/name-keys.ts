@@ -68,7 +68,7 @@ export function nameKeysOf(text: string, name: Name): Set<string> {
 
 /** The queries for a typed name, those for the closest matches first. */
 export function nameQueriesOf(name: Name): NameQuery[] {
-  const { allWords, words, persons, isOnePerson } = name;
+  const { allWords, allRuns, words, persons, isOnePerson, mayLackEnding } = name;
   if (words.length === 0) return [];
   const rotations = allWords.length > maxQueryWords ? [allWords] : rotationsOf(allWords);
   const wholeKeys = allWords.some(isNumber)
@@ -80,6 +80,7 @@ export function nameQueriesOf(name: Name): NameQuery[] {
     ...(isOnePerson && persons.length > 0 ? [[persons.flatMap(personTermsOf)]] : []),
     wordQueryOf(name, isShort),
     ...(hasLongWord ? [wordQueryOf(name, () => true)] : []),
+    ...(mayLackEnding ? [wordQueryOf({ words: allWords, runs: allRuns }, () => true)] : []),
   ];
 }
 
@@ -90,7 +91,7 @@ export function samePersonKeysOf({ words, persons }: Name): string[] {
   return [...new Set([foldWords(words), sortedWords.join(""), ...initialKeys])];
 }
 
-function wordQueryOf({ words, runs }: Name, mayBegin: (run: WordRun) => boolean): NameQuery {
+function wordQueryOf({ words, runs }: Pick<Name, "words" | "runs">, mayBegin: (run: WordRun) => boolean): NameQuery {
   function termsOf(run: WordRun): NameTerm[] {
     const prefix = mayBegin(run) ? prefixOf(words, run) : undefined;
     const wholeTerms = run.spellings.flatMap((spelling) => [spelling, `+${spelling}`]).map(exactTerm);
