@@ -90,16 +90,16 @@ async function checkNightlyExport(demo: TestDemo): Promise<void> {
   assert.deepEqual((await feeds.list()).feeds, [], "nothing is done before the door is opened");
   const swapped = await openDoor();
   assert.equal(await openDoor(), swapped, "an open alarm waits");
-  const [alarm, ...otherAlarms] = await feeds.listAlarms("instruments");
+  const [alarm, ...otherAlarms] = await feeds.listAlarms("annex");
   assert.equal(alarm?.number, swapped);
   assert.equal(alarm.kind, "file");
   assert.deepEqual(otherAlarms, []);
-  const counts = (await feeds.listNights("instruments")).map((night) =>
+  const counts = (await feeds.listNights("annex")).map((night) =>
     Object.fromEntries(Object.entries(night.counts).filter(([, count]) => count > 0)),
   );
   assert.deepEqual(counts, [{ alarming: 1, corrected: 1, unchanged: 1 }, { added: 3 }]);
-  await feeds.decide("instruments", alarm.id, "rejected", "It names another buyer.");
-  await feeds.stop("instruments");
+  await feeds.decide("annex", alarm.id, "rejected", "It names another buyer.");
+  await feeds.stop("annex");
   assert.notEqual(await openDoor(), swapped, "new work arrives, even if the visitor has stopped the feed");
 }
 

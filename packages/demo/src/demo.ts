@@ -45,8 +45,8 @@ export interface RunningDemo {
  */
 export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   await using resources = new AsyncDisposableStack();
-  // The office and the neighbor have data, but no chapter.
-  const names = [...chapters.map(({ name }) => name), "office", "neighbor"];
+  // The office, the neighbor and the annex have data, but no chapter.
+  const names = [...chapters.map(({ name }) => name), "office", "neighbor", "annex"];
   const folder = resources.use(lockDemoFolder(options.data, names));
   const frontServer = resources.use(await startFrontServer(options.port));
   const shell = { folder: folder.path, serverUrl: `http://127.0.0.1:${frontServer.port}`, program: options.program };

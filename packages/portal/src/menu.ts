@@ -28,6 +28,8 @@ export interface MenuRegisters {
   readonly staffed: readonly string[];
   /** Those in which clerks record documents at a counter. */
   readonly counters: readonly string[];
+  /** Those of `counters` whose documents are recorded in the office's own system instead. */
+  readonly followed?: readonly string[];
 }
 
 /** Whoever has one of these may open Administration. */
@@ -47,13 +49,18 @@ export function listQueueRegisters(session: Session, { all, counters }: MenuRegi
   return all.filter((register) => !counters.includes(register) && hasPermissionIn(session, register, "register:read"));
 }
 
+/** The registers at whose counters this person records documents. */
+export function listOwnCounters(session: Session, { counters, followed = [] }: MenuRegisters): string[] {
+  return counters.filter(
+    (register) => !followed.includes(register) && hasPermissionIn(session, register, "register:decide"),
+  );
+}
+
 /** Every page that this member of staff can use. */
 export function listStaffPages(session: Session, registers: MenuRegisters): MenuItem[] {
   const may = (...permissions: readonly string[]): boolean => hasPermissionIn(session, undefined, ...permissions);
-  const findCounter = (permission: string): string | undefined =>
-    registers.counters.find((register) => hasPermissionIn(session, register, permission));
-  const counter = findCounter("register:decide");
-  const dayBook = counter ?? findCounter("register:read");
+  const [counter] = listOwnCounters(session, registers);
+  const dayBook = counter ?? registers.counters.find((register) => hasPermissionIn(session, register, "register:read"));
   const items: (MenuItem | false)[] = [
     { name: "home", href: "/staff" },
     counter !== undefined && { name: "counter", href: `/registers/${counter}/counter` },

@@ -22,6 +22,9 @@ export function useViewer(): Remote<Viewer | undefined> {
       hasPermissionIn(session, register, "register:read", "register:configure"),
     );
     const counters = ownRegisters.length === 0 ? [] : await (await import("./profiles.ts")).listCounters(ownRegisters);
-    return { session, registers: { ...publicRegisters, counters } };
+    const ownCounters = counters.filter((register) => hasPermissionIn(session, register, "register:decide"));
+    const followed =
+      ownCounters.length === 0 ? [] : await (await import("./counter-state.ts")).listFollowed(ownCounters);
+    return { session, registers: { ...publicRegisters, counters, followed } };
   }, "viewer");
 }

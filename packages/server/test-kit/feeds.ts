@@ -9,6 +9,7 @@ import {
   type FeedClient,
   type FeedCounts,
   type FeedNightReport,
+  type FeedState,
   type PaperStep,
   type RegisterClient,
 } from "@attestry/core/client";
@@ -121,7 +122,7 @@ export interface FeedOffice {
   readonly staff: RegisterClient;
   readonly anybody: RegisterClient;
   /** Sets up the register's feed, from a folder of its name. Until its offices are filled, that needs no approval. */
-  setUp(register: string, mapping: FeedMapping): Promise<unknown>;
+  setUp(register: string, mapping: FeedMapping, publishes?: "proofs" | "records"): Promise<FeedState>;
   /** The steps that name this file, as the public sees them. */
   findSteps(file: Uint8Array): Promise<PaperStep[]>;
   /** Writes the next export, has it taken, and returns the last night as a registrar sees it. */
@@ -140,7 +141,8 @@ export async function startFeedOffice(t: TestContext, options: Partial<ServerOpt
     ...{ server, root, registrarToken, admin, registrar },
     staff: createRegisterClient({ url, token: registrarToken }),
     anybody: createRegisterClient({ url }),
-    setUp: (register, mapping) => admin.propose(register, { target: "register", folder: register, mapping }),
+    setUp: (register, mapping, publishes) =>
+      admin.propose(register, { target: "register", folder: register, mapping, ...(publishes && { publishes }) }),
     findSteps: async (file) => (await (await server.fetch(`/v1/papers/${encodeHex(sha256(file))}`)).json()).steps,
     async deliver(register, files) {
       writeExport(join(root, register, `night-${++nightCount}`), files);

@@ -25,6 +25,12 @@ test("the command sends exports, whose images verify, and shows and decides thei
   );
   writeFileSync(join(home, "swapped.tif"), tiffOf("swapped"));
   assert.match((await say("feed set instruments feed.json")).stdout, /^Feed instruments: approved/);
+  const unchosen = await say("feed status instruments");
+  assert.match(unchosen.stdout, /publishes its records and images.*\n {2}Choose what the public gets/);
+  assert.equal(unchosen.code, 0);
+  const settings = { target: "register", publishes: "proofs", sender: sender.id, mapping: browardMapping };
+  writeFileSync(join(home, "feed.json"), JSON.stringify(settings));
+  assert.match((await say("feed set instruments feed.json")).stdout, /publishes proofs only/);
 
   assert.match((await say("feed send instruments monday")).stderr, /not the approved sender/);
   const monday = await say("feed send instruments monday --token-file sender.token");

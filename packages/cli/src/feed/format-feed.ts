@@ -29,9 +29,16 @@ const waitingTexts: Readonly<Record<NonNullable<FeedState["waiting"]>["code"], s
 };
 
 const kindTexts: Readonly<Record<FeedAlarm["kind"], string>> = {
-  changed: "changed, and not as a correction",
-  file: "another file",
+  changed: "changed",
+  file: "another file, or none",
   vanished: "vanished",
+};
+
+const publicationTexts: Readonly<Record<NonNullable<FeedState["publication"]>["shows"], string>> = {
+  nothing: "nothing. Only those who may see a record can check its files",
+  proofs: "proofs only. Whoever has a file can check it, and nothing can be searched or downloaded",
+  records: "its records. Anybody can look them up, and see the details that the rules make public",
+  images: "its records and images. Anybody can search the names, see the images and download certified copies",
 };
 
 export function formatNight({ name, state, counts, missingColumn }: FeedNight): string {
@@ -51,15 +58,22 @@ export function formatRefusal({ number, refusal }: FeedLine): string[] {
 }
 
 function formatDifference({ part, name, before, after }: FeedDifference): string[] {
+  if (part === "file" && name === "withheld") return ["    The export withholds its image."];
   if (part === "record" || part === "file") return [];
   const values = (before ?? after) === undefined ? "" : `: ${before ?? "(none)"} -> ${after ?? "(none)"}`;
   return [`    ${name ?? part}${values}`];
 }
 
-export function formatAlarm({ id, kind, state, number, count, differences, obstacle }: FeedAlarm): string[] {
+export function formatAlarm({ id, kind, state, number, count, differences, obstacle, adoption }: FeedAlarm): string[] {
   const subject = count === undefined ? (number ?? "a record") : `${count} records`;
   const note = obstacle === undefined ? "" : `; it cannot be accepted: ${obstacle.code}`;
-  return [`  Alarm ${id} (${state}${note}), ${subject}: ${kindTexts[kind]}`, ...differences.flatMap(formatDifference)];
+  return [
+    `  Alarm ${id} (${state}${note}), ${subject}: ${kindTexts[kind]}`,
+    ...differences.flatMap(formatDifference),
+    ...(adoption
+      ? ["    A parent has changed. If that is an adoption, accept it with --adoption, which seals the original."]
+      : []),
+  ];
 }
 
 export function formatFeed({
@@ -70,6 +84,8 @@ export function formatFeed({
   overdueSince,
   openAlarms,
   waiting,
+  publication,
+  counter,
 }: FeedState): string[] {
   const inactive = proposed === undefined ? "stopped" : "not approved yet";
   const approval =
@@ -79,6 +95,13 @@ export function formatFeed({
   return [
     `Feed ${name}: ${settings === undefined ? inactive : "approved"}. Open alarms: ${openAlarms}.`,
     ...(proposed ? [`  ${proposed.ledgerWait?.message ?? `Its new settings wait for ${approval}`}`] : []),
+    ...(publication ? [`  The register publishes ${publicationTexts[publication.shows]}.`] : []),
+    ...(publication?.needsChoice && proposed?.settings.publishes === undefined
+      ? ['  Choose what the public gets: set the feed again, with "publishes": "proofs" (recommended) or "records".']
+      : []),
+    ...(counter === "closed"
+      ? ["  Its counter gives out no numbers, since they may be those of your own system."]
+      : []),
     ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),
     ...(waiting
       ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]

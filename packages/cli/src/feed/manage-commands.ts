@@ -126,20 +126,29 @@ export function configureDecisions(feed: Command): void {
       .argument("<name>", nameHelp)
       .argument("<alarm>", "its id, from attestry feed status")
       .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
+    if (state === "accepted")
+      command.option(
+        "--adoption",
+        "a birth's parent has changed by an adoption: seals the original; name nobody in the reason",
+      );
     addExamplesHelp(addFeedOptions(command, "registrar or custodian"), {
       [`attestry feed ${verb} instruments ID --reason "asked the office"`]: "one alarm",
     });
-    setAction<FeedOptions & { readonly reason: string }>(command, async ({ output }, options, name, id) => {
-      checkText("--reason", options.reason);
-      const alarm = await connect(options, "registrar or custodian").decide(
-        String(name),
-        String(id),
-        state,
-        options.reason,
-      );
-      output.printJson(alarm);
-      printLines(output, formatAlarm(alarm));
-      return 0;
-    });
+    setAction<FeedOptions & { readonly reason: string; readonly adoption?: boolean }>(
+      command,
+      async ({ output }, options, name, id) => {
+        checkText("--reason", options.reason);
+        const alarm = await connect(options, "registrar or custodian").decide(
+          String(name),
+          String(id),
+          state,
+          options.reason,
+          { isAdoption: options.adoption },
+        );
+        output.printJson(alarm);
+        printLines(output, formatAlarm(alarm));
+        return 0;
+      },
+    );
   }
 }

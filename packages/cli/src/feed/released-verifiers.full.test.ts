@@ -11,25 +11,42 @@ import { installVerifier } from "../../test-kit/released-verifier.ts";
 const releases = findSamples("released");
 const register = "instruments";
 
-test("released verifiers accept a feed's image, copy and extract", { skip: releases.skip }, async (t) => {
-  const home = temporaryHome(t);
-  const { server, staff, setUp, deliver } = await startFeedOffice(t);
-  await setUp(register, browardMapping);
-  await deliver(register, browardExport([{ number: "101" }]));
-  await deliver(register, browardExport([{ number: "101", grantor: "GALLARDO,DORIS B", isCorrection: true }]));
-  const papers = {
-    "image.tif": tiffOf("101"),
-    "copy.pdf": await createCounterClient(register, { url: server.url }).paper("101", "certified-copy"),
-    "extract.pdf": (await staff.extract(register, "101")).pdf,
-  };
-  writeExport(home, papers);
-  const made = await run(["trust", "new", "--out", "trust.json", "--server", server.url, "--data", server.data], {
-    home,
+for (const publishes of ["records", "proofs"] as const)
+  test(`released verifiers accept the image, copy and extract of a feed of ${publishes}`, {
+    skip: releases.skip,
+  }, async (t) => {
+    const home = temporaryHome(t);
+    const { server, staff, registrarToken, setUp, deliver } = await startFeedOffice(t);
+    await setUp(register, browardMapping);
+    await deliver(register, browardExport([{ number: "101" }]));
+    await setUp(register, browardMapping, publishes);
+    await deliver(register, browardExport([{ number: "101", grantor: "ESPARSA,MONA A", isCorrection: true }]));
+    const papers = {
+      "image.tif": tiffOf("101"),
+      "copy.pdf": await createCounterClient(register, { url: server.url, token: registrarToken }).paper(
+        "101",
+        "certified-copy",
+      ),
+      "extract.pdf": (await staff.extract(register, "101")).pdf,
+    };
+    writeExport(home, papers);
+    const made = await run(["trust", "new", "--out", "trust.json", "--server", server.url, "--data", server.data], {
+      home,
+    });
+    assert.equal(made.code, 0, made.stderr);
+    const names = Object.keys(papers);
+    // An open alarm leaves them genuine, but no longer known to hold.
+    await deliver(register, browardExport([{ number: "101", image: "swapped" }]));
+    for (const name of names) {
+      const { code, stdout } = await run(
+        ["verify", name, "--in-force", "--trust", "trust.json", "--server", server.url],
+        { home },
+      );
+      assert.notEqual(code, 0, name);
+      if (publishes === "records") assert.match(stdout, /under\s+review/, name);
+    }
+    for (const archive of releases.list()) {
+      const verdicts = await installVerifier(archive, home)(names, "--server", server.url);
+      assert.deepEqual(verdicts, Object.fromEntries(names.map((name) => [name, "verified"])), basename(archive));
+    }
   });
-  assert.equal(made.code, 0, made.stderr);
-  const names = Object.keys(papers);
-  for (const archive of releases.list()) {
-    const verdicts = await installVerifier(archive, home)(names, "--server", server.url);
-    assert.deepEqual(verdicts, Object.fromEntries(names.map((name) => [name, "verified"])), basename(archive));
-  }
-});

@@ -3,7 +3,7 @@
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, LostNumbers, SearchFilter } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
-import { describeVoid } from "@attestry/core/internal/register";
+import { describeVoid, removedState } from "@attestry/core/internal/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
@@ -23,8 +23,10 @@ interface FindOptions extends ReadingOptions, Omit<SearchFilter, "most"> {
 }
 
 interface SearchResult {
-  readonly records: readonly Pick<FoundRecord, "number" | "about" | "matches" | "voidedBy">[];
+  readonly records: readonly (Pick<FoundRecord, "number" | "about" | "matches" | "voidedBy" | "isUnderReview"> &
+    Partial<Pick<FoundRecord, "state">>)[];
   readonly more?: boolean | undefined;
+  readonly unpublished?: boolean | undefined;
   readonly lost?: readonly LostNumbers[] | undefined;
 }
 
@@ -71,6 +73,7 @@ async function findRecords(register: string, text: string, options: FindOptions,
     records,
     more: hasMore,
     lost = [],
+    unpublished,
   }: SearchResult = await (isSearch
     ? waitForIndex(() => client.lookUp(register, text, filter), output)
     : findByExactValue());
@@ -83,17 +86,21 @@ async function findRecords(register: string, text: string, options: FindOptions,
     records: records.map(({ number }) => number),
     ...(hasMore && { more: hasMore }),
     ...(lost.length > 0 && { lost }),
+    ...(unpublished && { unpublished }),
     ...(pendingApplications.length > 0 && { pending: pendingApplications }),
   });
-  for (const { number, about = [], matches = [], voidedBy } of records) {
+  for (const { number, about = [], matches = [], voidedBy, state, isUnderReview } of records) {
     const extraMatches = matches.filter(({ name }) => !about.includes(name));
     const matchTexts = extraMatches.map(({ name, role, isFormer }) => `${name} (${isFormer ? "former " : ""}${role})`);
     const marks = voidedBy === undefined ? [] : [describeVoid(voidedBy, "en")];
+    if (isUnderReview) marks.push("(under review)");
+    if (state === removedState) marks.push("(removed)");
     output.line(sanitize([number, ...about, ...matchTexts, ...marks].join("  ")));
   }
   if (hasMore) output.note("There may be more. Add words or a filter, or list more with --most.");
   const isEmpty = records.length + pendingApplications.length === 0;
-  if (isEmpty) output.line("No records found.");
+  if (unpublished) output.line("This register gives the public proofs only, and cannot be searched. Ask the office.");
+  else if (isEmpty) output.line("No records found.");
   if (isEmpty && text !== "") output.note("Names and dates are found only for those who may see them.");
   printLostNumbers(lost, output);
   printPending(pendingApplications, output);

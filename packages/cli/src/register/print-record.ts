@@ -16,6 +16,8 @@ export function printRecord(record: RegisterRecord, output: Output, linkedFrom: 
   warnIfBehind(record, output);
   const voidedBy = findVoidingOrder(links, fields.find(({ name }) => name === "counter-wrong")?.value);
   if (voidedBy !== undefined) output.line(output.style("yellow", sanitize(describeVoid(voidedBy, "en"))));
+  if (record.isUnderReview)
+    output.line("  It is under review. Until the office decides, the public gets no image or copy.");
   if (record.ledger?.state === "ahead" || record.ledger?.state === "different")
     output.line(
       output.style("yellow", "Do not rely on this: the register's ledger has another version of the record."),

@@ -416,7 +416,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-awaited" | "backup-waived" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "erasure-held" | "erasure-in-case" | "erasure-copy-kept" | "erasure-part-kept" | "erasure-failed" | "files-unassigned" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-unchosen" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-awaited" | "backup-waived" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "erasure-held" | "erasure-in-case" | "erasure-copy-kept" | "erasure-part-kept" | "erasure-failed" | "files-unassigned" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -598,6 +598,8 @@ export interface DayBookLine {
   readonly changes: readonly StepChange[];
   readonly bill?: CounterBill;
   readonly previousBill?: CounterBill;
+  /** The office's own system differs from the record, and an officer has yet to decide */
+  readonly isUnderReview?: boolean;
   /** For a correction of the price: the fee before it */
   readonly previousFee?: string;
 }
@@ -832,6 +834,8 @@ export interface FeedAlarm {
     readonly pages: number;
   };
   readonly obstacle?: FeedObstacle;
+  /** Set if a birth's parent differs: whether the register's rules let it be accepted as an adoption */
+  readonly adoption?: "possible" | "unapproved";
   readonly decided?: {
     readonly who: string;
     readonly reason: string;
@@ -927,6 +931,8 @@ export interface FeedRefusal {
 export interface FeedSettings {
   /** Where its records go: the register of its name, or the vault's cases */
   readonly target: "register" | "cases";
+  /** What the public gets of the register. `proofs` (recommended): whoever has a file can check it, and nothing can be searched or downloaded. `records`: what the register's own rules show. If it is absent, nothing changes */
+  readonly publishes?: "proofs" | "records";
   /** The name of a folder in the notary's folder for feeds: letters, digits, hyphens and underscores */
   readonly folder?: string;
   /** The id of the token that may send exports */
@@ -948,6 +954,15 @@ export interface FeedState {
     /** The change of the register's rules; absent if it has lapsed. For cases, the settings' hash */
     readonly proposal?: string;
   };
+  /** What the public gets of the register, by the rules in force. Absent for cases */
+  readonly publication?: {
+    /** `images` includes the records */
+    readonly shows: "nothing" | "proofs" | "records" | "images";
+    /** The settings do not say, or the rules contradict them */
+    readonly needsChoice: boolean;
+  };
+  /** For a register with a counter. `closed`: it gives out no numbers, since they may be the followed system's. `unused`: its numbers are its own, and it has given out none this year or last */
+  readonly counter?: "open" | "unused" | "closed";
   readonly lastNight?: FeedNight;
   /** If an export is missing: when the last one was written */
   readonly overdueSince?: string;
@@ -987,6 +1002,8 @@ export interface FoundRecord {
   readonly day?: string;
   /** The recorded order by which a court has struck it */
   readonly voidedBy?: string;
+  /** The office's own system differs from the record, and an officer has yet to decide */
+  readonly isUnderReview?: boolean;
   /** Its kind is for entitled persons only, so the caller finds it only by its number */
   readonly isRestricted?: boolean;
 }
@@ -1553,6 +1570,8 @@ export interface PaperStep {
   readonly entryIndex: number;
   /** The registered step, base64url, whose SHA-256 is in that entry. Only if the caller may see all of it */
   readonly step?: string;
+  /** The register gives the caller proofs only, so the record cannot be opened */
+  readonly unpublished?: boolean;
   /** For a counter's scan: base64url, the salt of the hash that stands for it in the step */
   readonly salt?: string;
   /** The later step that ended its effect */
@@ -1576,6 +1595,10 @@ export interface PaperStep {
     readonly name: string;
     readonly value: string;
   }[];
+  /** The office's own system differs from the record, and an officer has yet to decide */
+  readonly isUnderReview?: boolean;
+  /** The document is not the order itself, but stays, ends, seals or serves it */
+  readonly isAncillary?: boolean;
   /** The order is not in force yet */
   readonly isPending?: boolean;
   /** The register cannot tell whether its effect has ended */
@@ -1611,6 +1634,8 @@ export interface ParcelInstrument {
   /** The day of recording */
   readonly day?: string;
   readonly standing: "recorded" | "released" | "void" | "unknown";
+  /** The office's own system differs from the record, and an officer has yet to decide */
+  readonly isUnderReview?: boolean;
   /** The number of the release, or of the court's order */
   readonly endedBy?: string;
   readonly lastChange?: {
@@ -1707,6 +1732,8 @@ export interface RecordStanding {
     /** ISO 8601 */
     readonly at: string;
   };
+  /** The office's own system differs from the record, and an officer has yet to decide */
+  readonly isUnderReview?: boolean;
   /** It is not in force yet */
   readonly isPending?: boolean;
   /** It is not public, so it may have ended in a way that this does not tell */
@@ -1802,6 +1829,8 @@ export interface RegisterRecord {
   /** Extracts of this version or later are still current */
   readonly since: number;
   readonly state: string;
+  /** The office's own system differs from the record, and an officer has yet to decide */
+  readonly isUnderReview?: boolean;
   /** If `state` is expired: the state from which steps start */
   readonly expiredFrom?: string;
   readonly holders: readonly RegisterHolder[];
@@ -2090,6 +2119,12 @@ export interface Shielding {
   readonly hidden?: readonly HiddenArea[];
   /** The public gets no image until a clerk releases it */
   readonly isWithheld?: boolean;
+  /** The person's other instruments, each with the names as it spells them */
+  readonly others?: readonly {
+    /** A record's number: 1 to 128 characters, without NUL */
+    readonly number: string;
+    readonly names: readonly string[];
+  }[];
 }
 
 /** A link that works once; it is not shown again */
@@ -2334,6 +2369,37 @@ export interface UnidentifiedParties {
   readonly incomplete?: boolean;
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
+}
+
+/** An instrument that shows a sought name */
+export interface UnshieldedInstrument {
+  /** A record's number: 1 to 128 characters, without NUL */
+  readonly number: string;
+  readonly state: string;
+  readonly kind?: string;
+  readonly recorded?: string;
+  readonly texts: readonly UnshieldedText[];
+  /** Whether the register's rules allow it in this state */
+  readonly canBeShielded: boolean;
+}
+
+/** The instruments that show a person's name */
+export interface UnshieldedInstruments {
+  readonly instruments: readonly UnshieldedInstrument[];
+  /** False if there are too many to check, or if a record is damaged */
+  readonly isComplete: boolean;
+}
+
+/** A line of an index, or a value that is like a sought name */
+export interface UnshieldedText {
+  readonly text: string;
+  /** The kind of line */
+  readonly role?: string;
+  readonly field?: string;
+  /** The sought names by which a search finds it */
+  readonly like: readonly string[];
+  /** Those of them that differ at most in spelling or initials */
+  readonly sameAs: readonly string[];
 }
 
 /** The vault's keys */

@@ -13,6 +13,7 @@ import type {
   Rescan,
   ScanAnswer,
   Shielding,
+  UnshieldedInstruments,
 } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson, readJson } from "./json-requests.ts";
@@ -44,6 +45,8 @@ export interface CounterClient {
   correctFee(number: string, correction: FeeCorrection): Promise<void>;
   /** The scans and bills that an instrument has had, the oldest first. */
   versions(number: string): Promise<{ readonly versions: readonly InstrumentVersion[] }>;
+  /** The instruments that still show one of these names. Pass those of the same person to `shield`, as `others`. */
+  findUnshielded(names: readonly string[]): Promise<UnshieldedInstruments>;
   /** A newly protected name withholds the image. Sending it again is safe. */
   shield(number: string, shielding: Shielding): Promise<void>;
   /** Makes a withheld image public, with its black areas. Sending it again is safe. */
@@ -87,6 +90,7 @@ export function createCounterClient(register: string, options: HttpOptions): Cou
     correctFee: async (number, correction) =>
       void (await postJson(send, recordPath(number, "fee-corrections"), correction)),
     versions: (number) => getJson(send, recordPath(number, "scans-and-bills"), ["versions"]),
+    findUnshielded: (names) => postJson(send, `${basePath}/unshielded`, { names }),
     shield: async (number, shielding) => void (await postJson(send, recordPath(number, "shielding"), shielding)),
     release: async (number, release) => void (await postJson(send, recordPath(number, "release"), release)),
     changeTerms: (terms) => postJson(send, `${basePath}/counter-terms`, terms),

@@ -21,7 +21,13 @@ export interface FeedClient {
   getNight(feed: string, id: string): Promise<FeedNightReport>;
   listAlarms(feed: string, query?: { state?: FeedAlarm["state"]; before?: string }): Promise<readonly FeedAlarm[]>;
   /** @throws CONFLICT_EXISTS if it is decided already, or has an `obstacle` */
-  decide(feed: string, alarm: string, state: "accepted" | "rejected", reason: string): Promise<FeedAlarm>;
+  decide(
+    feed: string,
+    alarm: string,
+    state: "accepted" | "rejected",
+    reason: string,
+    options?: { readonly isAdoption?: boolean | undefined },
+  ): Promise<FeedAlarm>;
 }
 
 /** @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
@@ -44,7 +50,11 @@ export function createFeedClient(options: HttpOptions): FeedClient {
     listNights: (feed, before) => getList(send, `${pathOf(feed, "nights")}?${toSearchParams({ before })}`, "nights"),
     getNight: (feed, id) => getJson(send, pathOf(feed, "nights", id), ["night"]),
     listAlarms: (feed, query = {}) => getList(send, `${pathOf(feed, "alarms")}?${toSearchParams(query)}`, "alarms"),
-    decide: (feed, alarm, state, reason) =>
-      postJson(send, pathOf(feed, "alarms", alarm, "decision"), { state, reason }),
+    decide: (feed, alarm, state, reason, options) =>
+      postJson(send, pathOf(feed, "alarms", alarm, "decision"), {
+        state,
+        reason,
+        ...(options?.isAdoption && { isAdoption: true }),
+      }),
   };
 }

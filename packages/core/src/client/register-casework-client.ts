@@ -38,6 +38,8 @@ export interface CaseworkClient {
     filter?: SearchFilter,
   ): Promise<{
     readonly records: readonly FoundRecord[];
+    /** The register gives the caller proofs only, so it may have records that match. */
+    readonly unpublished?: boolean;
     readonly more?: boolean;
     readonly incomplete?: boolean;
     readonly lost?: readonly LostNumbers[];

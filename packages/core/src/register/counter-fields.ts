@@ -4,7 +4,6 @@ import { kindFields } from "./profile/document-access.ts";
 import { resolveChoices } from "./profile/profile-labels.ts";
 import type { FeeSchedule, Profile } from "./profile/register-profile.ts";
 import { normalizeRecordNumber } from "./record-numbers.ts";
-import { canHideRecords, isGranted, type Visibility } from "./visibility.ts";
 
 /** The kind of link from an instrument to an earlier one that it names. */
 export const referenceLinkKind = "refers";
@@ -58,12 +57,6 @@ export function referencesOf(
 
 export function hasCounter(profile: Profile | undefined): boolean {
   return profile?.stamp !== undefined && profile.fees !== undefined;
-}
-
-/** A copy shows names, so it is public only where the rules make the names and the field `copy` public. */
-export function hasPublicCopies(rules: { readonly visibility: Visibility }): boolean {
-  const { public: grants } = rules.visibility;
-  return isGranted(grants, "names") && isGranted(grants, "field", "copy") && !canHideRecords(rules);
 }
 
 /** The number of the order that makes an instrument void, given its links and its value of `counter-wrong`. */

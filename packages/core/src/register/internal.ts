@@ -9,7 +9,6 @@ export {
   feeCorrectionStepName,
   findVoidingOrder,
   hasCounter,
-  hasPublicCopies,
   isIndexName,
   isTypedField,
   parcelRole,
@@ -22,8 +21,18 @@ export {
 } from "./counter-fields.ts";
 export { describeVoid } from "./describe-void.ts";
 export { readHistory } from "./extract-history.ts";
-export { type FeedStepKind, feedStepKindOf, feedStepNameOf, isImportStepName, removedState } from "./feed-steps.ts";
+export {
+  type FeedStepKind,
+  feedStepKindOf,
+  feedStepNameOf,
+  isImportStepName,
+  otherImportedStates,
+  paperHashesOf,
+  removedState,
+  stateOfWord,
+} from "./feed-steps.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
+export { isHidingStep } from "./hiding-steps.ts";
 export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {
@@ -70,6 +79,14 @@ export {
 } from "./profile/profile-labels.ts";
 export * from "./profile/register-profile.ts";
 export { formatStampLines } from "./profile/stamp-lines.ts";
+export {
+  confirmsFiles,
+  type Publication,
+  publicationOf,
+  publishableGrantsOf,
+  withoutProofsOnly,
+  withProofsOnly,
+} from "./proofs-only.ts";
 export { forceOf, hasCounterSteps } from "./record-force.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
@@ -79,7 +96,7 @@ export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";
-export { canHideRecords, seesSealed } from "./visibility.ts";
+export { canHideRecords, hasPublicCopies, seesSealed } from "./visibility.ts";
 export {
   clearOriginal,
   deceasedKind,

@@ -29,8 +29,7 @@ export function keepsOrders(rules: Rules): boolean {
  * the order does neither.
  */
 export function statesTerms(rules: Rules, rule: StepRule | undefined): boolean {
-  // A step that the notary takes as keeper rests on an office's whole table, and not on an order's document.
-  if (rule?.instrument !== true || rule.needs.flat().includes("keeper")) return false;
+  if (rule === undefined) return false;
   return rule.change.length === 0 || allows(rule, "set", "text") || allows(rule, "set", rules.expires);
 }
 

@@ -2,7 +2,7 @@
 import type { EndReason } from "../statement/standing-marks.ts";
 
 const reasonsByName: readonly (readonly [RegExp, EndReason])[] = [
-  [/^(set-aside|vacate|take-over-vacated)\b/, "vacated"],
+  [/^(set-aside|vacate|take-over-vacated|feed-\w+ to vacated)\b/, "vacated"],
   [/^(release|satisfy|discharge|lift|unfreeze)\b/, "released"],
   [/^expire\b/, "expired"],
   [/^revoke\b/, "revoked"],

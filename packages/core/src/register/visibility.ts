@@ -94,6 +94,12 @@ export function canHideRecords(rules: { readonly visibility: Visibility }): bool
   return rules.visibility.confidentialBy !== undefined || hasSealing(rules);
 }
 
+/** A copy shows names, so it is public only where the rules make the names and the field `copy` public. */
+export function hasPublicCopies(rules: { readonly visibility: Visibility }): boolean {
+  const { public: grants } = rules.visibility;
+  return isGranted(grants, "names") && isGranted(grants, "field", "copy") && !canHideRecords(rules);
+}
+
 const audiences = ["public", "recordParties", "applicationParties", "officers", "auditors"] as const;
 
 /** @throws MALFORMED_RULES */

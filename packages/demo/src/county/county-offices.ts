@@ -12,13 +12,14 @@ const seniors = ["senior", "seniorDeputy"] as const;
 const judges = ["judge", "magistrate"] as const;
 const clerks = ["clerk", "courtClerk"] as const;
 
-type RegisterName = "land" | "births" | "court-orders" | "instruments";
+type RegisterName = "land" | "births" | "court-orders" | "instruments" | "annex";
 
 const holdersByRegister: Record<RegisterName, Record<string, readonly CharacterRole[]>> = {
   land: { officer: officers, senior: seniors, court: judges },
   births: { officer: officers, senior: seniors, clerk: clerks, court: judges },
   "court-orders": { judge: judges, clerk: clerks },
   instruments: { recorder: seniors },
+  annex: { recorder: seniors },
 };
 
 const keySignersByRegister: Readonly<Record<string, readonly CharacterRole[]>> = {
@@ -26,6 +27,7 @@ const keySignersByRegister: Readonly<Record<string, readonly CharacterRole[]>> =
   births: ["registrar", "senior"],
   "court-orders": ["judge", "clerk"],
   instruments: seniors,
+  annex: seniors,
 };
 
 export async function appointOfficers(context: DemoContext, register: RegisterName): Promise<void> {

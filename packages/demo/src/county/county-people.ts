@@ -47,8 +47,8 @@ const courtRoles = ["registrar:court-orders"];
 /** The staff, with their roles at the notary. Each one's key file is also their passkey. */
 export const staffRoles: Readonly<Partial<Record<CharacterRole, readonly string[]>>> = {
   registrar: recorderRoles,
-  deputy: recorderRoles,
-  senior: [...recorderRoles, "administrator"],
+  deputy: [...recorderRoles, "registrar:annex"],
+  senior: [...recorderRoles, "registrar:annex", "administrator"],
   seniorDeputy: recorderRoles,
   judge: courtRoles,
   magistrate: courtRoles,

@@ -1,4 +1,5 @@
 /** What the tour's first screen does not need: the staff, their morning's work, and the work that waits for them. */
+
 import { DatabaseSync } from "node:sqlite";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
@@ -14,12 +15,14 @@ import { fileCrashCase, fileSmallCases, recordMoreEvidence } from "./fill-cases.
 import { fillCourt } from "./fill-court.ts";
 import { recordMorning, sendFraudAlert, setUpRecorder, storeOldScans } from "./fill-recorder.ts";
 import { findWaitingSale } from "./lot-sales.ts";
+import { setUpAnnex } from "./nightly-export.ts";
 import { signIn } from "./passkeys.ts";
 import { runAudit } from "./run-audit.ts";
 
 export function listOfficeTasks(context: DemoContext): OfficeTask[] {
   const tasks = [
     setUpRecorder,
+    setUpAnnex,
     hireStaff,
     fillBirths,
     fillCourt,

@@ -1,7 +1,8 @@
 /**
- * The county's older recording system, which a feed follows (docs/feeds.md). Its exports are written and taken only when
- * a visitor opens the deputy's door.
+ * The recording system of the county's annex, which a feed follows (docs/feeds.md). It has a register of its own, since a
+ * followed register has no counter. Its exports are written and taken only when a visitor opens the deputy's door.
  */
+
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createFeedClient, createRegisterClient, type FeedSettings } from "@attestry/core/client";
@@ -10,6 +11,7 @@ import { signApproval } from "@attestry/core/register";
 import { countyTimeZone } from "../stage/county-agency.ts";
 import type { DemoContext } from "../stage/demo-context.ts";
 import { feedsFolderName } from "../stage/demo-folder.ts";
+import { appointOfficers } from "./county-offices.ts";
 import { renderPaper } from "./county-papers.ts";
 import { characterNames, loadCharacter } from "./county-people.ts";
 import { createSale } from "./fill-recorder.ts";
@@ -24,10 +26,11 @@ interface ExportedDeed extends Instrument {
 }
 
 /** A register's feed has the register's name. */
-export const feedName = "instruments";
+export const feedName = "annex";
 
 const settings: FeedSettings = {
   target: "register",
+  publishes: "proofs",
   folder: feedName,
   // The demo does not run every night, so a missing export is no reason for a warning.
   overdueHours: 365 * 24,
@@ -90,6 +93,18 @@ export async function findSwappedImage(context: DemoContext): Promise<string> {
   const number = await findAlarm();
   if (number === undefined) throw new Error("The nightly export with the swapped image has raised no alarm.");
   return number;
+}
+
+export async function setUpAnnex(context: DemoContext): Promise<void> {
+  const client = createRegisterClient(context.getAdminConnection());
+  const { rules = "", profile = "" } = (await client.templates()).find(({ name }) => name === "instruments") ?? {};
+  const title = { en: "Deeds of the annex", es: "Escrituras del anexo" };
+  await client.proposeRules(
+    feedName,
+    JSON.stringify({ ...JSON.parse(rules), register: feedName, title: title.en }),
+    JSON.stringify({ ...JSON.parse(profile), register: feedName, title }),
+  );
+  await appointOfficers(context, feedName);
 }
 
 /** The administrator proposes the feed, and the county's recorder approves it. */

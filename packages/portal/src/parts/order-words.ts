@@ -17,6 +17,8 @@ export function useOrderWords(): { readonly words: OrderWords; readonly formatDa
 export function orderHeadlineOf(words: OrderWords, standing: Standing, formatDay: FormatDay): Headline {
   if (standing.state === "unknown" && standing.cause === "pending")
     return { title: words.pending, sentence: words.pendingText };
+  if (standing.state === "unknown" && standing.cause === "review")
+    return { title: words.review, sentence: words.reviewText };
   if (standing.state === "unknown" || standing.state === "disputed")
     return { title: words.unconfirmed, sentence: words.unconfirmedText };
   const lastDay = standing.lastDay && formatDay(standing.lastDay);

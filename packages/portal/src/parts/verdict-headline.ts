@@ -49,7 +49,7 @@ export function standingHeadlineOf({ standing: words }: typeof verdicts, standin
   if (standing.state === "in_force") return undefined;
   if (standing.state !== "unknown") return standing.state === "ended" ? words.ended[standing.reason] : words.disputed;
   const { cause } = standing;
-  if (cause === "pending" || cause === "attachment") return words[cause];
+  if (cause === "pending" || cause === "review" || cause === "attachment") return words[cause];
   if (cause === "unproven" || cause === "signer" || cause === "not_asked") return undefined;
   // Only the command and the library take a proof's own keys, or ask a notary of the user's choice.
   const pageCause = cause === "unvouched" || cause === "other_notary" ? "unanswered" : cause;

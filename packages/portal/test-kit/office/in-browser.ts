@@ -190,6 +190,7 @@ export function inBrowser(
         press(versions.submitRescan),
         { on: "[role=status]", text: versions.rescanned },
         { on: "details:not(:has(#note)) .counter__tick input", value: true },
+        { on: ".counter__others [aria-busy=false]" },
         press(counter.submitShield),
         { on: "[role=status]", text: counter.shielded },
       ]);

@@ -8,6 +8,8 @@ import { createApiClients } from "../features/api-clients/api-clients.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import { createFeeds } from "../features/feeds/feeds.ts";
 import { checkFeedsFolder } from "../features/feeds/sources/find-exports.ts";
+import { createFeedFacts } from "../features/feeds/store/feed-facts.ts";
+import { createFeedStore } from "../features/feeds/store/feed-store.ts";
 import { loadGuards } from "../features/guards/guards.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
 import { openRegisters } from "../features/registers/open-registers.ts";
@@ -148,6 +150,8 @@ export async function startFeatures(
     // A notary that only serves changes no rules, so it ends no pending application.
     endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
     alertNetworks: options.alertNetworks,
+    createFeedFacts: (deriveSecret) =>
+      createFeedFacts(createFeedStore({ access, deriveSecret, readLogSize: () => notary.status.head.size })),
     mail: notices.publicMail,
     strangerLimits: options.strangerLimits,
     upgrade: {

@@ -1,10 +1,11 @@
 /**
  * Warns the operator of a date, a volume or a restore that nothing confirms, of papers that cannot be signed or sealed, and
- * of a register that one lost key would lock.
+ * of a register that one lost key would lock, or whose ledger shows hidden records.
  */
 
 import { findSoleHolderWarning } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
+import { findExposureWarning } from "../features/registers/ledger/ledger-consent.ts";
 import type { Registers } from "../features/registers/registers.ts";
 import { findVolumeProblem } from "../features/vault/confirm-store.ts";
 import { confirmClockHint } from "../log/unconfirmed-time.ts";
@@ -39,5 +40,5 @@ export function findLedgerWarnings(
 ): string[] {
   return (registers?.listNames().map((name) => parseRules(registers.getRules(name).text)) ?? [])
     .filter(({ register, ledger }) => ledger !== undefined || ledgerRegisters.includes(register))
-    .flatMap((rules) => findSoleHolderWarning(rules) ?? []);
+    .flatMap((rules) => [findSoleHolderWarning(rules) ?? [], findExposureWarning(rules) ?? []].flat());
 }

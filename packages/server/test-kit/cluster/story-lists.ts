@@ -45,6 +45,7 @@ const copiesFolder = "It takes a copy of the data folder for a copy of the whole
 /** The files that cannot run with three notaries, each with its reason. */
 export const leftOutFiles: Readonly<Record<string, string>> = {
   "features/registers/views/find-neighbours.test.ts": opensSqlite,
+  "features/feeds/tampering.test.ts": opensSqlite,
   "features/staff/ended-passkey-doors.test.ts": opensSqlite,
   "features/staff/recovery-restore.test.ts": "It restores a backup into a data folder.",
 };

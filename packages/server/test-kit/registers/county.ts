@@ -39,6 +39,8 @@ export interface Request {
   readonly change?: readonly Change[];
   /** SHA-256 of the supporting document. */
   readonly instrument?: string;
+  /** The names behind the hashes in `change`. */
+  readonly names?: readonly RegisterValue[];
   /** Fields to set. */
   readonly set?: Readonly<Record<string, string>>;
   /** Whether the register assigns the record's number. The step must then name the record `new`. */
@@ -65,6 +67,7 @@ export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): Cou
       {
         about: [register, record, name],
         change = [],
+        names: nameValues = [],
         set = {},
         assign,
         version: sealedVersion = 0,
@@ -72,7 +75,7 @@ export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): Cou
       },
       ...people
     ) {
-      const values: RegisterValue[] = [];
+      const values: RegisterValue[] = [...nameValues];
       const fields = Object.entries(set).map(([field, value]): Change => {
         const salt = randomBytes(16);
         values.push({ salt: encodeBase64Url(salt), field, value });

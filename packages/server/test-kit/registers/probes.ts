@@ -242,3 +242,8 @@ function readable(step: string): string {
   const registered = ifValid(() => parseRegisteredStep(bytes));
   return JSON.stringify([parseStep(registered?.step ?? bytes), registered?.approvals.length, registered?.orders]);
 }
+
+export function firstDifference(a: string, b: string): string {
+  const at = Math.max(0, [...a].findIndex((letter, index) => letter !== b[index]) - 60);
+  return `${a.slice(at, at + 160)}  ≠  ${b.slice(at, at + 160)}`.replaceAll("\n", " ");
+}

@@ -170,7 +170,9 @@ function recordOfPaper({ statement, issuedBy }: Report): { register: string; rec
  * @param steps at least one
  */
 export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer {
-  const orderSteps = steps.filter(({ order }) => order !== undefined);
+  // An order that was also attached to a step of another order keeps its own standing.
+  const isOrderItself = steps.some(({ order, isAncillary }) => order !== undefined && !isAncillary);
+  const orderSteps = steps.filter(({ order, isAncillary }) => order !== undefined && !(isOrderItself && isAncillary));
   // One document may be filed in several orders. It holds while one of them does.
   const orderStep = orderSteps.findLast(({ ended, isPending }) => !ended && !isPending) ?? orderSteps.at(-1);
   if (orderStep?.order !== undefined) return recordStandingOfOrder(orderStep, orderStep.order);
@@ -186,17 +188,22 @@ export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer
   return {
     ...(ending && endings.length === steps.length && { ended: ending }),
     ...(disputed && { disputed }),
+    ...(steps.some((step) => step.isUnderReview) && { isUnderReview: true }),
     ...incomplete,
   };
 }
 
-function recordStandingOfOrder({ ended, isPending, incomplete }: PaperStep, order: OrderStatus): RecordAnswer {
+function recordStandingOfOrder(
+  { ended, isPending, isUnderReview, incomplete }: PaperStep,
+  order: OrderStatus,
+): RecordAnswer {
   const { reason = "closed", registeredAt: at } = ended ?? {};
   const { lastDay, endedOn } = order;
   const when = reason === "expired" && lastDay !== undefined ? { lastDay } : endedOn && at && { at };
   return {
     order,
     ...(ended && { ended: { reason, ...when } }),
+    ...(isUnderReview && { isUnderReview }),
     ...(isPending && { isPending }),
     ...(incomplete && { incomplete }),
   };

@@ -28,6 +28,7 @@ export interface Ending {
  * - `not_asked`, `unanswered`: no notary was asked for revocations, or none answered
  * - `stale`: the status proof or the mirror is too old
  * - `register`: the register could not say what has become of its record
+ * - `review`: the office's own system differs from its record, and an officer has yet to decide
  * - `source`: nobody could say what has become of a document that it was made from
  * - `pending`: its record is not in force yet
  * - `attachment`: a document inside it has ended, or is disputed
@@ -41,6 +42,7 @@ export type UnknownCause =
   | "unanswered"
   | "stale"
   | "register"
+  | "review"
   | "source"
   | "pending"
   | "attachment";

@@ -98,10 +98,11 @@ function standingsOfForce(force: Force): Standing[] {
 }
 
 function standingsOfRecord(answer: RecordAnswer | undefined): Standing[] {
-  const { ended: ending, disputed: dispute, isPending, incomplete, behind, order } = answer ?? {};
+  const { ended: ending, disputed: dispute, isUnderReview, isPending, incomplete, behind, order } = answer ?? {};
   return [
     ...(ending ? [ended({ ...toEnding(ending), ...(order && { order }) })] : []),
     ...(dispute ? [{ state: "disputed", ...toEnding(dispute) } as const] : []),
+    ...(isUnderReview ? [unknownStanding("review")] : []),
     ...(isPending ? [unknownStanding("pending")] : []),
     ...(incomplete || behind !== undefined ? [unknownStanding("register")] : []),
   ];

@@ -22,6 +22,7 @@ const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
     "The notary that you named has shown other keys than this paper's log has. Check it with the agency's trust file (--trust).",
   stale: "What is known of its revocation is too old to show that it holds today.",
   register: "Whether it holds today is not known: only its register can say that, and has not.",
+  review: "Its record is under review, so whether it holds today is not known. Ask the office.",
   pending: "Its record is not in force yet.",
   attachment: "A document inside it is not in force.",
 };

@@ -1,6 +1,8 @@
 /** Reads a profile's JSON, and checks it against a rule file. Each error names the place and the fix. */
+
 import { exactObject, parseJson, type Schema, v, wholeNumber } from "../../json/json-schema.ts";
 import { isFieldOf } from "../certificate-rules.ts";
+import { publishableGrantsOf } from "../proofs-only.ts";
 import { expiredState } from "../record-validity.ts";
 import { allows, type Rules } from "../register-rules.ts";
 import {
@@ -191,7 +193,7 @@ function checkStamp({ stamp }: Profile, rules: Rules): void {
   const usedPlaceholders = placeholdersIn([...(stamp?.lines ?? []), stamp?.laterPages]);
   const isPublic = (fact: string): boolean =>
     stampPlaceholders.some((stampFact) => stampFact === fact) ||
-    (fact in rules.fields && isGranted(rules.visibility.public, "field", fact));
+    (fact in rules.fields && isGranted(publishableGrantsOf(rules), "field", fact));
   checkNames(
     "stamp",
     usedPlaceholders,

@@ -13,6 +13,7 @@ const commonLabels: Readonly<Record<string, LocalizedText>> = {
   "parts parcels": { en: "Parcels", es: "Parcelas" },
   "parts fields": { en: "Details", es: "Datos" },
   "states expired": { en: "Expired", es: "Vencida" },
+  "states vacated": { en: "Vacated", es: "Anulada" },
   "states undisclosed": { en: "Not disclosed", es: "No se muestra" },
   "steps change": { en: "Change", es: "Cambio" },
   "steps take-over": { en: "Import from an older register", es: "Traslado de un registro anterior" },
@@ -22,6 +23,10 @@ const commonLabels: Readonly<Record<string, LocalizedText>> = {
   "steps feed-change": {
     en: "Change in the office’s system, accepted after review",
     es: "Cambio en el sistema de la oficina, aceptado tras revisión",
+  },
+  "steps feed-adoption": {
+    en: "Adoption in the office’s system, which one registrar accepts alone, and which seals the original",
+    es: "Adopción en el sistema de la oficina, que acepta un solo registrador y que sella el original",
   },
   "steps feed-removal": {
     en: "Removal from the office’s system, accepted after review",

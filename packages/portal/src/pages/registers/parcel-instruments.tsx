@@ -40,12 +40,13 @@ function IndexList({ index, showsTitle }: { readonly index: ParcelIndex; readonl
   const words = { en, es }[language];
   const { register, title, instruments, isClosed, incomplete, hasLostNumbers } = index;
   const linkTo = (number: string): VNode => <a href={recordHref(register, number)}>{number}</a>;
-  function describeEnding({ standing, endedBy }: ParcelInstrument): VNode | undefined {
+  function describeEnding({ standing, endedBy, isUnderReview }: ParcelInstrument): VNode | undefined {
     if (standing === "recorded") return undefined;
     return (
       <>
         {" · "}
-        <strong>{words[standing]}</strong> {endedBy !== undefined && linkTo(endedBy)}
+        <strong>{words[isUnderReview && standing === "unknown" ? "review" : standing]}</strong>{" "}
+        {endedBy !== undefined && linkTo(endedBy)}
       </>
     );
   }

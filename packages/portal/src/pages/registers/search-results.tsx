@@ -47,6 +47,7 @@ export function SearchResults({ words, register, text, filter, isStaff }: Search
   const records = response?.records;
   const hasNothing = records?.length === 0 && !response?.incomplete && !response?.lost && !pendingApplications?.length;
   const { search } = words;
+  if (response?.unpublished && hasNothing) return <p role="status">{search.unpublished}</p>;
   const profile = profileOf(register);
   const hasPublicIndex = profile !== undefined && hasCounter(profile);
   return (
@@ -108,6 +109,11 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
       {record.voidedBy !== undefined && (
         <p>
           <strong>{filter.voidedBy(record.voidedBy)}</strong>
+        </p>
+      )}
+      {record.isUnderReview && (
+        <p>
+          <strong>{words.history.review.heading}</strong>
         </p>
       )}
       {record.isRestricted && <p>{filter.restricted}</p>}

@@ -71,10 +71,11 @@ async function loadGroup(id: string, title: string, load: () => Promise<GroupRes
 
 /** @param href the source's own search, which has its filters */
 function listFound<Item>(words: Words, found: Found<Item>, href: string, render: (item: Item) => VNode): GroupResults {
-  const { items, hasMore, isIncomplete = false } = found;
+  const { items, hasMore, isIncomplete = false, isUnpublished = false } = found;
   const content = (
     <>
       {isIncomplete && <p>{words.registers.search.incomplete}</p>}
+      {isUnpublished && <p>{words.registers.search.unpublished}</p>}
       <ul class="results">{items.map(render)}</ul>
       {(hasMore || isIncomplete || items.length > 1) && (
         <p>
@@ -83,7 +84,7 @@ function listFound<Item>(words: Words, found: Found<Item>, href: string, render:
       )}
     </>
   );
-  return { count: items.length, hasMore, isUnsettled: isIncomplete || hasMore, content };
+  return { count: items.length, hasMore, isUnsettled: isIncomplete || isUnpublished || hasMore, content };
 }
 
 async function loadCases(words: Words, text: string): Promise<GroupResults> {

@@ -14,6 +14,8 @@ export interface Found<Item> {
   readonly hasMore: boolean;
   /** The source could not yet look at everything, so "nothing" would not be true. */
   readonly isIncomplete?: boolean;
+  /** The register gives this person proofs only. */
+  readonly isUnpublished?: boolean;
 }
 
 /** How many results of one source are listed. */
@@ -28,7 +30,12 @@ export async function findRecords(register: string, text: string): Promise<Found
   if (answer === undefined) return nothing;
   const number = answer.records.length === 0 && !answer.incomplete ? readLabeledNumber(text) : undefined;
   if (number !== undefined) return findRecords(register, number);
-  return { items: answer.records, hasMore: answer.more === true, isIncomplete: answer.incomplete === true };
+  return {
+    items: answer.records,
+    hasMore: answer.more === true,
+    isIncomplete: answer.incomplete === true,
+    isUnpublished: answer.unpublished === true,
+  };
 }
 
 export const maySearchVault = (session: Session | undefined): boolean =>

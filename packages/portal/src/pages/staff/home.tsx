@@ -1,6 +1,13 @@
 /** A member of staff's home. Each of their roles adds its main action, its queues and its totals of today. */
 import type { VNode } from "preact";
-import { hasNoRole, listMenuItems, listQueueRegisters, listStaffPages, type MenuRegisters } from "../../menu.ts";
+import {
+  hasNoRole,
+  listMenuItems,
+  listOwnCounters,
+  listQueueRegisters,
+  listStaffPages,
+  type MenuRegisters,
+} from "../../menu.ts";
 import { AttentionList } from "../../parts/attention-list.tsx";
 import { SearchBox } from "../../parts/search-box.tsx";
 import { hasPermission, hasPermissionIn, type Session } from "../../session.ts";
@@ -40,7 +47,7 @@ export function Home({ words, session, registers }: HomeProps): VNode {
   const { words: commonWords } = useShell();
   const titleOf = useRegisterTitles(registers.all);
   const may = (...permissions: readonly string[]): boolean => hasPermission(session, ...permissions);
-  const ownCounters = registers.counters.filter((register) => hasPermissionIn(session, register, "register:decide"));
+  const ownCounters = listOwnCounters(session, registers);
   const queueRegisters = listQueueRegisters(session, registers);
   const actions: Link[] = [
     ...ownCounters.map((register) => ({

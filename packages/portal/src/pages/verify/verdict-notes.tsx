@@ -99,11 +99,12 @@ function SupportedStep({ words, step }: { words: VerifyWords["step"]; step: Pape
   return (
     <p>
       <strong>{words.registered(record, formatDay(day))}</strong> {step.name.startsWith("feed-") && `${words.fed} `}
+      {step.isAncillary && <strong>{words.ancillary} </strong>}
       {ended &&
         !step.order &&
         ended.instrument === undefined &&
         words[ended.isPartly ? "partly" : "ended"](formatDay(ended.day))}{" "}
-      {canOpenRecord && (
+      {canOpenRecord && !step.unpublished && (
         <a href={`/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}>{words.open}</a>
       )}
     </p>

@@ -69,6 +69,7 @@ const codes: CodeWords = {
   "lost-entries-seen": () => "A paper shows work that the last restore lost. The log must go on under a new name.",
   "lost-entries-unrepeated": () => "Nobody has confirmed that the work lost in the last restore was done again.",
   "repair-needed": () => "Stored data needs repair.",
+  "feed-unchosen": ({ about }) => `Choose what the public gets of the nightly export “${about}”.`,
   "feed-unapproved": ({ about }) => `The nightly export “${about}” awaits approval.`,
   "feed-overdue": ({ about, time }) => `The nightly export “${about}” has not arrived since ${time}.`,
   "feed-unreadable": ({ about }) => `The last nightly export “${about}” cannot be read, so nothing of it was taken.`,

@@ -6,6 +6,7 @@ export const words = {
   indexedAs: (parcel: string): string => `Indexed under ${parcel}`,
   released: "Released by",
   void: "Void by the court order",
+  review: "Under review",
   unknown: "Whether it still holds could not be checked.",
   nothingFound: "A search of the index by this parcel’s number found no public document.",
   limits:

@@ -81,6 +81,7 @@ export const words = {
   generatingPdf: "Making the PDF…",
   noCopy: "There is no public image of this document. Ask the office for a copy.",
   withheld: "Withheld",
+  indexCorrectedOn: "The index was corrected on",
   correctedOn: "Indexed in error, and corrected on",
   addedAt: "Added to the index on",
   related: "Related documents",
@@ -96,6 +97,33 @@ export const words = {
   shield: "Shield a person, or black out parts",
   submitShield: "Change what is public",
   shielded: "Saved. Copies that were handed out earlier do not change.",
+  others: {
+    title: "This person’s other documents",
+    hint: "Check the names that are this person’s. Uncheck a namesake, since the public could no longer find that document by name.",
+    otherName: "Another name or spelling of this person",
+    search: "Search",
+    searching: "Looking for other documents…",
+    searched: (names: string): string => `Searched for: ${names}.`,
+    none: "The index has no other document with such a name.",
+    incomplete:
+      "This list may lack documents: the name is very common, or a record is damaged. If it still says so after you have saved, tell your administrator.",
+    failed: "The other documents could not be listed, so saving shields only this one. Press Search to try again.",
+    checkSame: "Check all with the same name",
+    uncheckAll: "Uncheck all",
+    removed: "Removed",
+    rejected: "Rejected. Its whole reason would be erased, for staff too.",
+    checkFirst: "Nothing is saved yet. Check the list of other documents, and save again.",
+    willShield: (count: number): string =>
+      count === 1
+        ? "Saving also shields 1 other document, and withholds its image."
+        : `Saving also shields ${count} other documents, and withholds their images.`,
+    shielded: "These documents are shielded too. Their images are withheld until you black out and release each one:",
+    halfDone: (number: string): string =>
+      `Only a part was saved: it stopped at ${number}. Save again to finish. If it stops there again, uncheck that document, and tell your administrator. The name may still be public in:`,
+    maybeHalfDone: "A part may have been saved. Save again to finish.",
+    stillNamed:
+      "Other documents may still show this person’s name. To shield them, open “Shield a person, or black out parts” on this document’s page.",
+  },
   scan: {
     previous: "Previous page",
     next: "Next page",
@@ -116,6 +144,8 @@ export const words = {
     hiddenFees: (count: number): string => `Fees that are not shown to you, and not counted: ${count}`,
   },
   faults: {
+    followed:
+      "This register follows your office’s own system, which gives out the numbers. Record the document there. To shield a name or make a copy, search for the document.",
     no_counter: "This register has no counter. Its profile needs a stamp and fees.",
     not_scan: "This is neither a PDF nor a TIFF. Scan the document to one of these.",
     damaged: "The file is damaged or cut short. Scan the document again.",
@@ -132,6 +162,8 @@ export const words = {
       "Nothing is saved yet: this is like a name that another document protects. If it is the same person, shield it. If not, confirm below that it may be public.",
     other_details:
       "This was saved before, with other details. Your changes were not saved. Open it in the index, and correct or shield it there.",
+    old_feed_rules:
+      "The rules do not allow shielding a removed document yet. Ask your administrator to save the feed’s set-up again, and have the new rules approved.",
     uncovered: "Black out what is protected first.",
     unchanged: "Select a wrong line, or enter a new one.",
   },

@@ -1,5 +1,7 @@
 /** English words of the pages about feeds, which people know as nightly exports. */
+
 import { mappingWords } from "./register-mapping.ts";
+import { publication } from "./register-publication.ts";
 
 type Waiting = (name: string, file: string) => string;
 
@@ -33,6 +35,7 @@ export const words = {
     alarms: (count: number): string => `Open alarms: ${count}`,
   },
   heading: (title: string): string => `Nightly export: ${title}`,
+  publication: publication as typeof publication,
   conditions: {
     stopped: "This nightly export is stopped. Its records stay.",
     awaitsMembers: (count: number, names: string): string =>
@@ -75,6 +78,8 @@ export const words = {
     approve: "Approve these settings",
   },
   summary: {
+    counter:
+      "The counter closes, unless your system’s numbers prove to be unlike its own. Clerks can still shield names and make copies.",
     adds: "Each new row becomes a record. Records that were made here are never changed.",
     corrections:
       "A row that the export marks as a correction changes its record at once. Whoever can write the export can do that, and the record’s history shows it.",
@@ -122,16 +127,17 @@ export const words = {
     heading: "Alarms",
     none: "No alarm is open.",
     open: (count: number): string =>
-      `Open alarms: ${count}. The earlier version stays on show until you accept the change.`,
+      `Open alarms: ${count}. Until you decide a record’s own alarm, it stays unchanged, and the public gets no image or copy of it.`,
     kinds: {
-      changed: "Changed, and not marked as a correction",
+      changed: "Changed in the office’s system",
       file: "Another image or file",
       vanished: "Gone from the office’s system",
     },
     effects: {
       changed: "Accepting makes the export’s values a new version. Rejecting keeps the record as it is.",
       file: "Accepting makes the export’s file the current one, and keeps the earlier. Rejecting keeps the record as it is.",
-      vanished: "Accepting notes that it was removed, and erases nothing. Rejecting keeps the record as it is.",
+      vanished:
+        "Accepting notes that it was removed, and erases nothing. The public then sees at most its number. Rejecting keeps the record as it is.",
     },
     many: (count: number): string =>
       `Records concerned: ${count}. That many may mean a faulty export. Accepting changes none of them: the next night then raises an alarm for each.`,
@@ -141,9 +147,21 @@ export const words = {
     after: "In the export",
     wholeRecord: "The record",
     compareFiles: "This page cannot show the new file. Look at it in the office’s own system before you decide.",
+    imageWithheld:
+      "The export no longer has this record’s image. Accepting withholds it from the public here too. Rejecting publishes it again.",
+    imageGone: "Image withheld",
     noImage: "The record has no image.",
     reason: "Reason for your decision",
     needsReason: "Say why, in a few words. The reason is kept with your name.",
+    adoption: {
+      possible:
+        "A parent has changed. After a correction, staff still see the earlier names. An adoption seals the original, so that only a court can open it. Neither can be undone.",
+      unapproved:
+        "A parent has changed. If this is an adoption, do not accept it yet, because the original would not be sealed. First an administrator saves this export’s settings again, and the officers approve them.",
+      reasonHint: "Other staff can read the reason, so do not name anybody or mention an adoption.",
+      accept: "Accept as an adoption",
+      acceptCorrection: "Accept as a correction",
+    },
     accept: "Accept",
     reject: "Reject",
     done: { accepted: "The change is accepted.", rejected: "The change is rejected." },
@@ -179,6 +197,7 @@ export const words = {
       night: "3. Describe the export",
       result: "4. Check the result",
       delivery: "5. Say how it arrives",
+      publication: "6. Choose what the public gets",
     },
     drop: "Drop the export’s folder here or",
     pick: "choose its files",

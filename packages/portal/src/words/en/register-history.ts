@@ -24,6 +24,10 @@ export const history = {
     restricted: "For entitled persons only",
     more: "Show more",
   },
+  review: {
+    heading: "Under review",
+    text: "The office is checking a change to this record. Until it decides, the public gets no image or copy. Ask the office before you rely on it.",
+  },
   linkedFrom: "Records that refer to this one",
   linksIncomplete: "The register is still being indexed, so records that refer to this one may be missing.",
   dayBook: {

@@ -1,5 +1,7 @@
 /** English words of the registrars' work queue. */
+
 import { additions } from "./register-additions.ts";
+import { publication } from "./register-publication.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
@@ -12,6 +14,7 @@ export const words = {
     text: "It requires the role registrar or auditor. Ask whoever manages access in your agency.",
   },
   terms: terms as typeof terms,
+  publication: publication as typeof publication,
   show: "Show",
   all: "All pending",
   awaitingYourApproval: "Awaiting your approval",

@@ -38,6 +38,8 @@ export const words = {
     moreResults: "There are more. Add a word, or more of the number.",
     incomplete: "The register is still being indexed, so records may be missing.",
     none: "No record was found. Check the number on the deed or on the extract.",
+    unpublished:
+      "This register cannot be searched here. It may still have what you are looking for, so ask the office. If you have a file, choose “Check a document”.",
     noNames: "Names are searched only for those who may see them, such as a registrar who has signed in.",
     pending: "Pending applications",
     noSuchRegister: "This office keeps no such register.",

@@ -181,6 +181,7 @@ export const words = {
     registered: (record: string, day: string): string => `Registered on record ${record}, on ${day}.`,
     ended: (day: string): string => `A later step, of ${day}, has ended its effect.`,
     partly: (day: string): string => `A later step, of ${day}, has ended part of its effect.`,
+    ancillary: "This document is not the order itself. The answer above is about the order.",
     fed: "It came from the office’s own system on that day.",
     open: "See the record and its history",
   },

@@ -77,6 +77,7 @@ export const attention: typeof en = {
       "Un documento muestra trabajo perdido en la última restauración. La bitácora debe continuar con otro nombre.",
     "lost-entries-unrepeated": () => "Nadie ha confirmado que se repitió el trabajo perdido en la última restauración.",
     "repair-needed": () => "Hay que reparar datos guardados.",
+    "feed-unchosen": ({ about }) => `Elija qué obtiene el público de la exportación nocturna “${about}”.`,
     "feed-unapproved": ({ about }) => `La exportación nocturna “${about}” espera aprobación.`,
     "feed-overdue": ({ about, time }) => `La exportación nocturna “${about}” no llega desde el ${time}.`,
     "feed-unreadable": ({ about }) =>

@@ -19,6 +19,8 @@ export const words: typeof en = {
   endedText: "La orden ya no está vigente.",
   pending: "Aún no está vigente",
   pendingText: "Un juez firmó la orden. El secretario aún no la ha registrado.",
+  review: "En revisión",
+  reviewText: "El tribunal está revisando la inscripción de esta orden. Puede estar vigente: pregunte al tribunal.",
   unconfirmed: "Sin confirmar",
   unconfirmedText:
     "El registro del tribunal no da respuesta para este código. Eso no significa que no exista una orden.",
@@ -27,6 +29,8 @@ export const words: typeof en = {
   changeNotServed: "No consta que el último cambio del tribunal fue notificado.",
   extended: (day) => `Prorrogada el ${day}. Este papel puede mostrar un último día anterior.`,
   amended: (day) => `Modificada el ${day}. Los términos pueden diferir de este papel: consulte al tribunal.`,
+  ancillary:
+    "Este papel no es la orden misma, sino que se refiere a ella, como una suspensión. La respuesta trata de la orden.",
   compare: "Compare con el papel",
   host: (host) => `Compruebe que ${host} es la dirección web del tribunal.`,
   otherFiles:
@@ -34,6 +38,7 @@ export const words: typeof en = {
   copy: {
     issue: "Expedir una copia certificada",
     issueOf: (day) => `Expedir una copia certificada del documento del ${day}`,
+    issueOfStep: (step: string, day: string): string => `Expedir una copia certificada de «${step}» del ${day}`,
     busy: "Se está preparando la copia certificada…",
     save: "Guardar la copia certificada (PDF)",
     missing: "La oficina no guardó este documento. Solicite primero “Agregar la orden firmada por el juez”.",

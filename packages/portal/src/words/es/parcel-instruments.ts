@@ -8,6 +8,7 @@ export const words: typeof en = {
   indexedAs: (parcel) => `En el índice como ${parcel}`,
   released: "Cancelado por",
   void: "Nulo por la orden judicial",
+  review: "En revisión",
   unknown: "No se pudo comprobar si sigue vigente.",
   nothingFound: "La búsqueda en el índice por el número de esta parcela no encontró ningún documento público.",
   limits:

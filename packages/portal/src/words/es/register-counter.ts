@@ -76,6 +76,7 @@ export const words: typeof en = {
   generatingPdf: "Preparando el PDF…",
   noCopy: "No hay imagen pública de este documento. Pida una copia a la oficina.",
   withheld: "Reservado",
+  indexCorrectedOn: "El índice se corrigió el",
   correctedOn: "Indexado por error y corregido el",
   addedAt: "Agregado al índice el",
   related: "Documentos relacionados",
@@ -91,6 +92,35 @@ export const words: typeof en = {
   shield: "Ocultar a una persona o tachar partes",
   submitShield: "Cambiar lo que es público",
   shielded: "Guardado. Las copias ya entregadas no cambian.",
+  others: {
+    title: "Otros documentos de esta persona",
+    hint: "Marque los nombres que son de esta persona. Desmarque a un homónimo, pues el público ya no encontraría ese documento por el nombre.",
+    otherName: "Otro nombre u otra grafía de esta persona",
+    search: "Buscar",
+    searching: "Buscando otros documentos…",
+    searched: (names: string): string => `Se buscó: ${names}.`,
+    none: "El índice no tiene otro documento con un nombre así.",
+    incomplete:
+      "Pueden faltar documentos en esta lista: el nombre es muy común o un registro está dañado. Si el aviso sigue después de guardar, informe a su administrador.",
+    failed:
+      "No se pudieron listar los otros documentos, así que al guardar solo se protege este. Pulse Buscar para reintentar.",
+    checkSame: "Marcar todos los del mismo nombre",
+    uncheckAll: "Desmarcar todos",
+    removed: "Retirado",
+    rejected: "Rechazado. Se borraría todo el motivo, también para el personal.",
+    checkFirst: "Aún no se guardó nada. Revise la lista de otros documentos y guarde de nuevo.",
+    willShield: (count: number): string =>
+      count === 1
+        ? "Al guardar se protege también 1 documento más y se reserva su imagen."
+        : `Al guardar se protegen también ${count} documentos más y se reservan sus imágenes.`,
+    shielded:
+      "Estos documentos también quedaron protegidos. Sus imágenes están reservadas hasta que tache y publique cada una:",
+    halfDone: (number: string): string =>
+      `Solo se guardó una parte: se detuvo en ${number}. Guarde de nuevo para terminar. Si vuelve a detenerse ahí, desmarque ese documento e informe a su administrador. El nombre aún puede ser público en:`,
+    maybeHalfDone: "Puede que se haya guardado una parte. Guarde de nuevo para terminar.",
+    stillNamed:
+      "Otros documentos aún pueden mostrar el nombre de esta persona. Para protegerlos, abra “Ocultar a una persona o tachar partes” en la página de este documento.",
+  },
   scan: {
     previous: "Página anterior",
     next: "Página siguiente",
@@ -111,6 +141,8 @@ export const words: typeof en = {
     hiddenFees: (count: number): string => `Cuotas que no se le muestran y no se cuentan: ${count}`,
   },
   faults: {
+    followed:
+      "Este registro sigue al sistema de su oficina, que asigna los números. Inscriba allí el documento. Para proteger un nombre o hacer una copia, busque el documento.",
     no_counter: "Este registro no tiene ventanilla. Su perfil necesita un sello y cuotas.",
     not_scan: "No es un PDF ni un TIFF. Escanee el documento en uno de estos formatos.",
     damaged: "El archivo está dañado o incompleto. Escanee el documento de nuevo.",
@@ -127,6 +159,8 @@ export const words: typeof en = {
       "Aún no se guardó nada: esto se parece a un nombre que otro documento protege. Si es la misma persona, ocúltelo. Si no, marque abajo que puede ser público.",
     other_details:
       "Esto ya se guardó antes, con otros datos. Sus cambios no se guardaron. Ábralo en el índice, y corríjalo u ocúltelo allí.",
+    old_feed_rules:
+      "Las reglas aún no permiten proteger un documento retirado. Pida a su administrador que guarde de nuevo la configuración del sistema seguido y que se aprueben las nuevas reglas.",
     uncovered: "Tache primero lo que está protegido.",
     unchanged: "Marque una línea errónea o escriba una nueva.",
   },

@@ -1,6 +1,8 @@
 /** Spanish words of the pages about feeds. */
+
 import type { words as en } from "../en/register-feeds.ts";
 import { mappingWords } from "./register-mapping.ts";
+import { publication } from "./register-publication.ts";
 
 export const words: typeof en = {
   title: "Exportaciones nocturnas",
@@ -32,6 +34,7 @@ export const words: typeof en = {
     alarms: (count) => `Alarmas abiertas: ${count}`,
   },
   heading: (title) => `Exportación nocturna: ${title}`,
+  publication,
   conditions: {
     stopped: "Esta exportación nocturna está detenida. Sus inscripciones se conservan.",
     awaitsMembers: (count, names) =>
@@ -75,6 +78,8 @@ export const words: typeof en = {
     approve: "Aprobar esta configuración",
   },
   summary: {
+    counter:
+      "La ventanilla se cierra, salvo que los números de su sistema resulten distintos de los suyos. El personal aún puede proteger nombres y hacer copias.",
     adds: "Cada fila nueva se convierte en una inscripción. Las que se hicieron aquí nunca se cambian.",
     corrections:
       "Una fila que la exportación marca como corrección cambia su inscripción de inmediato. Puede hacerlo quien pueda escribir la exportación, y el historial lo muestra.",
@@ -123,9 +128,10 @@ export const words: typeof en = {
   alarm: {
     heading: "Alarmas",
     none: "No hay alarmas abiertas.",
-    open: (count) => `Alarmas abiertas: ${count}. Se sigue mostrando la versión anterior hasta que acepte el cambio.`,
+    open: (count) =>
+      `Alarmas abiertas: ${count}. Hasta que decida la alarma propia de una inscripción, esta no cambia y el público no recibe su imagen ni copia.`,
     kinds: {
-      changed: "Cambió sin marca de corrección",
+      changed: "Cambió en el sistema de la oficina",
       file: "Otra imagen u otro archivo",
       vanished: "Ya no está en el sistema de la oficina",
     },
@@ -133,7 +139,8 @@ export const words: typeof en = {
       changed:
         "Si acepta, los valores de la exportación forman una versión nueva. Si rechaza, la inscripción queda igual.",
       file: "Si acepta, el archivo de la exportación pasa a ser el vigente y se conserva el anterior. Si rechaza, la inscripción queda igual.",
-      vanished: "Si acepta, se anota que fue retirada y no se borra nada. Si rechaza, la inscripción queda igual.",
+      vanished:
+        "Si acepta, se anota que fue retirada y no se borra nada. El público verá a lo sumo su número. Si rechaza, la inscripción queda igual.",
     },
     many: (count) =>
       `Inscripciones afectadas: ${count}. Tantas pueden indicar una exportación defectuosa. Aceptar no cambia ninguna: la noche siguiente genera una alarma por cada una.`,
@@ -143,9 +150,21 @@ export const words: typeof en = {
     after: "En la exportación",
     wholeRecord: "La inscripción",
     compareFiles: "Esta página no puede mostrar el archivo nuevo. Véalo en el sistema de la oficina antes de decidir.",
+    imageWithheld:
+      "La exportación ya no trae la imagen de esta inscripción. Si acepta, aquí también se reserva. Si rechaza, se vuelve a publicar.",
+    imageGone: "Imagen reservada",
     noImage: "La inscripción no tiene imagen.",
     reason: "Motivo de su decisión",
     needsReason: "Diga el motivo en pocas palabras. Se guarda con su nombre.",
+    adoption: {
+      possible:
+        "Cambió un progenitor. Tras una corrección, el personal sigue viendo los nombres anteriores. Una adopción sella el original, y solo un tribunal puede abrirlo. Ninguna de las dos se puede deshacer.",
+      unapproved:
+        "Cambió un progenitor. Si es una adopción, no la acepte todavía, porque el original no quedaría sellado. Primero un administrador guarda de nuevo la configuración de esta exportación, y los funcionarios la aprueban.",
+      reasonHint: "El resto del personal puede leer el motivo, así que no nombre a nadie ni mencione una adopción.",
+      accept: "Aceptar como adopción",
+      acceptCorrection: "Aceptar como corrección",
+    },
     accept: "Aceptar",
     reject: "Rechazar",
     done: { accepted: "Se aceptó el cambio.", rejected: "Se rechazó el cambio." },
@@ -180,6 +199,7 @@ export const words: typeof en = {
       night: "3. Describa la exportación",
       result: "4. Revise el resultado",
       delivery: "5. Indique cómo llega",
+      publication: "6. Elija qué obtiene el público",
     },
     drop: "Suelte aquí la carpeta de la exportación o",
     pick: "elija sus archivos",

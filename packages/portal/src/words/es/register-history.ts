@@ -26,6 +26,10 @@ export const history: typeof en = {
     restricted: "Solo para personas con derecho",
     more: "Mostrar más",
   },
+  review: {
+    heading: "En revisión",
+    text: "La oficina está comprobando un cambio en esta inscripción. Hasta que decida, el público no recibe imagen ni copia. Consulte a la oficina antes de basarse en ella.",
+  },
   linkedFrom: "Inscripciones que remiten a esta",
   linksIncomplete: "El registro aún se está indexando, así que pueden faltar inscripciones que remiten a esta.",
   dayBook: {

@@ -2,6 +2,7 @@
 
 import type { words as en } from "../en/register-work.ts";
 import { additions } from "./register-additions.ts";
+import { publication } from "./register-publication.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
@@ -15,6 +16,7 @@ export const words: typeof en = {
     text: "Hace falta el rol registrar o auditor. Pídalo a quien administra los accesos en su agencia.",
   },
   terms,
+  publication,
   show: "Mostrar",
   all: "Todas las que esperan",
   awaitingYourApproval: "Las que le esperan a usted",

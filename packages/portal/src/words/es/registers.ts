@@ -38,6 +38,8 @@ export const words: typeof en = {
     moreResults: "Hay más. Agregue una palabra o más cifras del número.",
     incomplete: "El registro todavía se está indexando; pueden faltar inscripciones.",
     none: "No se encontró ninguna inscripción. Revise el número en la escritura o en el extracto.",
+    unpublished:
+      "Aquí no se puede buscar en este registro. Aun así puede tener lo que usted busca; pregunte en la oficina. Si tiene el archivo de un documento, puede verificarlo aquí.",
     noNames: "Los nombres solo se buscan para quien puede verlos, como un registrador que ha iniciado sesión.",
     pending: "Solicitudes pendientes",
     noSuchRegister: "Esta oficina no lleva ese registro.",

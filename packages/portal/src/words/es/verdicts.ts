@@ -84,6 +84,10 @@ export const verdicts: typeof en = {
       sentence:
         "La oficina inscribió este documento, pero otro firmante lo retiró. Eso no deshace la inscripción. Si ese firmante lo redactó, pregúntele si todavía vale.",
     },
+    review: {
+      title: "En revisión",
+      sentence: "La oficina está revisando su inscripción. Pregúntele si sigue vigente.",
+    },
     pending: {
       title: "Todavía no está vigente",
       sentence: "Su inscripción no ha entrado en vigor.",

@@ -180,6 +180,7 @@ export const words: typeof en = {
     registered: (record, day) => `Consta en la inscripción ${record} desde el ${day}.`,
     ended: (day) => `Un paso posterior, del ${day}, puso fin a su efecto.`,
     partly: (day) => `Un paso posterior, del ${day}, puso fin a una parte de su efecto.`,
+    ancillary: "Este documento no es la orden misma. La respuesta de arriba trata de la orden.",
     fed: "Llegó ese día del sistema propio de la oficina.",
     open: "Ver la inscripción y su historial",
   },

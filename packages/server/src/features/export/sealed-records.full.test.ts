@@ -1,7 +1,7 @@
 // Tests what an export has of sealed and imported records, for ordinary staff and for a court.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startTestServer } from "../../../test-kit/notary.ts";
+import { startFeedOffice } from "../../../test-kit/feeds.ts";
 import { type Person, passOf, tokenWith } from "../../../test-kit/register.ts";
 import { createPeople } from "../../../test-kit/registers/county.ts";
 import { openCourt } from "../../../test-kit/registers/court.ts";
@@ -9,7 +9,9 @@ import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../test-kit
 import type { ExportPart } from "./export-page.ts";
 
 test("an export shows sealed records only to those whom the register's view shows them, and marks them", async (t) => {
-  const server = await startTestServer(t);
+  const { server, registrar, setUp, deliver } = await startFeedOffice(t, {
+    registers: ["land", "births", "court-orders"],
+  });
   const token = await tokenWith(server, "custodian", "registrar");
   /** The texts of the export's files, by their paths. */
   async function readExport(official?: Person): Promise<Map<string, string>> {
@@ -38,11 +40,18 @@ test("an export shows sealed records only to those whom the register's view show
 
   const people = createPeople();
   const office = vitalOfficeAt(server, people);
+  const fields = { name: "Una Quist", "date-of-birth": "2020-01-05", mother: "Ida Quist" };
+  await office.admin.importRecords("births", { records: [{ number: "B2", holders: [], fields }] });
+  await setUp("births", {
+    scope: "full",
+    tables: [{ file: "t.csv", number: "{no}", fields: { ...fields, name: "{name}", mother: "{mother}" } }],
+  });
+  await deliver("births", { "t.csv": "no,name,mother\nB3,Vera Quist,Fay Quist" });
   await appointVitalOfficials(office, people);
   await office.admin.importRecords("land", {
     records: [{ number: "7", holders: [{ name: "Old Owner", share: [1, 1] }], parcels: [{ number: "p7" }] }],
   });
-  const court = await openCourt(server);
+  const court = await openCourt(server, undefined, token);
   await court.enter("PO-1", { petitioner: "Sealed Petitioner" });
   await court.take("PO-1", "seal-record", { change: [{ verb: "add", kind: "seal" }] });
   await office.registerBirth("B1", { name: "Zelda Quist", "date-of-birth": daysAgo(30), mother: "Yara Quist" });
@@ -55,16 +64,22 @@ test("an export shows sealed records only to those whom the register's view show
   assert.match(rowsOf(before, "images", "PO-1")[0] ?? "", /,document,.*\.pdf,no$/);
 
   await office.adopt("B1", { name: "Ana Diaz", mother: "Ines Diaz" });
+  await office.adopt("B2", { name: "Una Diaz", mother: "Ines Diaz" });
+  await deliver("births", { "t.csv": "no,name,mother\nB3,Vera Diaz,Ines Diaz" });
+  for (const { id } of await registrar.listAlarms("births"))
+    await registrar.decide("births", id, "accepted", "Confirmed", { isAdoption: true });
   for (const texts of [await readExport(), await readExport(people.judge)]) {
     assert.doesNotMatch([...texts.values()].join(), new RegExp(`Quist|${people.mother.party}`));
     assert.match(rowsOf(texts, "records", "B1")[0] ?? "", /,register[ ,]/);
     assert.match(rowsOf(texts, "problems", "births").join(), /^sealed,births,,/);
   }
 
-  await office.take({ about: ["births", "B1", "open-original"] }, people.clerk, people.judge);
+  for (const number of ["B1", "B2", "B3"])
+    await office.take({ about: ["births", number, "open-original"] }, people.clerk, people.judge);
   const opened = await readExport(people.judge);
   assert.deepEqual(rowsOf(opened, "problems", "births"), []);
-  assert.match(rowsOf(opened, "field-history", "Yara Quist").join(), /,no$/);
+  for (const mother of ["Yara Quist", "Ida Quist", "Fay Quist"])
+    assert.match(rowsOf(opened, "field-history", mother).join(), /,no$/);
   assert.match(rowsOf(opened, "records", "B1")[0] ?? "", /sealed,/);
   assert.doesNotMatch([...(await readExport()).values()].join(), /Quist/);
 });

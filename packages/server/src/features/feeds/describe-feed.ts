@@ -1,12 +1,10 @@
 /** A feed's state, for its page and for the checks. It names no record. */
-import type { FeedNight, FeedSettings, FeedState } from "@attestry/core/client";
-import { defaultOverdueHours, type FeedDefinition } from "./model/feed-definition.ts";
+import type { FeedNight, FeedState } from "@attestry/core/client";
+import { defaultOverdueHours, type FeedDefinition, toSettings } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import type { FeedStore, StoredFeed, StoredNight } from "./store/feed-store.ts";
 
-export type FeedCondition = "working" | "unapproved" | "overdue" | "unreadable" | "alarm" | "differs";
-
-export const toSettings = ({ name: _name, hash: _hash, ...settings }: FeedDefinition): FeedSettings => settings;
+export type FeedCondition = "working" | "unapproved" | "unchosen" | "overdue" | "unreadable" | "alarm" | "differs";
 
 export function toNight(night: StoredNight): FeedNight {
   const { id, name, state, exportedAt, startedAt, endedAt, counts, missingColumn } = night;
@@ -75,11 +73,14 @@ export function listConditions({
   lastNight,
   overdueSince,
   openAlarms,
+  publication,
 }: FeedState): ConditionFacts[] {
   const conditions: ConditionFacts[] = openAlarms > 0 ? [{ condition: "alarm", count: openAlarms }] : [];
   if (settings === undefined) return proposed === undefined ? conditions : [...conditions, { condition: "unapproved" }];
   if (overdueSince !== undefined) conditions.push({ condition: "overdue", time: overdueSince });
   if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });
   if (lastNight?.counts.rejected) conditions.push({ condition: "differs", count: lastNight.counts.rejected });
-  return conditions.length > 0 ? conditions : [{ condition: "working" }];
+  if (conditions.length === 0) conditions.push({ condition: "working" });
+  // A notice tells of a feed's last problem, which the question must not displace.
+  return publication?.needsChoice ? [{ condition: "unchosen" }, ...conditions] : conditions;
 }

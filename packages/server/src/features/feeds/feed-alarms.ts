@@ -9,6 +9,7 @@ import type { AlarmDetails, FeedStore, StoredAlarm } from "./store/feed-store.ts
 export interface Decision {
   readonly state: "accepted" | "rejected";
   readonly reason: string;
+  readonly isAdoption?: boolean | undefined;
 }
 
 export interface AlarmContext {
@@ -53,6 +54,7 @@ export async function reviewAlarm({ target, store }: AlarmContext, alarm: Stored
   if (comparison?.kind !== "different") return { details, obstacle: "outdated" };
   const { obstacle, version, refusal } = comparison;
   if (obstacle !== undefined && isWithheld(comparison)) return withhold(obstacle);
+  if ((comparison.sealEntry ?? -1) >= alarm.raisedSize) return withhold("erased");
   if (version !== details.version) return { details, comparison, obstacle: "outdated" };
   return { details, comparison, obstacle: obstacle ?? (refusal && "rules") };
 }
@@ -68,7 +70,27 @@ export async function showAlarm(context: AlarmContext, principal: Principal, ala
   if (!hasValues) return { ...shown, number, differences };
   const showsScan = comparison.differences.some(({ part }) => part === "file") && context.target.mayDecide(principal);
   const newScan = showsScan && details?.item && context.target.findScan?.(details.item);
-  return { ...shown, number, differences: comparison.differences, ...(newScan && { newScan }) };
+  const adoption = obstacle === undefined && comparison.adoption;
+  return {
+    ...shown,
+    number,
+    differences: comparison.differences,
+    ...(adoption && { adoption }),
+    ...(newScan && { newScan }),
+  };
+}
+
+function checkAdoption(state: Decision["state"], comparison: Comparison | undefined): void {
+  // A decision that was cut off has sealed the record already.
+  if (state === "accepted" && comparison?.kind === "same" && comparison.isJustSealed) return;
+  const adoption = state === "accepted" && comparison?.kind === "different" ? comparison.adoption : undefined;
+  if (adoption === undefined)
+    throw new AttestryError("MALFORMED_REQUEST", "Only a birth's changed parent can be accepted as an adoption.");
+  if (adoption === "unapproved")
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      "The register's rules do not let the feed take an adoption. An administrator saves the feed's settings again, and the officers approve them. Or use the register's own step.",
+    );
 }
 
 /**
@@ -81,7 +103,7 @@ export async function decideAlarm(
   context: AlarmContext & { readonly isApproved: boolean; readonly now: () => number },
   principal: Principal,
   alarm: StoredAlarm,
-  { state, reason }: Decision,
+  { state, reason, isAdoption }: Decision,
 ): Promise<StoredAlarm> {
   const { feed, target, store } = context;
   checkCustodyText(reason, "reason");
@@ -95,10 +117,16 @@ export async function decideAlarm(
     throw new AttestryError("CONFLICT_EXISTS", `${alarm.decided?.who} has already ${alarm.state} this alarm.`);
   if (state === "accepted" && obstacle !== undefined)
     throw new AttestryError("CONFLICT_EXISTS", obstacleMessages[obstacle], { data: { obstacle } });
+  if (isAdoption) checkAdoption(state, comparison);
   if (state === "accepted" && details?.item !== undefined && comparison?.kind === "different") {
     if (!context.isApproved)
       throw new AttestryError("POLICY_FORBIDDEN", `The feed ${feed} is stopped, or not approved.`);
-    const refusal = await target.change({ item: details.item, version: comparison.version, acceptedBy: principal });
+    const refusal = await target.change({
+      item: details.item,
+      version: comparison.version,
+      acceptedBy: principal,
+      isAdoption,
+    });
     if (refusal !== undefined)
       throw new AttestryError("CONFLICT_EXISTS", `${obstacleMessages.rules} ${refusal.detail ?? ""}`.trim(), {
         data: { obstacle: "rules" },
@@ -109,5 +137,8 @@ export async function decideAlarm(
   await store.putAlarm(feed, result, principal);
   if (state === "accepted" && details !== undefined)
     await store.putAlarmDetails(alarm.id, { ...details, item: undefined });
+  // The record's other alarms may name the former parents.
+  for (const other of isAdoption ? await store.listAlarms(feed) : [])
+    if (other.state !== "accepted") await reviewAlarm(context, other);
   return result;
 }

@@ -36,6 +36,8 @@ export function createFeedSetUp({ access, store, now, readFeed, targetOf }: Feed
     const earlier = (await store.listFeeds()).find((feed) => feed.name === name);
     if (definition.folder === undefined && definition.sender === undefined)
       throw new AttestryError("MALFORMED_REQUEST", "A feed needs a folder, or a token that sends its exports.");
+    if (definition.target === "cases" && definition.publishes !== undefined)
+      throw new AttestryError("MALFORMED_REQUEST", 'Cases are never public. Leave out "publishes".');
     if (earlier !== undefined && earlier.target !== definition.target)
       throw new AttestryError("CONFLICT_EXISTS", `The feed "${name}" has another target. Choose another name.`);
     const target = targetOf(definition);

@@ -1,4 +1,5 @@
 /** Feeds: the notary follows an office's own system by its nightly exports (docs/format/feed.md). */
+
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { FeedAlarm, FeedNight, FeedNightReport, FeedSettings, FeedState } from "@attestry/core/client";
@@ -15,14 +16,16 @@ import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { Vault } from "../vault/vault.ts";
-import { describeFeed, findApproved, toNight, toSettings } from "./describe-feed.ts";
+import { describeFeed, findApproved, toNight } from "./describe-feed.ts";
 import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarms.ts";
 import { createFeedSetUp } from "./feed-set-up.ts";
-import type { FeedDefinition } from "./model/feed-definition.ts";
+import { type FeedDefinition, toSettings } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import { createNightClaims, isClaimedElsewhere } from "./night/night-claims.ts";
 import { type NightDeps, planNight, takeNight } from "./night/take-night.ts";
 import { underLease } from "./night/under-lease.ts";
+import { readCounterState } from "./register/counter-state.ts";
+import { describeRegister } from "./register/describe-register.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
 import type { ExportSource } from "./sources/export-source.ts";
 import type { Waiting } from "./sources/find-exports.ts";
@@ -95,7 +98,7 @@ const answerTimeoutMs = 20_000;
 const waitingTtlSeconds = 86_400;
 const listLength = 100;
 
-const alarmWords = { changed: "changed without a mark", file: "with another file", vanished: "vanished" } as const;
+const alarmWords = { changed: "changed", file: "with another file, or none", vanished: "vanished" } as const;
 
 function pageOf<T extends { readonly id: string }>(oldestFirst: readonly T[], before: string | undefined): T[] {
   const end = before === undefined ? oldestFirst.length : oldestFirst.findIndex(({ id }) => id === before);
@@ -136,12 +139,21 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   const readFeed = async (name: string): Promise<StoredFeed> =>
     findOrThrow(await store.listFeeds(), (feed) => feed.name === name, `feed "${name}"`);
 
+  registers.keeper.closeCountersIf(async (context, register) => {
+    const feed = (await store.listFeeds()).find(({ name, target }) => name === register && target === "register");
+    return feed !== undefined && (await readCounterState(context, store, feed)) === "closed";
+  });
+
   const setUp = createFeedSetUp({ access: deps.access, store, now, readFeed, targetOf });
 
   async function describe(feed: StoredFeed): Promise<FeedState> {
     const waitingText = await waitingByFeed.read(feed.name);
     const waiting = waitingText === undefined ? undefined : (JSON.parse(waitingText) as Waiting);
-    return { ...(await describeFeed(feed, targetOf(feed), store, now())), ...(waiting && { waiting }) };
+    return {
+      ...(await describeFeed(feed, targetOf(feed), store, now())),
+      ...(await describeRegister(registers.keeper.context, store, feed)),
+      ...(waiting && { waiting }),
+    };
   }
 
   /** Runs `work` after the feed's earlier nights, with the definition that is approved by then. */
@@ -158,7 +170,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
           subject: "Attestry: a feed has raised an alarm",
           line: `${notices.formatTime(toIsoTime(now()))} Feed ${name}, records ${alarmWords[kind]}: ${count}`,
           advice:
-            "The earlier versions stay on show. An officer accepts or rejects each difference on the feed's page.",
+            "A record with its own alarm is under review: the public gets no image or copy of it. An officer accepts or rejects each difference on the feed's page.",
         });
       const cachePath = join(deps.cacheFolder, `${name}.rows`);
       const nightDeps = { definition, target, store, cachePath, signal: stopping.signal, now, notify };

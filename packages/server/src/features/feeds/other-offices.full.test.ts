@@ -126,7 +126,10 @@ test("other offices' nights", async (t) => {
       "references.csv": "DOCUMENT ID,REFERENCE BY CRFN \nD,2026001",
       "pages/D_1.tif": tiffOf("D_1"),
     });
-    assert.deepEqual(countsOf(second), { added: 1, corrected: 1, refused: 1, alarming: 1 });
+    assert.deepEqual(countsOf(second), { added: 1, refused: 1, alarming: 2 });
+    // Another day could hide the deed from a search by days, so its mark is not enough.
+    const redated = (await listOpen(register)).find(({ number }) => number === "B") ?? assert.fail();
+    await office.registrar.decide(register, redated.id, "accepted", "The stamp has that day");
     assert.equal((await valuesOf(register, "B"))["recorded"], "2026-01-06");
     assert.deepEqual((await anybody.record(register, "2026004")).links, [{ kind: "refers", record: "2026001" }]);
 
@@ -135,7 +138,7 @@ test("other offices' nights", async (t) => {
     assert.deepEqual(kindsOf(await listOpen(register)), { 2026003: "vanished", B: "file" });
   });
 
-  await t.test("births: the officers approve, and the feed leaves alone what they or others have made", async () => {
+  await t.test("births: the officers approve, and the feed leaves alone what they have signed", async () => {
     const register = "births";
     const officer = createPerson();
     const senior = createPerson();
@@ -190,8 +193,10 @@ test("other offices' nights", async (t) => {
         "9,1/1/2020,New,Name,F,,Y",
       ),
     );
-    assert.deepEqual(countsOf(second), { corrected: 1, refused: 2, alarming: 3 });
-    assert.deepEqual(second.lines?.flatMap(({ refusal }) => refusal?.code ?? []).sort(), ["not_own", "value"]);
+    assert.deepEqual(countsOf(second), { corrected: 1, refused: 1, alarming: 4 });
+    assert.deepEqual(second.lines?.flatMap(({ refusal }) => refusal?.code ?? []).sort(), ["value"]);
+    const fatherless = (await listOpen(register)).find(({ number }) => number === "2025-000001") ?? assert.fail();
+    await registrar.decide(register, fatherless.id, "accepted", "Entered in error");
     assert.equal((await valuesOf(register, "2025-000001"))["father"], "—");
     const signed = (await listOpen(register)).find(({ number }) => number === "2026-000002") ?? assert.fail();
     assert.deepEqual(signed.differences, [{ part: "record" }]);
@@ -230,7 +235,7 @@ test("other offices' nights", async (t) => {
     });
     await acceptAll(register);
     assert.equal((await office.findSteps(testPdf("Order 4")))[0]?.ended?.reason, "revoked");
-    assert.equal((await office.findSteps(testPdf("Order 3")))[0]?.ended?.reason, "replaced");
+    assert.ok((await office.findSteps(testPdf("Order 3")))[0]?.order?.amendedOn);
 
     const third = { ...second, "orders.txt": `${second["orders.txt"]}\n2026;4;A;Di;no;C` };
     assert.deepEqual(countsOf(await deliver(register, third)), { unchanged: 3, refused: 1, alarming: 1 });

@@ -25,7 +25,7 @@ test("a recorder's nights", async (t) => {
   await office.setUp(register, browardMapping);
   const first = ["101", "102", "103", "104", "105"].map((number) => ({ number }));
   const second = [
-    { number: "101", grantor: "GALLARDO,DORIS B", isCorrection: true },
+    { number: "101", grantor: "ESPARSA,MONA A", isCorrection: true },
     { number: "102", grantor: "FORGER,FRED" },
     { number: "103", image: "swapped" },
     { number: "105" },
@@ -49,7 +49,7 @@ test("a recorder's nights", async (t) => {
       row: 6,
       column: "2",
     });
-    assert.ok((await namesOf("101")).includes("GALLARDO,DORIS B"));
+    assert.ok((await namesOf("101")).includes("ESPARSA,MONA A"));
     assert.deepEqual(
       (await anybody.record(register, "101")).steps.map(({ name }) => name),
       ["feed-entry", "feed-correction"],
@@ -67,10 +67,10 @@ test("a recorder's nights", async (t) => {
     ]);
   });
 
-  await t.test("a reader of stored files finds each record's image, but not the swapped one", async () => {
+  await t.test("a reader of stored files finds each record's image, unless it is under review", async () => {
     const { objects } = await createVaultClient({ url: server.url, token: await tokenWith(server, "reader") }).find({});
     const numbers = objects.map(({ paper }) => paper?.records.map(({ number }) => number).join());
-    assert.deepEqual(numbers.sort(), ["101", "102", "103", "104", "105", "106"]);
+    assert.deepEqual(numbers.sort(), ["101", "105", "106"]);
   });
 
   await t.test("an administrator sees the counts, but no record", async () => {
@@ -103,6 +103,6 @@ test("a recorder's nights", async (t) => {
     const report = await deliver(first);
     assert.equal(report.night.state, "older");
     assert.deepEqual(countsOf(report), { unchanged: 2, outdated: 3 });
-    assert.ok((await namesOf("101")).includes("GALLARDO,DORIS B"));
+    assert.ok((await namesOf("101")).includes("ESPARSA,MONA A"));
   });
 });

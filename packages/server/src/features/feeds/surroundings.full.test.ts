@@ -30,7 +30,7 @@ test("a correction reaches a record's subscribers by mail and by webhook, and wh
   t.after(() => follower.close());
   const { anybody, setUp, deliver } = await startFeedOffice(t, { data, alertNetworks: ["127.0.0.1"] });
   await setUp(register, browardMapping);
-  await deliver(register, browardExport([{ number: "101" }]));
+  await deliver(register, browardExport([{ number: "101", grantor: "GALARDO,DORIS B" }]));
   await anybody.follow(register, `http://127.0.0.1:${(follower.address() as AddressInfo).port}/`, "101");
   await anybody.followByMail(register, "bank@example.org", "en", "101");
   await anybody.followName(register, "doris@example.org", "Doris Gallardo");

@@ -26,6 +26,7 @@ import { acceptCourtOrder, endOrder, orderNotFoundError } from "./applications/o
 import { findKnownParty } from "./applications/stranger-applications.ts";
 import { createCasework } from "./casework.ts";
 import { changeCounterTerms } from "./counter/counter-terms.ts";
+import { createProtectedNames } from "./counter/protected-names.ts";
 import { exportRecords } from "./import/export-records.ts";
 import { importRecords } from "./import/import-records.ts";
 import { confidentialityOf } from "./records/audience/confidential.ts";
@@ -88,6 +89,7 @@ export function createRegisters(
   | "keeper"
 > {
   const { reader, ruleBook } = context;
+  const protectedNames = createProtectedNames(context);
   const viewOf = (register: string, viewer: Viewer): RegisterView => createRegisterView(context, register, viewer);
 
   async function checkKeysMayAct(parties: readonly RegisterParty[]): Promise<void> {
@@ -317,7 +319,7 @@ export function createRegisters(
         return exportRecords(context, register, { ...options, includesSealed });
       }),
     archive: createRegisterArchive(context),
-    importRecords: (register, options) => importRecords(context, register, options),
+    importRecords: (register, options) => importRecords(context, protectedNames, register, options),
     erase: (register, number, request) => eraseValues(context, register, number, request),
 
     getRules(register) {

@@ -16,6 +16,7 @@ import { createFollowedNames } from "./alerts/followed-names.ts";
 import { createMailAlerts } from "./alerts/mail-alerts.ts";
 import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./applications/advance-application.ts";
 import { createCounter } from "./counter/counter.ts";
+import type { SharesNumbers } from "./counter/record-instrument.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createCourt } from "./court/court.ts";
 import { startExpunger } from "./court/expunge.ts";
@@ -74,6 +75,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly logger: Logger;
   /** Needed unless this version made the registers. */
   readonly upgrade?: RegistersUpgrade | undefined;
+  /** @param deriveSecret gives a secret of the registers for a purpose */
+  readonly createFeedFacts?: (deriveSecret: (purpose: string) => Promise<string>) => ReadContext["feedFacts"];
   /** Limits that replace the default ones. */
   readonly strangerLimits?: StrangerLimits | undefined;
 }
@@ -94,6 +97,7 @@ const rulesIntervalMs = 500;
  * FATAL_VERSION, UNAVAILABLE_STORAGE
  */
 export async function openRegisters({
+  createFeedFacts,
   database,
   notary,
   issuer,
@@ -179,6 +183,7 @@ export async function openRegisters({
     searchIndex,
     duplicateIndex,
     pendingIndex: createPendingIndex(store, reader, now),
+    feedFacts: createFeedFacts?.(async (purpose) => (await loadSecrets()).messageIdOf(purpose)),
     followedNames: createFollowedNames(store),
     ledgers,
     ruleBook,
@@ -291,6 +296,7 @@ export async function openRegisters({
   };
   const registers = createRegisters(context, notary, alerts);
   const { checkPass } = registers;
+  let sharesNumbers: SharesNumbers = async () => false;
   return {
     ...registers,
     expunger,
@@ -298,8 +304,15 @@ export async function openRegisters({
     papers: vault && access && createRegisterPapers(context, { vault, actions: access.actions, checkPass }),
     mailAlerts,
     numberGaps,
-    createCounter: (vault) => createCounter(context, notary, vault, recordChanges),
-    keeper: { context, recordChanges },
+    createCounter: (vault) =>
+      createCounter(context, notary, vault, recordChanges, (...query) => sharesNumbers(...query)),
+    keeper: {
+      context,
+      recordChanges,
+      closeCountersIf(condition) {
+        sharesNumbers = condition;
+      },
+    },
     createCourt: (vault) => createCourt(context, { notary, vault }),
     revokeExpired,
     listLedgerWaits: context.ledgers.listWaits,

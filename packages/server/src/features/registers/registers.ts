@@ -45,6 +45,7 @@ import type { NewOrder } from "./applications/orders/court-orders.ts";
 import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
+import type { SharesNumbers } from "./counter/record-instrument.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import type { Court } from "./court/court.ts";
 import type { Expunger } from "./court/expunge.ts";
@@ -163,7 +164,12 @@ export interface Registers extends OwnRecordService {
   /** Undefined if the notary stores no documents. */
   readonly papers: RegisterPapers | undefined;
   /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */
-  readonly keeper: { readonly context: RegisterContext; readonly recordChanges: RecordChanges };
+  readonly keeper: {
+    readonly context: RegisterContext;
+    readonly recordChanges: RecordChanges;
+    /** Sets what a counter asks before it gives out a number. */
+    closeCountersIf(sharesNumbers: SharesNumbers): void;
+  };
 
   /**
    * @param shouldAssignNumbers whether the office numbers the records that the draft calls `new`

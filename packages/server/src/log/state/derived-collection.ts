@@ -42,6 +42,8 @@ export interface DerivedStore<Row> extends CollectionStore<Row> {
    * choose and count rows, and `read` those that are shown.
    */
   listLogged(): Promise<Row[]>;
+  /** How many events have changed the table. What was computed from `listLogged` holds while this stays the same. */
+  countChanges(): Promise<number>;
   preparePut(row: Row): Promise<RowChange>;
   prepareRemove(key: Partial<Row>): Promise<RowChange>;
 }
@@ -125,6 +127,10 @@ export function createDerivedStore<Row extends object>(
       await checkNoChangeIsLost();
       const writes = (await sources.readHistory()).writtenRows.get(table)?.rows.values() ?? [];
       return [...writes].flatMap(({ row }) => (row === undefined ? [] : [row as Row]));
+    },
+    async countChanges() {
+      await checkNoChangeIsLost();
+      return (await sources.readHistory()).writtenRows.get(table)?.count ?? 0;
     },
     async list() {
       await checkNoChangeIsLost();

@@ -32,6 +32,13 @@ export async function prepareCounterWork({ counter, vault, get, newName, newNumb
         const lines = [{ role: "grantee", name: newName() }];
         await clerk.correct(await newInstrument(), { version: 1, note: "Missed", lines });
       },
+      async "find a person's instruments"() {
+        const name = newName();
+        await uncounted(() =>
+          counter.record(newDeed(), "deed", name, newName()).then(() => clerk.findUnshielded([name])),
+        );
+        await clerk.findUnshielded([name]);
+      },
       async "scan an instrument again"() {
         const { scan } = await uncounted(() => clerk.storeScan(newDeed()));
         await clerk.rescan(await newInstrument(), { version: 1, note: "Folded", scan });

@@ -1,28 +1,18 @@
-/** A clerk's changes to a recorded instrument: correcting its index, shielding, and releasing its image. */
+/** A clerk's correction of a recorded instrument's index. */
 
 import type { RegisterRecord } from "@attestry/core/client";
-import {
-  accessOfRecord,
-  isTypedField,
-  parseWrongReferences,
-  profileLabelOf,
-  voidLinkKind,
-} from "@attestry/core/internal/register";
+import { parseWrongReferences, profileLabelOf, voidLinkKind } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Button, SubmitButton } from "../../../parts/button.tsx";
-import { Checkbox } from "../../../parts/checkbox.tsx";
+import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
-import { CounterError } from "./counter-error.tsx";
 import { FormRefusal } from "./form-refusal.tsx";
 import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
-import { type Arrangement, pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
 import { resolveReferences } from "./references.tsx";
-import { ScanPages } from "./scan-pages.tsx";
 
 export interface AmendInstrumentProps {
   readonly words: CounterWords;
@@ -137,102 +127,6 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
         />
         <SubmitButton label={words.submitCorrection} />
         <p role="status">{isSaved && words.corrected}</p>
-      </form>
-    </details>
-  );
-}
-
-export function ShieldForm({
-  words,
-  context,
-  record: { number, version, entries, steps },
-  fieldValues,
-  onChanged,
-}: AmendInstrumentProps): VNode {
-  const draft = useDraft(`shield ${version}`);
-  const { busy, error, run } = useAction(draft);
-  const [names, setNames] = useDraftState<string[]>(draft, "names", []);
-  const { "counter-scan": scan, copy = "withheld" } = fieldValues; // an erasure of a name also erases `copy`
-  const [arrangement, setArrangement] = useDraftState<Arrangement>(draft, "arrangement", () => ({
-    pages: recordedPagesOf(fieldValues),
-    areas: JSON.parse(fieldValues["counter-hidden"] ?? "[]"),
-  }));
-  const hiddenAreas = arrangement.areas;
-  const [isWithheld, setWithheld] = useDraftState(draft, "isWithheld", false);
-  const [isReleased, setReleased] = useState(false);
-  const [isOpen, setOpen] = useState(draft.restored !== undefined);
-  const [isSaved, setSaved] = useState(false);
-  const formerNames = steps.flatMap(({ changes = [] }) =>
-    changes.flatMap(({ verb, from }) => (verb === "end" && from) || []),
-  );
-  const typedValues = Object.entries(fieldValues).flatMap(([field, value]) => (isTypedField(field) && value) || []);
-  const allNames = [...new Set([...entries.flatMap(({ name }) => name ?? []), ...formerNames, ...typedValues])];
-  const submit = (event: Event): void => {
-    event.preventDefault();
-    setSaved(false);
-    setReleased(false);
-    const shield = (): Promise<void> =>
-      context.client
-        .shield(number, { version, names, hidden: hiddenAreas, isWithheld })
-        .then(() => {
-          setNames([]);
-          setWithheld(false);
-        })
-        .then(onChanged);
-    if (!busy) void run(shield).then(setSaved);
-  };
-  const release = (): void => {
-    setSaved(false);
-    if (!busy)
-      void run(() => context.client.release(number, { version, hidden: hiddenAreas }).then(onChanged)).then(
-        setReleased,
-      );
-  };
-  const hasPublicKind = accessOfRecord(context.profile, fieldValues) === "public";
-  const mayRelease = scan !== undefined && hasPublicKind && copy === "withheld" && names.length === 0;
-  return (
-    <details class="counter__more" onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{words.shield}</summary>
-      <form onSubmit={submit}>
-        <p>{words.shieldHint}</p>
-        <CheckboxGroup
-          legend={words.namesToWithhold}
-          options={allNames.map((name) => [name, name])}
-          selected={names}
-          onChange={setNames}
-        />
-        {scan && copy !== "withheld" && (
-          <Checkbox
-            class="counter__tick"
-            label={words.access.withholdImage}
-            isChecked={isWithheld}
-            onChange={setWithheld}
-          />
-        )}
-        {isOpen && scan && (
-          <ScanPages
-            words={words}
-            urlOf={(page) => pageUrlOf(context.register, scan, page)}
-            arrangement={arrangement}
-            onChange={setArrangement}
-          />
-        )}
-        <p>{scan && (names.length > 0 || isWithheld) && words.willWithhold}</p>
-        <CounterError words={words} error={error} />
-        <SubmitButton label={words.submitShield} />
-        <p role="status">
-          {isSaved && words.shielded} {isReleased && words.released}
-        </p>
-        {mayRelease && (
-          <>
-            {fieldValues["protected"] && (
-              <p>
-                {words.checkAreas} <strong>{fieldValues["protected"]}</strong>
-              </p>
-            )}
-            <Button label={words.release} onClick={release} />
-          </>
-        )}
       </form>
     </details>
   );

@@ -1,5 +1,9 @@
 /** Links to the pages of a register's counter. */
+import { publicationOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
+import { fetchCounterState } from "../../../counter-state.ts";
+import { useRemote } from "../../../use-remote.ts";
+import { fetchRules } from "../register-client.ts";
 import { searchHref } from "../register-hrefs.ts";
 import { type CounterWords, counterHref } from "./counter-context.ts";
 import "../../../style/counter.scss";
@@ -10,13 +14,19 @@ interface CounterNavProps {
   readonly isClerk: boolean;
 }
 
-export function CounterNav({ words: { links }, register, isClerk }: CounterNavProps): VNode {
+export function CounterNav({ words: { links }, register, isClerk }: CounterNavProps): VNode | null {
+  const { value: state } = useRemote(async () => isClerk && fetchCounterState(register), `${register} ${isClerk}`);
+  const { value: rules } = useRemote(() => fetchRules(register), register);
+  const isUnpublished = rules !== undefined && publicationOf(rules) === "proofs";
+  if (isUnpublished && !isClerk) return null;
+  const isOffered = (page: string): boolean =>
+    page === "counter" ? state === "open" : page !== "name-alerts" || !isUnpublished;
   const pages = isClerk
     ? (["counter", "day-book", "fees", "old-index", "name-alerts"] as const)
     : (["name-alerts", "day-book"] as const);
   const targets: [string, string][] = [
     [searchHref(register), links.search],
-    ...pages.map((page): [string, string] => [counterHref(register, page), links[page]]),
+    ...pages.filter(isOffered).map((page): [string, string] => [counterHref(register, page), links[page]]),
   ];
   return (
     <p class="buttons counter__links">

@@ -145,11 +145,13 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await press(clerk, words.submitCorrection);
     await clerk.locator("del", { hasText: `Mortgage ${mortgage}` }).waitFor();
     await citizen.goto(`${at}/applications/5`);
-    await shows(citizen, "Ends: Grantee for BURCH, EVA");
+    await shows(citizen, "Ends: Grantee");
+    assert.doesNotMatch(await citizen.locator("main").innerText(), /BURCH/);
     await follow(clerk, `Mortgage ${mortgage}`);
     await clerk.locator("del", { hasText: `Release ${release}` }).waitFor();
     await clerk.getByText(words.shield).press("Enter");
     await clerk.getByLabel("BIRCH, AL", { exact: true }).press("Space");
+    await clerk.getByText(words.others.searched("BIRCH, AL")).waitFor();
     await press(clerk, words.submitShield);
     await shows(clerk, words.noCopy);
   });

@@ -7,6 +7,7 @@ import { accessOf } from "@attestry/core/internal/register";
 import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { fetchCounterState } from "../../../counter-state.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
@@ -21,6 +22,7 @@ import { recordHref } from "../register-hrefs.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { CounterFrame } from "./counter-frame.tsx";
+import { StillNamedNotice, splitProtectedNames } from "./other-instruments.tsx";
 import { PaperButtons } from "./paper-buttons.tsx";
 import { LostInstrumentNotice, StampedCopyDrop } from "./record-again.tsx";
 import { RecordForm } from "./record-form.tsx";
@@ -45,6 +47,8 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
   const draft = useDraft("scan");
   const [scan, setScan] = useDraftState<(ScanAnswer & { readonly name: string }) | undefined>(draft, "scan", undefined);
   const { busy, error, run } = useAction();
+  // A closed counter still records a lost instrument again, which has its number.
+  const isClosed = useRemote(() => fetchCounterState(context.register), context.register).value === "closed";
   const latestFile = useRef<File | undefined>(undefined);
   const finish = (response: CounterAnswer): void => {
     setResult((previous) => ({ ...response, resultCount: (previous?.resultCount ?? 0) + 1 }));
@@ -66,12 +70,16 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
   return (
     <>
       {result && !scan && <CounterResult key={result.resultCount} words={words} context={context} response={result} />}
-      <FileDrop
-        {...words.drop}
-        accept=".pdf,.tif,.tiff"
-        compact={scan !== undefined || result !== undefined}
-        onFiles={([file]) => void run(() => uploadScan(file as File))}
-      />
+      {isClosed ? (
+        <p>{words.faults.followed}</p>
+      ) : (
+        <FileDrop
+          {...words.drop}
+          accept=".pdf,.tif,.tiff"
+          compact={scan !== undefined || result !== undefined}
+          onFiles={([file]) => void run(() => uploadScan(file as File))}
+        />
+      )}
       <p role="status">{busy ? words.reading : scan && words.scanSummary(scan.name, scan.pages)}</p>
       <CounterError words={words} error={error} />
       {scan?.lost && <LostInstrumentNotice words={words.lost.counter} lost={scan.lost} />}
@@ -85,7 +93,7 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
           onDone={finish}
         />
       )}
-      <RejectionForm key={result?.resultCount} words={words} context={context} onDone={finish} />
+      {!isClosed && <RejectionForm key={result?.resultCount} words={words} context={context} onDone={finish} />}
       <StampedCopyDrop
         words={words.lost.counter}
         register={context.register}
@@ -168,6 +176,9 @@ function CounterResult({
       />
       {fieldValue("copy") === "withheld" && (
         <p>{access === "public" ? words.awaitsRelease : words.access.notices[access]}</p>
+      )}
+      {fieldValue("protected") !== undefined && (
+        <StillNamedNotice words={words} context={context} names={splitProtectedNames(fieldValue("protected"))} />
       )}
       <p>
         <a href={recordHref(context.register, number)}>{words.openInIndex(number)}</a>

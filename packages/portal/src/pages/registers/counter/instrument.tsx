@@ -11,8 +11,10 @@ import {
   findVoidingOrder,
   isTypedField,
   listProfileFields,
+  paperHashesOf,
   parseWrongReferences,
   profileLabelOf,
+  removedState,
   rescanStepName,
   voidLinkKind,
 } from "@attestry/core/internal/register";
@@ -28,7 +30,7 @@ import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { findRecord, pollUntilIndexed, registers } from "../register-client.ts";
 import { recordHref } from "../register-hrefs.ts";
-import { CorrectionForm, ShieldForm } from "./amend-instrument.tsx";
+import { CorrectionForm } from "./amend-instrument.tsx";
 import { type CounterContext, type CounterWords, loadCounterContext } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { CounterNav } from "./counter-nav.tsx";
@@ -39,6 +41,7 @@ import { pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
 import { type Paper, PaperButtons } from "./paper-buttons.tsx";
 import { ReleaseNotice } from "./release-notice.tsx";
 import { RescanForm } from "./rescan-form.tsx";
+import { ShieldForm } from "./shield-form.tsx";
 import { VoidForm, VoidNotice } from "./void-form.tsx";
 import "../../../style/counter.scss";
 
@@ -82,6 +85,8 @@ export function Instrument({ words, record: initialRecord, session, children }: 
     scanId === undefined
       ? `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(number)}/pages/${page}`
       : pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 });
+  const bringsScan = (step: RegisterRecord["steps"][number]): boolean =>
+    ["record", rescanStepName].includes(step.name) || paperHashesOf(step).length > 0;
   const lastRescan = record.steps.findLast(({ name }) => name === rescanStepName);
   const hasVersions = lastRescan !== undefined || record.steps.some(({ name }) => name === feeCorrectionStepName);
   const amendProps = {
@@ -98,7 +103,7 @@ export function Instrument({ words, record: initialRecord, session, children }: 
       {isRecorded && voidedBy === undefined && (
         <ReleaseNotice key={record.version} words={words} register={register} number={number} />
       )}
-      {lastRescan && record.steps[0]?.name === "record" && (
+      {lastRescan && record.steps.find(bringsScan) !== lastRescan && (
         <p>
           {words.versions.rescannedOn} <Time at={lastRescan.registeredAt} isDateOnly />.
         </p>
@@ -125,7 +130,9 @@ export function Instrument({ words, record: initialRecord, session, children }: 
               words={words}
               context={context}
               number={number}
-              kinds={(Object.keys(availablePapers) as Paper[]).filter((kind) => availablePapers[kind])}
+              kinds={(Object.keys(availablePapers) as Paper[]).filter(
+                (kind) => availablePapers[kind] && (kind !== "certified-copy" || record.state !== removedState),
+              )}
             />
             {isRecorded && <Fragment key={record.version}>{children}</Fragment>}
           </>
@@ -184,7 +191,7 @@ interface InstrumentPartProps {
   readonly record: RegisterRecord;
 }
 
-/** A corrected line stays, with the time of its correction. A line that was added later has its own time. */
+/** Staff see a corrected line, and the public only when it was corrected. A line that was added later has its own time. */
 function IndexLines({ words, context: { profile, roles }, record: { entries, steps } }: InstrumentPartProps): VNode {
   const { language } = useShell();
   const currentLines = entries.map(({ id, kind, name }) => {
@@ -192,7 +199,9 @@ function IndexLines({ words, context: { profile, roles }, record: { entries, ste
     return { role: kind, name, at: step?.registeredAt, isWrong: false };
   });
   const correctedLines = steps.flatMap(({ changes = [], registeredAt: at }) =>
-    changes.flatMap(({ verb, role, from: name }) => (verb === "end" ? { role, name, at, isWrong: true } : [])),
+    changes.flatMap(({ verb, role, from: name }) =>
+      verb === "end" && name !== undefined ? { role, name, at, isWrong: true } : [],
+    ),
   );
   const rows = [...currentLines, ...correctedLines]
     .sort((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role))
@@ -227,6 +236,13 @@ function IndexLines({ words, context: { profile, roles }, record: { entries, ste
     <section aria-labelledby="lines">
       <h2 id="lines">{profileLabelOf(profile, "parts", "entries", language)}</h2>
       <LabeledRows rows={[...rows, ...wrongValues]} />
+      {steps
+        .filter(({ name }) => name === "correct-index")
+        .map(({ version, registeredAt }) => (
+          <p key={version} class="registers__small">
+            {words.indexCorrectedOn} <Time at={registeredAt} />.
+          </p>
+        ))}
     </section>
   );
 }

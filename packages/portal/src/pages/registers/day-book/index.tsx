@@ -199,6 +199,7 @@ function DayBookLines({
             </td>
             <td>
               <a href={recordHref(register, line.record)}>{line.record}</a>
+              {line.isUnderReview && <div class="registers__small">{words.history.review.heading}</div>}
             </td>
             <td>
               {formatKind(words, line.kind)}

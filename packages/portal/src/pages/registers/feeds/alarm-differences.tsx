@@ -15,6 +15,7 @@ type AlarmProps = FeedContext & { readonly alarm: FeedAlarm };
 
 /** @param part such as `field kind` or `file` */
 export function describePart(words: FeedWords, target: FeedTarget, part: string): string {
+  if (part === "file withheld") return words.alarm.imageGone;
   if (part === "record") return words.alarm.wholeRecord;
   return target.labelOf(part === "reference" ? "refers" : part);
 }

@@ -94,18 +94,23 @@ function AlarmList(props: AlarmListProps): VNode {
 function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
   const { words: allWords, session, target, alarm, onDecided } = props;
   const words = allWords.alarm;
-  const { kind, state, number, count, raisedAt, obstacle, decided } = alarm;
+  const { kind, state, number, count, raisedAt, obstacle, decided, adoption } = alarm;
   const id = useId();
   const draft = useDraft(`alarm ${props.alarm.id}`);
   const [reason, setReason] = useDraftState(draft, "reason", "");
   const [lacksReason, setLacksReason] = useState(false);
   const { busy, error, run } = useAction(draft);
-  async function decide(decision: Decision): Promise<void> {
+  async function decide(decision: Decision, isAdoption = false): Promise<void> {
     setLacksReason(reason.trim() === "");
     if (reason.trim() === "") return document.getElementById(`${id}-reason`)?.focus();
-    if (await run(() => createFeedsClient(session).decide(target.name, alarm.id, decision, reason.trim())))
+    if (
+      await run(() => createFeedsClient(session).decide(target.name, alarm.id, decision, reason.trim(), { isAdoption }))
+    )
       onDecided(decision);
   }
+  const isImageWithheld = alarm.differences.some(({ part, name }) => part === "file" && name === "withheld");
+  const effect = isImageWithheld ? words.imageWithheld : words.effects[kind];
+  const hint = adoption ? words.adoption.reasonHint : effect;
   const mayDecide = state !== "accepted" && hasPermissionIn(session, target.name, "feed:decide");
   return (
     <article class={`feeds__alarm feeds__alarm--${state}`} aria-labelledby={id}>
@@ -115,7 +120,7 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
             <RecordLink target={target} number={number} />:{" "}
           </>
         )}
-        {words.kinds[kind]}
+        {isImageWithheld ? words.imageGone : words.kinds[kind]}
       </h3>
       <p>
         <Time at={raisedAt} />. {count !== undefined && words.many(count)}{" "}
@@ -130,10 +135,11 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
       {obstacle && mayDecide && <p>{words.obstacles[obstacle.code]}</p>}
       {mayDecide && (state === "open" || obstacle === undefined) && (
         <>
+          {adoption && <p>{words.adoption[adoption]}</p>}
           <TextField
             id={`${id}-reason`}
             label={words.reason}
-            hint={count === undefined ? words.effects[kind] : undefined}
+            hint={count === undefined ? hint : undefined}
             error={lacksReason ? words.needsReason : undefined}
             value={reason}
             onInput={setReason}
@@ -141,7 +147,14 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
           {error && <FailureAlert words={words} error={error} />}
           <p class="buttons">
             {obstacle === undefined && (
-              <Button label={words.accept} disabled={busy} onClick={() => decide("accepted")} />
+              <Button
+                label={adoption ? words.adoption.acceptCorrection : words.accept}
+                disabled={busy}
+                onClick={() => decide("accepted")}
+              />
+            )}
+            {adoption === "possible" && (
+              <Button label={words.adoption.accept} disabled={busy} onClick={() => decide("accepted", true)} />
             )}
             {state === "open" && <Button label={words.reject} disabled={busy} onClick={() => decide("rejected")} />}
           </p>

@@ -1,4 +1,5 @@
 /** One feed: what needs attention, its open alarms, each night, and its settings. */
+
 import type { FeedState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
@@ -9,6 +10,7 @@ import { formatTime } from "../../../parts/time.tsx";
 import { hasPermissionIn } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useReloadable } from "../../../use-remote.ts";
+import { PublicationLine } from "../publication-line.tsx";
 import { Alarms } from "./alarms.tsx";
 import { createFeedsClient, setUpHref } from "./feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "./feed-frame.tsx";
@@ -23,7 +25,7 @@ export function Page({ words, route }: PageProps<FeedWords>): VNode {
   );
 }
 
-function listConditions({ conditions }: FeedWords, feed: FeedState, language: string): string[] {
+function listConditions({ conditions, publication }: FeedWords, feed: FeedState, language: string): string[] {
   const { settings, proposed, overdueSince, waiting, lastNight } = feed;
   const wait = proposed?.ledgerWait;
   const approval =
@@ -34,6 +36,7 @@ function listConditions({ conditions }: FeedWords, feed: FeedState, language: st
     overdueSince !== undefined && conditions.overdue(formatTime(new Date(overdueSince), language)),
     waiting !== undefined && conditions.waiting[waiting.code](waiting.name, waiting.file ?? ""),
     Boolean(lastNight?.counts.rejected) && conditions.differs,
+    feed.publication?.needsChoice === true && proposed?.settings.publishes === undefined && publication.needsChoice,
   ].filter((text) => text !== false);
 }
 
@@ -81,6 +84,7 @@ function Feed(context: FeedContext): VNode {
           <a href="/staff/approvals">{words.toApprovals}</a>
         </p>
       )}
+      {feed.publication && <PublicationLine words={words.publication} when="now" shows={feed.publication.shows} />}
       <Alarms {...context} count={feed.openAlarms} version={version} onDecided={reload} />
       <Nights {...context} settings={settings} version={version} />
       <section aria-labelledby="settings">

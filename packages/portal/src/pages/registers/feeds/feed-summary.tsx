@@ -68,6 +68,7 @@ export function FeedSummary({ words, target, settings }: FeedSummaryProps): VNod
         <li>{hasCorrections ? summary.corrections : summary.noCorrections}</li>
         <li>{summary.alarms}</li>
         <li>{summary.scopes[mapping.scope]}</li>
+        {target.hasScans && <li>{summary.counter}</li>}
         {mapping.isFileOptional && <li>{summary.fileOptional}</li>}
         {settings.folder !== undefined && <li>{summary.fromFolder(settings.folder)}</li>}
         {settings.sender !== undefined && <li>{summary.fromSender}</li>}

@@ -1,4 +1,5 @@
 /** What a feed can fill: a register, or the vault's cases. It says what a column can mean there. */
+
 import type { FeedSettings } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
@@ -6,9 +7,13 @@ import {
   counterFields,
   hasCounter,
   listProfileFields,
+  otherImportedStates,
   type Profile,
+  type Publication,
   profileLabelOf,
+  publicationOf,
   removedState,
+  withoutProofsOnly,
 } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { Meaning } from "@attestry/intake/feed";
@@ -28,6 +33,8 @@ export interface FeedTarget {
   readonly title: string;
   /** Whether its files are scans, whose pages can be shown. */
   readonly hasScans: boolean;
+  /** What a register shows the public, unless it gives proofs only. Cases are never public. */
+  readonly publishable?: Publication;
   readonly meanings: readonly Meaning[];
   /** Also for a meaning that is not offered, as in a mapping that was written by hand. */
   labelOf(meaning: string): string;
@@ -75,7 +82,9 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
     ...new Set([...listProfileFields(rules, profile), ...(isCounter ? ["old-kind", ...indexFields] : [])]),
   ];
   const typedFields = fields.filter((field) => !isCounter || field === "recorded" || !counterFields.includes(field));
-  const states = rules.states.filter((state) => state !== removedState);
+  const states = [...new Set([...rules.states, ...otherImportedStates(rules)])].filter(
+    (state) => state !== removedState,
+  );
   const general = (key: keyof MappingWords["meanings"]): Meaning => ({ key, label: words.meanings[key] });
   const meanings: Meaning[] = [
     ...typedFields.map((field) => ({
@@ -100,8 +109,13 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
           },
         ]),
   ];
+  const publishable = publicationOf(withoutProofsOnly(rules));
   const title = registerTitleOf({ name: rules.register, title: rules.title });
-  return createTarget(words, { name: rules.register, kind: "register", title, hasScans: isCounter, meanings }, profile);
+  return createTarget(
+    words,
+    { name: rules.register, kind: "register", title, hasScans: isCounter, publishable, meanings },
+    profile,
+  );
 }
 
 /** An office with several camera systems has a feed for each, under a name of its own. */

@@ -12,7 +12,7 @@ import { sessionOf } from "../../../../test-kit/staff.ts";
 
 const first: BrowardDocument[] = [{ number: "1001" }, { number: "1002", kind: "FJ" }, { number: "1003", kind: "D" }];
 const second: BrowardDocument[] = [
-  { number: "1001", grantor: "GALLARDO,DORIS B", isCorrection: true },
+  { number: "1001", grantor: "ESPARSA,MONA A", isCorrection: true },
   { number: "1002", kind: "FJ", price: "9000.00" },
   { number: "1003", kind: "D", image: "swapped" },
   { number: "1004" },
@@ -72,6 +72,8 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
       })
       .waitFor();
     assert.doesNotMatch(await admin.locator("main").innerText(), /[{}]/);
+    assert.ok(await admin.getByRole("radio", { name: /^Proofs only \(recommended\)/ }).isChecked());
+    await admin.getByRole("radio", { name: /^The index and the images/ }).check();
     await look(admin, "feed-set-up");
     await press(admin, "Save");
     await shows(admin, "await the officers’ approval");
@@ -83,9 +85,14 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await shows(recorder, "Column 11 has “C”");
     await shows(recorder, "“FJ” = Lien");
     assert.equal(await recorder.locator(".changes__one").count(), 0, "no step of the rules is listed");
+    await shows(recorder, "What the public gets if you approve: The index and the images.");
     await look(recorder, "feed-approval");
     await press(recorder, "Approve with your passkey");
     await recorder.locator(".feeds__summary").waitFor({ state: "detached" });
+    await goTo(recorder, "/registers/instruments/counter");
+    await shows(recorder, "Record the document there.");
+    await look(recorder, "feed-counter");
+    await goTo(recorder, "/staff");
   });
 
   await t.test("two nights are taken", async () => {
@@ -133,12 +140,18 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
 
   await t.test("the public finds the record with its first image, and sees the correction", async () => {
     const visitor = (await openPage(t, `${server.url}/registers?in=instruments&q=mona+esparza`)) ?? assert.fail();
+    await shows(visitor.locator(".found__one", { hasText: "1002" }), "Under review");
+    await look(visitor, "feed-review-search");
     await follow(visitor, "1003");
     await shows(visitor, "Received from the office’s system:");
     assert.deepEqual(await readPictures(visitor.locator(".scan-viewer img"), 1), [recordedPicture]);
     await goTo(visitor, "/registers/instruments/records/1001");
-    await shows(visitor.locator(".history__step", { hasText: "Correction from the office’s system" }), "GALLARDO");
+    await shows(visitor.locator(".history__step", { hasText: "Correction from the office’s system" }), "ESPARSA");
     await look(visitor, "feed-record");
+    await goTo(visitor, "/registers/instruments/records/1002");
+    await shows(visitor, "Under review");
+    await shows(visitor, "There is no public image");
+    await look(visitor, "feed-review");
     await goTo(visitor, "/");
     const buffer = Buffer.from(tiffOf("1003"));
     await visitor
@@ -155,11 +168,33 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     assert.equal(await admin.getByLabel("“FJ” means").inputValue(), "lien");
     assert.equal(await admin.getByLabel("What does each export have?").inputValue(), "full");
     await admin.getByLabel("The export arrives").selectOption("sender");
+    await admin.getByRole("radio", { name: /^Proofs only/ }).check();
     await look(admin, "feed-change-phone");
     await press(admin, "Save");
     await shows(admin, /^attestry feed send instruments EXPORT-FOLDER --server /);
     await shows(admin, "It is shown only now.");
     await look(admin, "feed-saved-phone");
+  });
+
+  await t.test("with proofs only, a visitor checks a file and cannot search; the recorder has no counter", async () => {
+    await goTo(recorder, "/staff?lang=en");
+    await shows(recorder, "What the public gets if you approve: Proofs only.");
+    assert.equal(await recorder.locator('a[href$="/counter"]').count(), 0);
+    await press(recorder, "Approve with your passkey");
+    await recorder.locator(".feeds__summary").waitFor({ state: "detached" });
+    await goTo(recorder, "/registers/instruments/records/1004");
+    await recorder.getByRole("button", { name: /certified copy/i }).waitFor();
+    await look(recorder, "feed-proofs-record");
+    const visitor = (await openPage(t, `${server.url}/search?q=esparza`)) ?? assert.fail();
+    await shows(visitor, "This register cannot be searched here");
+    await goTo(visitor, "/registers?in=instruments&q=esparza");
+    await shows(visitor, "This register cannot be searched here");
+    await look(visitor, "feed-proofs-search");
+    await goTo(visitor, "/");
+    const file = { name: "1004.tif", mimeType: "image/tiff", buffer: Buffer.from(tiffOf("1004")) };
+    await visitor.locator("input[type=file]").first().setInputFiles(file);
+    await shows(visitor, "It came from the office’s own system on");
+    await look(visitor, "feed-proofs-verify");
   });
 
   await t.test("a camera vendor's export needs only its scope, and a custodian approves it", async () => {

@@ -47,6 +47,11 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
         {standing && headline ? (
           <Notice {...appearanceOf({ outcome: "verified", standing })} heading={headline.title}>
             <p>{headline.sentence}</p>
+            {step?.isAncillary && (
+              <p>
+                <strong>{words.ancillary}</strong>
+              </p>
+            )}
             {standing.state !== "unknown" && standing.order && <OrderNotes order={standing.order} />}
           </Notice>
         ) : (

@@ -1,6 +1,6 @@
 /** Buttons by which a clerk issues the certified copy of each of an order's documents, the newest first. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { isExpunged, statesTerms } from "@attestry/core/internal/register";
+import { isExpunged, paperHashesOf, profileLabelOf, statesTerms } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -9,6 +9,7 @@ import { useOrderWords } from "../../../parts/order-words.ts";
 import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { formatIsoDate } from "../../../parts/time.tsx";
+import { profileOf } from "../../../profiles.ts";
 import type { Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
@@ -29,11 +30,14 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
   useEffect(() => () => objectUrl && URL.revokeObjectURL(objectUrl), [objectUrl]);
   const { register, number, steps, entries } = record;
   if (isExpunged(rules, { entries: entries.map(({ id, kind }) => ({ id, kind })) })) return null;
-  const timeByHash = new Map(
-    steps
-      .filter(({ name }) => statesTerms(rules, rules.steps[name]))
-      .flatMap(({ instruments, registeredAt }) => instruments.map((hash) => [hash, registeredAt] as const)),
-  );
+  const stepByHash = new Map(steps.flatMap((step) => paperHashesOf(step).map((hash) => [hash, step] as const)));
+  const hasTerms = ({ name }: { readonly name: string }): boolean => statesTerms(rules, rules.steps[name]);
+  function labelOf(step: (typeof steps)[number]): string {
+    const day = formatIsoDate(step.registeredAt, language) ?? step.registeredAt;
+    if (!hasTerms(step))
+      return words.issueOfStep(profileLabelOf(profileOf(register), "steps", step.name, language), day);
+    return [...stepByHash.values()].filter(hasTerms).length === 1 ? words.issue : words.issueOf(day);
+  }
   const issue = (hash: string): Promise<boolean> =>
     run(async () => {
       setObjectUrl(undefined);
@@ -57,13 +61,8 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
       )}
       {paper.choice}
       <div class="buttons">
-        {[...timeByHash].reverse().map(([hash, time]) => (
-          <Button
-            key={hash}
-            label={timeByHash.size === 1 ? words.issue : words.issueOf(formatIsoDate(time, language) ?? time)}
-            disabled={busy}
-            onClick={() => issue(hash)}
-          />
+        {[...stepByHash].reverse().map(([hash, step]) => (
+          <Button key={hash} label={labelOf(step)} disabled={busy} onClick={() => issue(hash)} />
         ))}
         {objectUrl !== undefined && (
           <a class="usa-button" href={objectUrl} download={`${name}.pdf`}>

@@ -68,7 +68,7 @@ test("protective orders, from their entry to their expiry or expungement", async
     const original = await take(number, "Enter an order", { ...caption, "last-day": lastDay }, clerk, judge);
     await page.getByText("order.pdf").first().waitFor();
     await desk.open(clerk, `/registers/${register}/records/${number}`);
-    await page.getByRole("button", { name: "Issue a certified copy" }).click();
+    await page.getByRole("button", { name: "Issue a certified copy", exact: true }).click();
     const [download] = await Promise.all([
       page.waitForEvent("download"),
       page.getByRole("link", { name: "Save the certified copy" }).click(),

@@ -1,12 +1,16 @@
 /** Says that a record came from the office's own system, and when that system last changed it. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { feedStepKindOf, profileLabelOf, removedState } from "@attestry/core/internal/register";
+import { feedStepKindOf, feedStepNameOf, profileLabelOf, removedState } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { Alert } from "../../../parts/alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 
 export const isFromFeed = ({ steps }: RegisterRecord): boolean => steps.some(({ name }) => feedStepKindOf(name));
+
+/** A feed's correction brings a file only if that is an imported record's first, which corrects nothing. */
+export const shownNameOf = ({ name, instruments }: RegisterRecord["steps"][number]): string =>
+  feedStepKindOf(name) === "correction" && instruments.length > 1 ? feedStepNameOf("entry") : name;
 
 export function FeedOrigin({ record }: { readonly record: RegisterRecord }): VNode {
   const { language } = useShell();
@@ -20,7 +24,7 @@ export function FeedOrigin({ record }: { readonly record: RegisterRecord }): VNo
         (step) =>
           step && (
             <p key={step.version} class="registers__small">
-              {profileLabelOf(undefined, "steps", step.name, language)}: <Time at={step.registeredAt} />
+              {profileLabelOf(undefined, "steps", shownNameOf(step), language)}: <Time at={step.registeredAt} />
             </p>
           ),
       )}

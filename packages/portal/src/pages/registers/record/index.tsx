@@ -2,10 +2,11 @@
 
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import { formatExactArea } from "@attestry/core/internal/format";
-import { expungementKind, isExpunged, keepsOrders, sealKind } from "@attestry/core/internal/register";
+import { expungementKind, isExpunged, keepsOrders, removedState, sealKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
+import { Alert } from "../../../parts/alert.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
@@ -50,6 +51,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && hasPermission(session, "register:read");
   const hasCounter = useHasCounter(register);
+  const isNumberOnly = record?.state === removedState && record.fields.length + record.holders.length === 0;
   const title = recordTitleOf(words.terms.profile, record, useShell().language);
   return (
     <div class="registers">
@@ -75,14 +77,15 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         </>
       )}
       {!record && !problem && <p role="status">{words.loading}</p>}
+      {record?.isUnderReview && <Alert tone="warning" isStatic {...words.history.review} />}
       {record && <FeedOrigin record={record} />}
-      {record && hasCounter && (
+      {record && hasCounter && !isNumberOnly && (
         <CounterPart register={register} record={record}>
           {isStaff && <IssueExtract words={words} record={record} session={session} />}
         </CounterPart>
       )}
       {record && hasCounter && isFromFeed(record) && <RecordHistory words={words} record={record} />}
-      {record && hasCounter === false && (
+      {record && hasCounter === false && !isNumberOnly && (
         <RecordDetails words={words} record={record} rules={rules} staffSession={isStaff ? session : undefined} />
       )}
       {(problem || record) && !isStaff && hasCounter === false && (

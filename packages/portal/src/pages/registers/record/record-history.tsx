@@ -2,15 +2,17 @@
 
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
-import { feedStepKindOf, isImportStepName } from "@attestry/core/internal/register";
+import { feedStepKindOf, hasCounter, paperHashesOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { profileOf } from "../../../profiles.ts";
 import { useShell } from "../../../shell.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { formatTerm } from "../terms.ts";
 import { describeChange } from "./describe-change.ts";
+import { shownNameOf } from "./feed-origin.tsx";
 import { RecordLinks } from "./record-links.tsx";
 
 export function RecordHistory({
@@ -59,10 +61,15 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
     opened = [],
   } = step;
   const isFed = feedStepKindOf(name) !== undefined;
+  const papers = paperHashesOf({ name, instruments });
+  const hashes = isFed ? papers : instruments;
+  const profile = profileOf(register);
+  // At a counter, a feed's files are the record's image, and no application holds them.
+  const hasStoredDocuments = papers.length > 0 && !(isFed && profile !== undefined && hasCounter(profile));
   const isFirstVersion = version === 1; // a successor record begins with the step that closed its predecessor
   return (
     <li class="history__step">
-      <h3>{formatTerm(terms.steps, name)}</h3>
+      <h3>{formatTerm(terms.steps, shownNameOf(step))}</h3>
       <p>
         <Time at={registeredAt} isDateOnly={!isFed} /> · {labels.version(version)}
       </p>
@@ -103,16 +110,16 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
         )}
         <a href={`/entry/${entryIndex}`}>{labels.entry(entryIndex)}</a>
       </p>
-      {instruments.length > 0 && (
+      {hashes.length > 0 && (
         <details class="registers__small">
-          <summary>{labels.documents(instruments.length)}</summary>
-          {!isImportStepName(name) && !isFed && (
+          <summary>{labels.documents(hashes.length)}</summary>
+          {hasStoredDocuments && (
             <p>
               <a href={applicationHref(register, application)}>{labels.storedDocuments}</a>
             </p>
           )}
           <p>{labels.fingerprintText}</p>
-          {instruments.map((hash) => (
+          {hashes.map((hash) => (
             <p key={hash}>
               <HashText hex={hash} />
             </p>

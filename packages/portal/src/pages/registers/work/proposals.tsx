@@ -1,6 +1,7 @@
 /** Proposed changes of rules or office holders. The office holders approve them with their passkeys, like any step. */
+
 import type { RulesProposal } from "@attestry/core/client";
-import { parseProfile } from "@attestry/core/internal/register";
+import { parseProfile, publicationOf } from "@attestry/core/internal/register";
 import {
   compareRules,
   parseRules,
@@ -20,6 +21,7 @@ import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { AddedFields } from "../added-fields.tsx";
+import { PublicationLine } from "../publication-line.tsx";
 import { fetchRules, registers } from "../register-client.ts";
 import { formatTerm, withProfile, withRegisterTerms } from "../terms.ts";
 import { changesFeed, ProposedFeed, withoutFeed } from "./feed-changes.tsx";
@@ -172,14 +174,24 @@ export function Differences({ words, currentRules, proposedRules }: DifferencesP
       !joiningParties.includes(difference.party) ||
       difference.party in currentRules.names,
   );
+  const shows = publicationOf(proposedRules);
   return (
-    <ul class="changes">
-      {visibleDifferences.map((difference) => (
-        <li key={JSON.stringify(difference)} class="changes__one">
-          <Difference words={words} difference={difference} names={{ ...proposedRules.names, ...currentRules.names }} />
-        </li>
-      ))}
-    </ul>
+    <>
+      {(changesFeed(currentRules, proposedRules) || shows !== publicationOf(currentRules)) && (
+        <PublicationLine words={words.publication} when="afterApproval" shows={shows} />
+      )}
+      <ul class="changes">
+        {visibleDifferences.map((difference) => (
+          <li key={JSON.stringify(difference)} class="changes__one">
+            <Difference
+              words={words}
+              difference={difference}
+              names={{ ...proposedRules.names, ...currentRules.names }}
+            />
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 

@@ -10,6 +10,10 @@ export const feedCodes: Readonly<Record<FeedCode, CodeDefinition>> = {
     `The feed ${about} takes nothing, since it is not approved.`,
     "The register's officers approve it as a change of the rules. If that has lapsed, save the feed again.",
   ]),
+  "feed-unchosen": toDo(({ about }) => [
+    `Choose what the public gets of the feed ${about}. Until then, it publishes whatever its register's rules show.`,
+    `Change its settings on the feed's page, or set "publishes" to "proofs" (recommended) or "records" in its file. The officers then approve.`,
+  ]),
   "feed-overdue": warn("a nightly export is missing", ({ about, time }) => [
     `The feed ${about} has had no new export since ${time}.`,
     "Check that the office's system still writes its export, and that it arrives whole.",

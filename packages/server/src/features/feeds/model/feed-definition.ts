@@ -23,3 +23,5 @@ export function parseFeedDefinition(name: string, settings: FeedSettings): FeedD
   const content = { ...settings, name, mapping: parseFeedMapping(settings.mapping) };
   return { ...content, hash: hash("sha256", JSON.stringify(content, withSortedMembers)) };
 }
+
+export const toSettings = ({ name: _name, hash: _hash, ...settings }: FeedDefinition): FeedSettings => settings;

@@ -18,13 +18,24 @@ export interface ExportFile {
   readonly sha256: string;
 }
 
+/** The parts of a record that a mapping fills in, besides fields. An imported record may have more. */
+export interface MappedParts {
+  readonly holders: boolean;
+  readonly parcels: boolean;
+  readonly refers: boolean;
+}
+
 /** What an export says of one record. It is plain JSON. */
 export interface FeedItem {
   readonly record: OldRecord;
   /** The fields that the mapping fills in, and that are empty for this record. */
   readonly emptyFields?: readonly string[];
+  /** Default: all. */
+  readonly mappedParts?: MappedParts;
   /** In the order of their pages. Empty if the export has none, which says nothing about those that the record has. */
   readonly files: readonly ExportFile[];
+  /** The export has the images of other old records, but no longer that of this one. */
+  readonly isImageWithheld?: boolean;
   /** The export lacks the record, or says that it is deleted. Only its number is given. */
   readonly isRemoved: boolean;
   /** A keyed hash of `record` and `isRemoved`, which confirms no guess. */
@@ -45,8 +56,12 @@ export type Comparison =
       readonly kind: "same";
       /** Whether the record is the feed's, and is not removed. Only such a record can vanish. */
       readonly isFollowed: boolean;
+      /** The public gets an image of the record, and the item has none. */
+      readonly lacksImage?: boolean;
       /** The record is erased, so an alarm must not keep its item. */
       readonly isErased?: boolean;
+      /** The feed's last step was an adoption. */
+      readonly isJustSealed?: boolean;
       /** The log entry by which the feed last wrote it without a person. A night that is resumed counts it. */
       readonly written?: { readonly entryIndex: number; readonly as: "added" | "corrected" } | undefined;
     }
@@ -62,6 +77,16 @@ export type Comparison =
       readonly refusal?: FeedRefusal | undefined;
       /** Whether the change would show more of the record to the public. A mark in the export is not enough for that. */
       readonly mayDisclose?: boolean;
+      /** Whether a search that finds the record now might then miss it. A mark is not enough for that either. */
+      readonly mayConceal?: boolean;
+      /** As for `same`. */
+      readonly lacksImage?: boolean;
+      /** Set if a birth's parent differs. Only a person can tell a correction from an adoption. */
+      readonly adoption?: "possible" | "unapproved" | undefined;
+      /** Whether an imported record gets its first file. That is an addition, and is listed only if nothing else differs. */
+      readonly isFirstFile?: boolean;
+      /** The log entry that last sealed the record's past. An alarm from before it must not keep its item. */
+      readonly sealEntry?: number | undefined;
       /** Whether the item equals an earlier version of the record. */
       readonly isEarlierVersion: boolean;
     };
@@ -72,7 +97,11 @@ export interface TargetChange {
   readonly version: string;
   /** Undefined for a correction that the export has marked. */
   readonly acceptedBy?: Principal | undefined;
+  readonly isAdoption?: boolean | undefined;
 }
+
+/** Why new records count as the office's past. A forger can make a night large, so followers of names still hear of that one. */
+export type Backlog = "first-night" | "large-night";
 
 /** What a person may learn of a record: that it exists, or also its values. */
 export type Insight = "none" | "number" | "values";
@@ -91,8 +120,10 @@ export interface FeedTarget {
     readonly proposal?: string;
     readonly ledgerWait?: LedgerWait | undefined;
   }>;
-  /** The numbers of the records that `isFollowed`. */
+  /** The numbers of the records that `isFollowed`, and that the feed has written. */
   listNumbers(): AsyncIterable<string>;
+  /** The numbers of the imported records that the feed has never written. Its exports need not cover them. */
+  listImportedNumbers?(): AsyncIterable<string>;
   /** One answer for each item. It changes nothing. */
   compare(items: readonly FeedItem[]): Promise<Comparison[]>;
   /**
@@ -102,9 +133,9 @@ export interface FeedTarget {
   storeFiles(item: FeedItem, read: (file: ExportFile) => AsyncIterable<Uint8Array>): Promise<string | FeedRefusal>;
   /**
    * Adds records that were absent. One answer for each item.
-   * @param isBacklog whether the records are the office's past, and so are no news to those who follow the whole target
+   * @param backlog set if the records are the office's past, and so are no news to those who follow the whole target
    */
-  add(items: readonly ItemToWrite[], isBacklog: boolean): Promise<(FeedRefusal | undefined)[]>;
+  add(items: readonly ItemToWrite[], backlog: Backlog | undefined): Promise<(FeedRefusal | undefined)[]>;
   change(change: TargetChange): Promise<FeedRefusal | undefined>;
   /** One answer for each number, which may be that of no record. */
   readInsights(principal: Principal, numbers: readonly string[]): Promise<Insight[]>;

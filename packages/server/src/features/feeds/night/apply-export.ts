@@ -1,7 +1,8 @@
 /** The second part of a night: adds the new records, and sorts the differences into corrections and alarms. */
 import type { FeedAlarm, FeedDifference } from "@attestry/core/client";
-import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
+import type { Backlog, Comparison, ItemToWrite } from "../model/feed-target.ts";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
+import { markImageless } from "./fingerprint-cache.ts";
 import {
   type Candidate,
   createRemoval,
@@ -21,7 +22,7 @@ export interface NightRun {
   readonly night: StoredNight;
   /** A later export was taken before. */
   readonly isOlder: boolean;
-  readonly isBacklog: boolean;
+  readonly backlog: Backlog | undefined;
   /** The alarms that are open or rejected, by their differences. */
   readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
   /** Called for a difference that has an alarm already. */
@@ -47,13 +48,25 @@ export function alarmKindOf({ item, comparison }: ComparedCandidate): FeedAlarm[
 export const differenceOf = ({ item, fingerprint, comparison }: ComparedCandidate): string =>
   hasFileDifference(comparison.differences) ? fingerprint : item.fingerprint;
 
-/** A mark in the export excuses changed values only. It cannot undo a later version, or end an alarm. */
+/** A mark in the export excuses changed values only. It cannot hide a record, undo a later version, or end an alarm. */
 export function mayPassAsCorrection(candidate: ComparedCandidate, isOlder: boolean, alarm?: StoredAlarm): boolean {
   const { isCorrection = false, comparison } = candidate;
-  const isPlain = alarmKindOf(candidate) === "changed" && comparison.obstacle === undefined && !comparison.mayDisclose;
+  if (comparison.adoption !== undefined) return false;
+  const isPlain =
+    alarmKindOf(candidate) === "changed" &&
+    comparison.obstacle === undefined &&
+    !comparison.mayDisclose &&
+    !comparison.mayConceal;
   const isReturn = comparison.differences.some(({ part }) => part === "record");
   return isCorrection && isPlain && !isReturn && !isOlder && !comparison.isEarlierVersion && alarm === undefined;
 }
+
+const toCached = ({ fingerprint }: Candidate, { lacksImage }: Pick<Different, "lacksImage">): string =>
+  lacksImage ? markImageless(fingerprint) : fingerprint;
+
+/** A night that is resumed finds its own new records. */
+const wasAddedBy = ({ startSize }: StoredNight, comparison: Comparison): boolean =>
+  comparison.kind === "same" && comparison.written?.as === "added" && comparison.written.entryIndex >= startSize;
 
 /** Groups whose files are stored together. */
 function* groupForStoring(candidates: readonly Candidate[]): Generator<Candidate[]> {
@@ -70,7 +83,11 @@ function* groupForStoring(candidates: readonly Candidate[]): Generator<Candidate
   yield group;
 }
 
-async function addRecords(context: NightContext, candidates: readonly Candidate[], isBacklog: boolean): Promise<void> {
+async function addRecords(
+  context: NightContext,
+  candidates: readonly Candidate[],
+  backlog: Backlog | undefined,
+): Promise<void> {
   const { target, scratch, tally, signal } = context;
   const ready: (Candidate & { readonly item: ItemToWrite })[] = [];
   for (const group of groupForStoring(candidates)) {
@@ -87,7 +104,7 @@ async function addRecords(context: NightContext, candidates: readonly Candidate[
   if (ready.length === 0) return;
   const refusals = await target.add(
     ready.map(({ item }) => item),
-    isBacklog,
+    backlog,
   );
   for (const [index, candidate] of ready.entries()) {
     const refusal = refusals[index];
@@ -100,6 +117,27 @@ async function addRecords(context: NightContext, candidates: readonly Candidate[
   }
 }
 
+/** Changes a record without a person. Returns false if that was refused. */
+async function changeRecord(context: NightContext, candidate: ComparedCandidate): Promise<boolean> {
+  const { item, comparison } = candidate;
+  context.signal.throwIfAborted();
+  const stored = comparison.refusal ?? (comparison.isFirstFile ? await storeFiles(context, item) : undefined);
+  const refusal =
+    typeof stored === "object"
+      ? stored
+      : await context.target.change({ item: { ...item, storedFiles: stored }, version: comparison.version });
+  if (refusal === undefined) context.scratch.follow(item.record.number, toCached(candidate, comparison));
+  else refuse(context, candidate, refusal);
+  return refusal === undefined;
+}
+
+async function addFirstFile(context: NightContext, candidate: ComparedCandidate): Promise<void> {
+  if (candidate.comparison.obstacle === "pending")
+    refuse(context, candidate, { code: "rules", detail: "An application on this record is pending." });
+  else if (await changeRecord(context, candidate))
+    context.tally.add({ outcome: "added", number: candidate.item.record.number });
+}
+
 async function sortDifference(context: NightContext, run: NightRun, candidate: ComparedCandidate): Promise<void> {
   const { scratch, tally } = context;
   const { item, comparison } = candidate;
@@ -107,12 +145,22 @@ async function sortDifference(context: NightContext, run: NightRun, candidate: C
   const alarm = run.knownAlarms.get(differenceOf(candidate));
   if (run.isOlder && comparison.isEarlierVersion) return tally.add({ outcome: "outdated", number });
   scratch.follow(number, "");
+  if (comparison.isFirstFile && hasFileDifference(comparison.differences)) return addFirstFile(context, candidate);
   if (mayPassAsCorrection(candidate, run.isOlder, alarm)) scratch.push("corrections", candidate);
   else if (alarm !== undefined) await run.onKnownAlarm(alarm, candidate);
   else scratch.push(alarmKindOf(candidate), candidate);
 }
 
-async function applyPage(context: NightContext, run: NightRun, page: readonly Candidate[]): Promise<void> {
+/**
+ * Returns how many of the rows came with the files that their records have.
+ * @param isFirstPass sets rows without their images aside, since only the whole export shows what that means
+ */
+async function applyPage(
+  context: NightContext,
+  run: NightRun,
+  page: readonly Candidate[],
+  isFirstPass = false,
+): Promise<number> {
   const { definition, target, scratch, tally } = context;
   const { single = [], twice = [] } = Object.groupBy(page, ({ item }) =>
     scratch.isRepeated(item.record.number) ? "twice" : "single",
@@ -120,14 +168,22 @@ async function applyPage(context: NightContext, run: NightRun, page: readonly Ca
   for (const candidate of twice) refuse(context, candidate, { code: "twice" });
   const comparisons = await target.compare(single.map(({ item }) => item));
   const absent: Candidate[] = [];
+  let sameFileCount = 0;
   for (const [index, candidate] of single.entries()) {
     const comparison = comparisons[index] as Comparison;
     const { number } = candidate.item.record;
-    if (comparison.kind === "different") await sortDifference(context, run, { ...candidate, comparison });
+    const isWatched = comparison.kind === "different" || (comparison.kind === "same" && comparison.isFollowed);
+    if (isFirstPass && isWatched && scratch.readFingerprint(number) === undefined) scratch.push("found", number);
+    const hasSameFiles =
+      comparison.kind === "same" ||
+      (comparison.kind === "different" && !comparison.isFirstFile && !hasFileDifference(comparison.differences));
+    if (hasSameFiles && candidate.item.files.length > 0 && !wasAddedBy(run.night, comparison)) sameFileCount += 1;
+    if (isFirstPass && "lacksImage" in comparison && comparison.lacksImage) scratch.push("imageless", candidate);
+    else if (comparison.kind === "different") await sortDifference(context, run, { ...candidate, comparison });
     else if (comparison.kind === "refused") refuse(context, candidate, comparison.refusal);
     else if (comparison.kind === "same") {
       const { isFollowed, written } = comparison;
-      if (isFollowed) scratch.follow(number, candidate.fingerprint);
+      if (isFollowed) scratch.follow(number, toCached(candidate, comparison));
       else scratch.unfollow(number);
       if (written !== undefined && written.entryIndex >= run.night.startSize)
         tally.add({ outcome: written.as, number });
@@ -137,38 +193,60 @@ async function applyPage(context: NightContext, run: NightRun, page: readonly Ca
       refuse(context, candidate, { code: "file_missing" });
     else absent.push(candidate);
   }
-  await addRecords(context, absent, run.isBacklog);
+  await addRecords(context, absent, run.backlog);
+  return sameFileCount;
+}
+
+/**
+ * Whether the office has withheld the images that its export lacks. An export that repeats no old image, or only a small part of
+ * them, has just the new ones, or has lost its folder.
+ */
+export function areImagesWithheld(missingCount: number, sameFileCount: number): boolean {
+  return sameFileCount > 0 && missingCount <= Math.max(sameFileCount, 20);
+}
+
+async function applyImageless(context: NightContext, run: NightRun, sameFileCount: number): Promise<void> {
+  const { scratch, tally, signal } = context;
+  const cachedCount = scratch.countOf("still-imageless");
+  const isImageWithheld = !run.isOlder && areImagesWithheld(scratch.countOf("imageless") + cachedCount, sameFileCount);
+  if (!isImageWithheld) tally.counts.unchanged += cachedCount;
+  for (const list of isImageWithheld ? (["imageless", "still-imageless"] as const) : (["imageless"] as const))
+    for (const page of scratch.readPages<Candidate>(list, pageSize)) {
+      signal.throwIfAborted();
+      await applyPage(
+        context,
+        run,
+        page.map((candidate) => ({ ...candidate, item: { ...candidate.item, isImageWithheld } })),
+      );
+    }
 }
 
 /**
  * Adds the new records, and fills the scratch's lists of corrections and of each kind of alarm. Vanished records are
  * not compared yet.
+ * @param cachedFileCount as `Survey.sameFileCount`
  */
-export async function applyExport(context: NightContext, run: NightRun): Promise<void> {
+export async function applyExport(context: NightContext, run: NightRun, cachedFileCount: number): Promise<void> {
   const { definition, scratch, signal } = context;
   if (definition.mapping.scope === "full" && !run.isOlder)
     for (const number of scratch.listUnseen()) {
       const removal = createRemoval(context, number);
       scratch.push(run.knownAlarms.has(removal.fingerprint) ? "candidates" : "vanished", removal);
     }
+  let sameFileCount = cachedFileCount;
   for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
     signal.throwIfAborted();
-    await applyPage(context, run, page);
+    sameFileCount += await applyPage(context, run, page, true);
   }
+  await applyImageless(context, run, sameFileCount);
 }
 
 export async function applyCorrections(context: NightContext): Promise<void> {
-  const { target, scratch, tally, signal } = context;
+  const { scratch, tally } = context;
   for (const page of scratch.readPages<ComparedCandidate>("corrections", pageSize))
     for (const candidate of page) {
-      signal.throwIfAborted();
       const { item, comparison } = candidate;
-      const refusal = comparison.refusal ?? (await target.change({ item, version: comparison.version }));
-      if (refusal !== undefined) {
-        refuse(context, candidate, refusal);
-        continue;
-      }
-      scratch.follow(item.record.number, candidate.fingerprint);
+      if (!(await changeRecord(context, candidate))) continue;
       tally.add({
         outcome: "corrected",
         number: item.record.number,

@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
-import { alarmKindOf, type ComparedCandidate, type Different, mayPassAsCorrection } from "./apply-export.ts";
+import {
+  alarmKindOf,
+  areImagesWithheld,
+  type ComparedCandidate,
+  type Different,
+  mayPassAsCorrection,
+} from "./apply-export.ts";
 import { isTooMany } from "./raise-alarms.ts";
 import { hasManyNewRecords, isOlderExport } from "./take-night.ts";
 
@@ -23,6 +29,7 @@ test("a mark excuses changed values, and nothing else", () => {
     "a removed record that returns": markedChange({ differences: [{ part: "record" }] }),
     "a signed record": markedChange({ obstacle: "signed" }),
     "an earlier version": markedChange({ isEarlierVersion: true }),
+    "what a search would miss": markedChange({ mayConceal: true }),
     "what shows more": markedChange({ mayDisclose: true }),
   };
   for (const [name, candidate] of Object.entries(others)) assert.ok(!mayPassAsCorrection(candidate, false), name);
@@ -50,6 +57,13 @@ test("too many differences are more than 200, or more than 20 and a tenth of the
   assert.equal(isTooMany(21, 200), true);
   assert.equal(isTooMany(200, 100_000), false);
   assert.equal(isTooMany(201, 100_000), true);
+});
+
+test("missing images are withheld only if the export repeats the other old ones", () => {
+  assert.equal(areImagesWithheld(2, 1), true);
+  assert.equal(areImagesWithheld(300, 100_000), true);
+  assert.equal(areImagesWithheld(2, 0), false);
+  assert.equal(areImagesWithheld(100_000, 300), false);
 });
 
 test("a large export is no backlog if only the cache lacks its records", async () => {

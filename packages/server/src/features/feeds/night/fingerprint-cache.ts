@@ -3,7 +3,8 @@
  * its record. The file counts only if the last night has logged its hash. Otherwise every row is compared again.
  *
  * A feed of changes keeps only the rows of its last export, so that a small night costs little in a large register. The
- * hash covers the scope, since a full export cannot tell from such a cache which records have vanished.
+ * hash covers the feed's settings: a full export cannot tell from such a cache which records have vanished, and another
+ * mapping may read a row differently.
  */
 import { createHash } from "node:crypto";
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
@@ -15,6 +16,9 @@ import type { NightContext } from "./night-context.ts";
 
 const linesPerWrite = 1000;
 
+/** What is cached for a row whose image was merely left out. A later export may show that the image is withheld. */
+export const markImageless = (fingerprint: string): string => `-${fingerprint}`;
+
 /** Loads the cache into the scratch. Returns whether the cache counts, that is, whether it has the logged hash. */
 export async function loadCache(
   path: string,
@@ -22,7 +26,7 @@ export async function loadCache(
   { definition, scratch }: NightContext,
 ): Promise<boolean> {
   if (loggedHash === undefined || !existsSync(path)) return false;
-  const hasher = createHash("sha256").update(definition.mapping.scope);
+  const hasher = createHash("sha256").update(definition.hash);
   const chunks = createReadStream(path)
     .on("data", (chunk) => hasher.update(chunk))
     .pause();
@@ -40,7 +44,7 @@ export async function loadCache(
 export async function saveCache(path: string, { definition, scratch }: NightContext): Promise<string> {
   const { scope } = definition.mapping;
   if (scope === "changes") scratch.unfollowUnseen();
-  const hasher = createHash("sha256").update(scope);
+  const hasher = createHash("sha256").update(definition.hash);
   function* encode(): Generator<string> {
     const followed = scratch.listFollowed()[Symbol.iterator]();
     for (let isDone = false; !isDone; ) {

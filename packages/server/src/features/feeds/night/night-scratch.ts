@@ -3,7 +3,7 @@ import { createFileMatcher, type RowSpool, sortNaturally, toComparablePath } fro
 import { openScratchDatabase } from "../sources/scratch-database.ts";
 
 /** Lists of JSON values, by name. */
-type ListName = "candidates" | "corrections" | "changed" | "file" | "vanished";
+type ListName = "candidates" | "found" | "corrections" | "changed" | "file" | "vanished" | "imageless" | "still-imageless";
 
 export interface NightScratch extends Disposable {
   readonly spool: RowSpool;
@@ -24,6 +24,7 @@ export interface NightScratch extends Disposable {
   listFollowed(): Iterable<readonly [number: string, fingerprint: string]>;
   /** Notes that the export has a record. Returns false if that was noted before; the number then `isRepeated`. */
   markSeen(number: string): boolean;
+  isSeen(number: string): boolean;
   isRepeated(number: string): boolean;
   /** The followed records that the export lacks. */
   listUnseen(): Iterable<string>;
@@ -60,6 +61,7 @@ export function openNightScratch(): NightScratch {
   const readFingerprint = prepare("select fingerprint from followed where number = ?");
   const listFollowed = prepare("select number, fingerprint from followed order by number");
   const markSeen = prepare("insert or ignore into seen values (?)");
+  const findSeen = prepare("select number from seen where number = ?");
   const markRepeated = prepare("insert or ignore into repeated values (?)");
   const findRepeated = prepare("select number from repeated where number = ?");
   const listUnseen = prepare("select number from followed where number not in seen");
@@ -103,6 +105,7 @@ export function openNightScratch(): NightScratch {
       markRepeated.run(number);
       return false;
     },
+    isSeen: (number) => findSeen.get(number) !== undefined,
     isRepeated: (number) => findRepeated.get(number) !== undefined,
     listUnseen: () => listUnseen.list().map(([number]) => number),
     push(list, value) {

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
 import { isWithheld } from "../model/feed-target.ts";
-import type { AlarmDetails, StoredAlarm, StoredNight } from "../store/feed-store.ts";
+import { type AlarmDetails, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
 import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
 import { type Candidate, listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
 
@@ -37,6 +37,7 @@ export interface AlarmDeps {
 export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): AlarmRaiser {
   const { definition, target, store, scratch, tally, hashText, signal } = context;
   const { night, alarms } = deps;
+  const keyOf = (number: string): string => recordKeyOf(hashText, definition.name, number);
 
   async function describe({ item, comparison }: ComparedCandidate): Promise<AlarmDetails> {
     const { version, differences, obstacle } = comparison;
@@ -47,7 +48,8 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       version,
     };
     if (obstacle !== undefined && isWithheld(comparison)) return { ...facts, obstacle: { code: obstacle } };
-    const storedFiles = hasFileDifference(differences) ? await storeFiles(context, item) : undefined;
+    const bringsFiles = hasFileDifference(differences) || comparison.isFirstFile;
+    const storedFiles = bringsFiles ? await storeFiles(context, item) : undefined;
     // A file that was swapped for something unreadable is an alarm too.
     if (typeof storedFiles === "object") return { ...facts, obstacle: { code: "rules" } };
     return { ...facts, storedFiles, item: { ...item, storedFiles } };
@@ -71,7 +73,12 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   ): Promise<StoredAlarm> {
     const id = hashText(`alarm ${night.id} ${difference}`).slice(0, 32);
     const facts = { id, kind, night: night.id, raisedAt: night.startedAt, difference, raisedSize: store.readLogSize() };
-    const alarm: StoredAlarm = { ...facts, state: "open", ...(count !== undefined && { count }) };
+    const alarm: StoredAlarm = {
+      ...facts,
+      state: "open",
+      ...(count !== undefined && { count }),
+      ...(details.number !== undefined && { recordKey: keyOf(details.number) }),
+    };
     await store.putAlarmDetails(id, details);
     await store.putAlarm(definition.name, alarm);
     return alarm;

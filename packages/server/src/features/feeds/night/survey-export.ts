@@ -4,9 +4,10 @@ import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
 import { createFileMatcher, type ExportedRecord, findTableFiles, readExport } from "@attestry/intake/feed";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
-import type { ExportFile } from "../model/feed-target.ts";
+import type { ExportFile, MappedParts } from "../model/feed-target.ts";
 import type { SourceFile } from "../sources/export-source.ts";
 import { filterMappedFiles, findMissingFile, type Waiting } from "../sources/find-exports.ts";
+import { markImageless } from "./fingerprint-cache.ts";
 import { type Candidate, createRemoval, type NightContext, readChecked, refuse } from "./night-context.ts";
 
 export interface Survey {
@@ -18,6 +19,8 @@ export interface Survey {
   readonly changedAtMs: number;
   /** How many of its records the scratch does not list as followed. At most that many are new. */
   readonly unknownCount: number;
+  /** How many rows the cache has shown to be unchanged, together with their files. */
+  readonly sameFileCount: number;
   /** Set if a table does not fit the mapping. Nothing was set aside then. */
   readonly missingColumn?: { readonly file: string; readonly column: string };
 }
@@ -49,10 +52,13 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
   const { definition, source, scratch, tally, hashText, signal } = context;
   const { mapping } = definition;
   const mappedFields = mapping.tables.flatMap(({ fields = {} }) => Object.keys(fields));
+  const isMapped = (part: keyof MappedParts): boolean => mapping.tables.some((table) => table[part]?.length);
+  const mappedParts = { holders: isMapped("holders"), parcels: isMapped("parcels"), refers: isMapped("refers") };
   const digest = createHash("sha256");
   let changedAtMs = 0;
   let count = 0;
   let unknownCount = 0;
+  let sameFileCount = 0;
 
   async function describe(path: string): Promise<SourceFile | undefined> {
     const file = await source.describe(path);
@@ -76,7 +82,14 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
       files.push({ path, size: file.size, sha256: file.sha256 });
     }
     const emptyFields = mappedFields.filter((field) => record.fields?.[field] === undefined);
-    const item = { record, emptyFields, files, isRemoved: false, fingerprint: hashText(encodeRecord(record)) };
+    const item = {
+      record,
+      emptyFields,
+      mappedParts,
+      files,
+      isRemoved: false,
+      fingerprint: hashText(encodeRecord(record)),
+    };
     const fingerprint = hashText(item.fingerprint + files.map(({ sha256 }) => sha256).join()).slice(0, 32);
     return { item, fingerprint, row, isCorrection, lacksFile: paths.some(({ length }) => length === 0) };
   }
@@ -106,7 +119,13 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
       return { name: source.name, code: "no_done_file", file: mapping.doneFile };
   }
   const read = (path: string) => readChecked(source, tables.get(path) as SourceFile);
-  const finish = (): Survey => ({ digest: hashText(digest.digest("hex")), exportedAtMs, changedAtMs, unknownCount });
+  const finish = (): Survey => ({
+    digest: hashText(digest.digest("hex")),
+    exportedAtMs,
+    changedAtMs,
+    unknownCount,
+    sameFileCount,
+  });
   try {
     for await (const result of readExport(mapping, { files: tableFiles, read }, scratch.spool)) {
       if (++count % yieldInterval === 0) await yieldToRequests();
@@ -128,7 +147,11 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
       const candidate = result.isDeleted ? createRemoval(context, number, result.row) : await toCandidate(result);
       if (candidate === undefined)
         refuse(context, createRemoval(context, number, result.row), { code: "file_unreadable" });
-      else if (isFirst && knownFingerprint === candidate.fingerprint) tally.counts.unchanged += 1;
+      else if (isFirst && knownFingerprint === candidate.fingerprint) {
+        tally.counts.unchanged += 1;
+        if (candidate.item.files.length > 0) sameFileCount += 1;
+      } else if (isFirst && knownFingerprint === markImageless(candidate.fingerprint))
+        scratch.push("still-imageless", candidate);
       else scratch.push("candidates", candidate);
     }
   } catch (error) {

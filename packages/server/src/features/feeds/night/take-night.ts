@@ -4,10 +4,12 @@
  */
 import type { FeedAlarm } from "@attestry/core/client";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import type { Backlog } from "../model/feed-target.ts";
 import type { Waiting } from "../sources/find-exports.ts";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
 import { applyCorrections, applyExport, pageSize } from "./apply-export.ts";
 import { loadCache, saveCache } from "./fingerprint-cache.ts";
+import { addUnlistedVanished, followFound, saveFound } from "./found-records.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
 import { openNightScratch } from "./night-scratch.ts";
 import { createNightTally } from "./night-tally.ts";
@@ -49,6 +51,7 @@ async function loadFollowed(context: NightContext, cachePath: string, past: Feed
   // No record vanishes from an export of changes, so such a feed needs only the number of the records that it has made.
   if (definition.mapping.scope === "changes") return past.nights.reduce((sum, { counts }) => sum + counts.added, 0);
   if (!isCached) for await (const number of target.listNumbers()) scratch.follow(number, "");
+  if (!isCached) await followFound(context, past.nights);
   return Iterator.from(scratch.listFollowed()).reduce((count) => count + 1, 0);
 }
 
@@ -143,13 +146,20 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   if (!past.nights.includes(night)) await store.putNight(definition.name, night);
   const lastTaken = past.nights.findLast(({ state }) => state === "taken");
   const isOlder = isOlderExport(night.exportedAt, survey.digest, past.nights);
-  const isBacklog = lastTaken === undefined || (await hasManyNewRecords(context, survey));
+  let backlog: Backlog | undefined;
+  if (lastTaken === undefined) backlog = "first-night";
+  else if (await hasManyNewRecords(context, survey)) backlog = "large-night";
   const knownAlarms = new Map(
     past.alarms.flatMap((alarm) => (alarm.state === "accepted" ? [] : [[alarm.difference, alarm]])),
   );
   const previousStartSize = lastTaken?.startSize ?? 0;
   const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
-  await applyExport(context, { night, isOlder, isBacklog, knownAlarms, onKnownAlarm: raiser.repeat });
+  await applyExport(
+    context,
+    { night, isOlder, backlog, knownAlarms, onKnownAlarm: raiser.repeat },
+    survey.sameFileCount,
+  );
+  if (!isOlder) await addUnlistedVanished(context, night, lastTaken);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
   // changes, marked rows are treated like all other changes.
   if (isTooMany(scratch.countOf("changed"), followedCount))
@@ -160,6 +170,7 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   return end({
     state: isOlder ? "older" : "taken",
     counts: tally.counts,
+    foundPages: await saveFound(context, night.id),
     cache: await saveCache(deps.cachePath, context),
   });
 }

@@ -5,6 +5,7 @@ import {
   compareFractions,
   expungementKind,
   type Fraction,
+  feedStepNameOf,
   parseWrongReferences,
   referenceLinkKind,
   sealKind,
@@ -12,9 +13,10 @@ import {
   toFraction,
   toShare,
 } from "@attestry/core/internal/register";
-import { type Change, type Holding, partyField, type RecordState } from "@attestry/core/register";
+import { allows, type Change, type Holding, partyField, type RecordState, type Rules } from "@attestry/core/register";
 import { parseProtectedNames, toProtectedName } from "../../registers/fields/protected-field.ts";
 import type { RecordNames } from "../../registers/records/describe-record.ts";
+import type { FeedItem } from "../model/feed-target.ts";
 
 /** A field cannot be taken out of a record, so one that has become empty gets a dash. */
 export const blankValue = "—";
@@ -47,6 +49,19 @@ export function readStoredRecord(record: RecordState, names: RecordNames): Store
     names,
     values: Object.fromEntries(record.fields.map(({ name, digest }) => [name, names.readValue(digest)])),
   };
+}
+
+/** Leaves out what the feed does not fill in, such as an imported title's mortgages. It is neither compared nor changed. */
+export function withMappedParts(stored: StoredRecord, { steps }: Rules, { mappedParts }: FeedItem): StoredRecord {
+  const rule = steps[feedStepNameOf("entry")];
+  const record = {
+    ...stored.record,
+    entries: stored.record.entries.filter(({ kind }) => rule === undefined || allows(rule, "add", kind)),
+    ...(mappedParts?.holders === false && { holders: [] }),
+    ...(mappedParts?.parcels === false && { parcels: [] }),
+    ...(mappedParts?.refers === false && { links: [] }),
+  };
+  return { ...stored, record };
 }
 
 function compareLists(

@@ -1,9 +1,8 @@
 /** What a recorder's counter would add to a feed's record: its image, and the protection of names. */
 import type { OldRecord } from "@attestry/core/client";
-import { accessOfRecord, isTypedField, type Profile } from "@attestry/core/internal/register";
+import { accessOfRecord, type Profile } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import { nameSeparator, parseProtectedNames, toProtectedName } from "../../registers/fields/protected-field.ts";
-import { blankValue } from "./compare-record.ts";
+import { withProtectedNames } from "../../registers/counter/protect-record.ts";
 import type { StoredScan } from "./stored-files.ts";
 
 export interface CounterPolicy {
@@ -21,9 +20,8 @@ export const isRestricted = (
 type Additions = Pick<OldRecord, "fields" | "entries">;
 
 /**
- * Adds the counter's values to a feed's record. No clerk can be asked whether a name means a protected person, so every
- * name that is like a protected one is protected here too. The image is then withheld until a clerk releases it. A new
- * image is also withheld if anything of the image before it was hidden.
+ * Adds the counter's values to a feed's record. A new image is withheld if the record has a protected name, or if
+ * anything of the image before it was hidden.
  * @param values the values that the record has now
  */
 export function withCounterValues<T extends Additions>(
@@ -32,23 +30,12 @@ export function withCounterValues<T extends Additions>(
   scan: StoredScan | undefined,
   values: Readonly<Record<string, string | undefined>> = {},
 ): T {
-  const newNames: string[] = [];
-  function protect(text = ""): boolean {
-    if (isProtected(text)) newNames.push(toProtectedName(text));
-    return newNames.at(-1) === toProtectedName(text);
-  }
-  const entries = (additions.entries ?? []).map((entry) => (protect(entry.name) ? { kind: entry.kind } : entry));
-  const fields = { ...additions.fields };
-  for (const [field, value] of Object.entries(fields))
-    if (isTypedField(field) && (rules.fields[field]?.type ?? "text") === "text" && protect(value))
-      fields[field] = blankValue;
-  const protectedNames = new Set([...parseProtectedNames(values["protected"]), ...newNames]);
-  if (newNames.length > 0) fields["protected"] = [...protectedNames].join(nameSeparator);
-  if (newNames.length > 0 && "counter-scan" in values) fields["copy"] = "withheld";
+  const { entries = [], fields: safeFields } = withProtectedNames(rules, isProtected, additions, values);
+  const fields = { ...safeFields };
+  const hasProtectedNames = (fields["protected"] ?? values["protected"]) !== undefined;
   if (scan !== undefined) {
     const wasWhole = !("copy" in values) || values["copy"] === "whole";
-    const isPublic =
-      wasWhole && protectedNames.size === 0 && accessOfRecord(profile, { ...values, ...fields }) === "public";
+    const isPublic = wasWhole && !hasProtectedNames && accessOfRecord(profile, { ...values, ...fields }) === "public";
     fields["counter-scan"] = scan.id;
     fields["pages"] = String(scan.pages);
     fields["copy"] = isPublic ? "whole" : "withheld";

@@ -1,10 +1,11 @@
 // Every template, of this version and of the released ones, can get a feed.
+
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { forceOf } from "@attestry/core/internal/register";
+import { forceOf, publicationOf } from "@attestry/core/internal/register";
 import { checkContinuity, parseRules } from "@attestry/core/register";
 import { loadTemplates, templatesFolder } from "../../registers/store/state/templates.ts";
 import { parseFeedDefinition } from "../model/feed-definition.ts";
@@ -44,14 +45,19 @@ test("a court's feed may follow an order to its end, but never out of it", () =>
   assert.equal(forceOf(after, "ended"), forceOf(parseRules(text), "ended"));
 });
 
-test("an order that was removed from the court's system can still be sealed and expunged, but not amended", () => {
-  const { steps } = parseRules(withFeedSteps(ruleFiles.get("court-orders") ?? "", definitionOf({})));
-  const ownSteps = Object.keys(steps).filter((name) => !name.startsWith("feed-"));
-  assert.deepEqual(
-    ownSteps.filter((name) => steps[name]?.from.includes("removed")),
-    ["seal-record", "unseal-record", "expunge"],
-  );
-});
+for (const [template, hidingSteps] of Object.entries({
+  "court-orders": ["seal-record", "unseal-record", "expunge"],
+  instruments: ["shield"],
+  births: ["adopt", "open-original"],
+}))
+  test(`a record of ${template} that the office's system has removed takes only the steps that decide who sees it`, () => {
+    const { steps } = parseRules(withFeedSteps(ruleFiles.get(template) ?? "", definitionOf({})));
+    const ownSteps = Object.keys(steps).filter((name) => !name.startsWith("feed-"));
+    assert.deepEqual(
+      ownSteps.filter((name) => steps[name]?.from.includes("removed")),
+      hidingSteps,
+    );
+  });
 
 test("a mapping cannot fill in what decides who sees an image, or leave out the kind", () => {
   const text = ruleFiles.get("instruments") ?? "";
@@ -61,4 +67,36 @@ test("a mapping cannot fill in what decides who sees an image, or leave out the 
   );
   assert.throws(() => withFeedSteps(text, definitionOf({ fields: {} })), /"kind"/);
   assert.throws(() => withFeedSteps(text, definitionOf({ entries: [{ kind: "owner", name: "{a}" }] })), /"owner"/);
+});
+
+const publishing = (text: string, publishes: "proofs" | "records"): string =>
+  withFeedSteps(text, { ...definitionOf({}), publishes });
+
+for (const [name, text] of ruleFiles)
+  test(`the rules ${name} give proofs only until a feed chooses records, and then show what they did`, () => {
+    const closed = publishing(text, "proofs");
+    assert.equal(publicationOf(parseRules(closed)), "proofs");
+    assert.equal(publishing(closed, "proofs"), closed, "saving again needs no approval");
+    assert.equal(withFeedSteps(closed, definitionOf({})), closed);
+    assert.deepEqual(parseRules(publishing(closed, "records")).visibility.public, parseRules(text).visibility.public);
+  });
+
+test("with proofs only, owners and officials see what they saw, and no restricted name", () => {
+  const land = ruleFiles.get("land") ?? "";
+  const { recordParties, offices } = parseRules(publishing(land, "proofs")).visibility;
+  for (const grants of [recordParties, offices["surveyor"]])
+    assert.deepEqual(grants, parseRules(land).visibility.public);
+  assert.deepEqual(
+    parseRules(publishing(ruleFiles.get("instruments") ?? "", "proofs")).visibility.offices["recorder"],
+    undefined,
+  );
+  assert.equal(
+    parseRules(publishing(ruleFiles.get("court-orders") ?? "", "proofs")).visibility.offices["keeper"],
+    undefined,
+  );
+});
+
+test("proofs only are refused while a certificate is for anybody", () => {
+  const file = { ...JSON.parse(ruleFiles.get("licenses") ?? ""), certificates: { card: { for: "anybody" } } };
+  assert.throws(() => publishing(JSON.stringify(file), "proofs"), /certificate "card" to anybody/);
 });

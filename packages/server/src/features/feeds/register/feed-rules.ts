@@ -2,22 +2,25 @@
  * A register's officers approve a feed as a change of its rules. That adds the feed's steps, whose `ground` has the hash
  * of the feed's definition. So any change of the definition needs their approval again (docs/format/feed.md).
  */
+
 import { AttestryError } from "@attestry/core";
 import {
   counterFields,
-  expungementKind,
   type FeedStepKind,
   feedStepKindOf,
   feedStepNameOf,
   hasCounterSteps,
+  isHidingStep,
   legalForceOf,
   removedState,
-  sealKind,
+  stateOfWord,
 } from "@attestry/core/internal/register";
 import { isNameField, parseRules, type Rules } from "@attestry/core/register";
 import { type FeedMapping, type FeedValue, listMappedStates } from "@attestry/intake/feed";
 import { importStepName } from "../../registers/store/state/imported-step.ts";
 import type { FeedDefinition } from "../model/feed-definition.ts";
+import { createAdoptionStep } from "./adoption.ts";
+import { withPublication } from "./with-publication.ts";
 
 const groundOf = ({ hash }: FeedDefinition): string => `feed ${hash}`;
 
@@ -69,7 +72,7 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
       `"${unknownKind}" is no kind of entry that it imports; those are: ${listImportedKinds(rules).join(", ")}`,
     );
   const unknownState = listMappedStates(mapping).find(
-    (state) => !rules.states.includes(state) || state === removedState,
+    (state) => !rules.states.includes(stateOfWord(rules, state)) || state === removedState,
   );
   if (unknownState !== undefined)
     throw unfitError(`"${unknownState}" is no state; there are ${rules.states.join(", ")}`);
@@ -78,7 +81,8 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
 /** A feed moves a record between two states only where a step of the register does. */
 function createSteps(rules: Rules, definition: FeedDefinition): Record<string, object> {
   const defaultState = rules.steps[importStepName]?.to ?? "";
-  const states = [...new Set([defaultState, ...listMappedStates(definition.mapping)])];
+  const words = [...new Set([defaultState, ...listMappedStates(definition.mapping)])];
+  const states = [...new Set(words.map((word) => stateOfWord(rules, word)))];
   const ownSteps = Object.entries(rules.steps).flatMap(([name, step]) => (feedStepKindOf(name) ? [] : step));
   const kinds = listMappedKinds(rules, definition.mapping);
   const opening = ["open", "set", "link", ...kinds.map((kind) => `add ${kind}`)];
@@ -98,21 +102,23 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
   addStep("change", undefined, { from: states, change });
   const fullStates = states.filter((state) => legalForceOf(rules, state) === "full");
   addStep("removal", undefined, { from: fullStates, to: removedState, change: [] });
-  for (const to of states) {
+  for (const word of words) {
+    const to = stateOfWord(rules, word);
     const from = states.filter(
       (state) => state !== to && ownSteps.some((step) => step.to === to && step.from.includes(state)),
     );
-    // A state in which a record can be opened no longer counts as final.
-    if (to !== rules.states.at(-1) || legalForceOf(rules, to) !== "none" || rules.valid.length > 0)
-      addStep("entry", to === defaultState ? undefined : to, {
+    // A new row may be in the final state only if an imported one may.
+    const isImported = `${importStepName}-${word}` in rules.steps;
+    if (isImported || to !== rules.states.at(-1) || legalForceOf(rules, to) !== "none" || rules.valid.length > 0)
+      addStep("entry", to === defaultState ? undefined : word, {
         from: ["none"],
         to,
         change: opening,
       });
-    addStep("correction", to, { from, to, change });
-    addStep("change", to, { from: fullStates.includes(to) ? [...from, removedState] : from, to, change });
+    addStep("correction", word, { from, to, change });
+    addStep("change", word, { from: fullStates.includes(to) ? [...from, removedState] : from, to, change });
   }
-  return steps;
+  return { ...steps, ...createAdoptionStep(rules, states, change) };
 }
 
 interface RuleFileJson {
@@ -122,43 +128,49 @@ interface RuleFileJson {
   visibility?: unknown;
 }
 
-const sealingChanges: readonly string[] = [`add ${sealKind}`, `end ${sealKind}`, `add ${expungementKind}`];
-
-/** A record often vanishes from a court's system because it was sealed or expunged there, so that must be possible here too. */
-function allowSealingWhenRemoved(file: RuleFileJson, { steps }: Rules): void {
-  for (const [name, { from, to, change }] of Object.entries(steps))
-    if (to === undefined && sealingChanges.includes(change.join()) && !from.includes(removedState))
-      file.steps[name] = { ...file.steps[name], from: [...from, removedState] };
+/** A record often vanishes from an office's system because it was hidden there, so hiding it must be possible here too. */
+function allowHidingWhenRemoved(file: RuleFileJson, rules: Rules): void {
+  for (const [name, step] of Object.entries(rules.steps))
+    if (isHidingStep(rules, name, step) && !step.from.includes(removedState))
+      file.steps[name] = { ...file.steps[name], from: [...step.from, removedState] };
 }
 
 /** Whoever sees that a record was imported sees the feed's steps too. */
 function grantFeedSteps(grants: unknown, names: readonly string[]): unknown {
-  if (Array.isArray(grants))
-    return grants.includes(`step ${importStepName}`)
-      ? [...new Set([...grants, ...names.map((name) => `step ${name}`)])]
-      : grants;
+  if (Array.isArray(grants)) {
+    // With proofs only, the public's grant has a prefix, which the new grants need too.
+    const grant: string | undefined = grants.find((item) => item.endsWith(`step ${importStepName}`));
+    return grant === undefined
+      ? grants
+      : [...new Set([...grants, ...names.map((name) => grant.replace(importStepName, name))])];
+  }
   if (typeof grants !== "object" || grants === null) return grants;
   return Object.fromEntries(
     Object.entries(grants).map(([audience, value]) => [audience, grantFeedSteps(value, names)]),
   );
 }
 
-/** The rule file with the steps of this feed. @throws MALFORMED_REQUEST, MALFORMED_RULES */
-export function withFeedSteps(text: string, definition: FeedDefinition): string {
+/** The rule file with the steps of this feed, and with what it publishes. @throws MALFORMED_REQUEST, MALFORMED_RULES */
+export function withFeedSteps(currentText: string, definition: FeedDefinition): string {
+  const text = withPublication(currentText, definition.publishes);
   const rules = parseRules(text);
   checkMapping(rules, definition.mapping);
   const file = JSON.parse(text) as RuleFileJson;
   const steps = createSteps(rules, definition);
   // The steps of an earlier definition stay, since records' histories name them.
   Object.assign(file.steps, steps);
-  allowSealingWhenRemoved(file, rules);
+  allowHidingWhenRemoved(file, rules);
   if (!file.states.includes(removedState)) {
     // Where the rules do not say which states are valid, their last state has a meaning. A ledger counts positions.
     const isLastFree = rules.valid.length > 0 || rules.held.length > 0 || rules.ledger !== undefined;
     file.states.splice(isLastFree ? file.states.length : -1, 0, removedState);
     file.revoked = [...rules.revoked, removedState];
   }
-  if (file.visibility !== undefined) file.visibility = grantFeedSteps(file.visibility, Object.keys(steps));
+  if (file.visibility !== undefined)
+    file.visibility = grantFeedSteps(
+      file.visibility,
+      Object.keys(steps).filter((name) => feedStepKindOf(name) !== "adoption"),
+    );
   const nextText = `${JSON.stringify(file, undefined, 2)}\n`;
   const nextRules = parseRules(nextText);
   const alteredState = rules.states.find((state) => legalForceOf(rules, state) !== legalForceOf(nextRules, state));

@@ -9,7 +9,7 @@ import type { Registers } from "../../registers/registers.ts";
 import { createRegisterView } from "../../registers/views/register-view.ts";
 import type { FeedTarget, Insight, ItemToWrite } from "../model/feed-target.ts";
 import { approvesFeed, withFeedSteps } from "./feed-rules.ts";
-import { isOwnRecord, reviewItems } from "./review-items.ts";
+import { hasFeedStep, isFromOutside, reviewItems } from "./review-items.ts";
 import { claimsOf, createFileStore, parseStoredFiles } from "./stored-files.ts";
 import { addBacklog, addRecord, changeRecord, type Writer } from "./write-records.ts";
 
@@ -39,6 +39,26 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       };
     }
 
+    async function* listRecords(matches: typeof hasFeedStep): AsyncGenerator<string> {
+      for (let after: string | undefined = ""; after !== undefined; ) {
+        const page = await context.reader.scanRecords(register, after, scanPageSize);
+        for (const { number, state } of page.records)
+          if (state !== removedState && matches(await context.reader.readSteps(register, number))) yield number;
+        after = page.nextCursor;
+      }
+    }
+
+    async function filterFollowed(items: readonly ItemToWrite[]): Promise<ItemToWrite[]> {
+      const targets = await Array.fromAsync(items, ({ record: { entries = [] } }) =>
+        context.followedNames.findTargets(
+          context,
+          register,
+          entries.flatMap(({ name }) => name ?? []),
+        ),
+      );
+      return items.filter((_, index) => targets[index]?.length);
+    }
+
     async function readInsights(viewer: Viewer, numbers: readonly string[]): Promise<Insight[]> {
       // A viewer without a role, such as an administrator who only sets the feed up, learns nothing of any record.
       if (viewer.roles.length === 0) return numbers.map(() => "none");
@@ -56,7 +76,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
     return {
       async propose(definition, announce) {
         const text = withFeedSteps(context.ruleBook.current(register).text, definition);
-        if (approvesFeed(currentRules(), definition)) await announce();
+        if (parseRules(text).terms === currentRules().terms) await announce();
         else await registers.proposeRules(register, text, announce);
       },
       async readApproval(definition) {
@@ -67,20 +87,26 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
         );
         return { isApproved: false, ...(proposal && { proposal: proposal.id, ledgerWait: proposal.ledgerWait }) };
       },
-      async *listNumbers() {
-        for (let after: string | undefined = ""; after !== undefined; ) {
-          const page = await context.reader.scanRecords(register, after, scanPageSize);
-          for (const { number, state } of page.records)
-            if (state !== removedState && isOwnRecord(await context.reader.readSteps(register, number))) yield number;
-          after = page.nextCursor;
-        }
+      listNumbers: () => listRecords(hasFeedStep),
+      listImportedNumbers: () => listRecords((history) => isFromOutside(history) && !hasFeedStep(history)),
+      async compare(items) {
+        const comparisons = (await reviewItems(context, currentRules(), items)).map(({ comparison }) => comparison);
+        const { policy } = comparisons.some(({ kind }) => kind === "different") ? await createWriter() : {};
+        // A name that is respelled into a protected one would vanish from the index.
+        return comparisons.map((comparison) =>
+          comparison.kind === "different" &&
+          comparison.differences.some(({ before, after }) => before && after && policy?.isProtected(after))
+            ? { ...comparison, mayConceal: true }
+            : comparison,
+        );
       },
-      compare: async (items) => (await reviewItems(context, currentRules(), items)).map(({ comparison }) => comparison),
       storeFiles: (item, read) => files.store(currentRules(), item, read),
-      async add(items, isBacklog) {
+      async add(items, backlogKind) {
         await vault.papers.claim(items.flatMap((item) => claimsOf(register, item)));
         const writer = await createWriter();
-        const isPlain = (item: ItemToWrite): boolean => isBacklog && parseStoredFiles(item).documents === undefined;
+        const followed = new Set(backlogKind === "large-night" ? await filterFollowed(items) : []);
+        const isPlain = (item: ItemToWrite): boolean =>
+          backlogKind !== undefined && !followed.has(item) && parseStoredFiles(item).documents === undefined;
         const backlog = items.filter(isPlain);
         const backlogRefusals = backlog.length === 0 ? [] : await addBacklog(writer, backlog);
         return Array.fromAsync(items, (item) => (isPlain(item) ? backlogRefusals.shift() : addRecord(writer, item)));

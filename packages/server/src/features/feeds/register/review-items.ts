@@ -4,28 +4,37 @@ import {
   feedStepKindOf,
   feedStepNameOf,
   hasCounterSteps,
+  isImportStepName,
+  keepsOrders,
   kindFields,
   removedState,
+  stateOfWord,
 } from "@attestry/core/internal/register";
-import { partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
+import { isByName, partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { readComparisons } from "../../registers/applications/compare-dates.ts";
 import { findRecordFault, type ImportRefusal } from "../../registers/import/import-step.ts";
 import { confidentialityOf } from "../../registers/records/audience/confidential.ts";
 import { readAccess } from "../../registers/records/audience/restricted-kinds.ts";
+import { findSeals } from "../../registers/records/audience/sealed-original.ts";
 import { decryptNames } from "../../registers/records/describe-record.ts";
+import { setsScan } from "../../registers/records/scan-hashes.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import type { Comparison, FeedItem } from "../model/feed-target.ts";
+import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
 import {
   compareRecord,
   type RecordDelta,
   readStoredRecord,
   type StoredRecord,
   sealingKinds,
+  withMappedParts,
 } from "./compare-record.ts";
 import { defaultStateOf } from "./feed-rules.ts";
+import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
+import { lacksPublicImage, mayConceal } from "./withdrawn-parts.ts";
 
 export interface Review {
   readonly comparison: Comparison;
@@ -38,8 +47,12 @@ export function toRefusal({ reason, field, why }: ImportRefusal): FeedRefusal {
   return field === undefined ? { code: "rules", detail: why } : { code: "value", field, detail: why };
 }
 
-export const isOwnRecord = ([first]: readonly HistoryStep[]): boolean =>
-  feedStepKindOf(first?.parsedStep.name ?? "") === "entry";
+/** Whether the record was imported or fed. A feed follows no record that was made here. */
+export const isFromOutside = ([first]: readonly HistoryStep[]): boolean =>
+  isImportStepName(first?.parsedStep.name ?? "");
+
+export const hasFeedStep = (history: readonly HistoryStep[]): boolean =>
+  history.some(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined);
 
 /** The name of the step that gives a record the item's state. The rules may lack it. */
 export function stepNameFor(
@@ -50,7 +63,7 @@ export function stepNameFor(
 ): string {
   if (item.isRemoved) return feedStepNameOf("removal");
   const wanted = item.record.state ?? (state === undefined || state === removedState ? defaultStateOf(rules) : state);
-  return feedStepNameOf(kind, wanted === (state ?? defaultStateOf(rules)) ? undefined : wanted);
+  return feedStepNameOf(kind, stateOfWord(rules, wanted) === (state ?? defaultStateOf(rules)) ? undefined : wanted);
 }
 
 /** Whether anybody but the notary has signed a step that changed the record. Asking for a certificate changes nothing. */
@@ -85,7 +98,23 @@ function readFeedHistory(history: readonly HistoryStep[]) {
   const steps = history.filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined);
   const rows = steps.map(({ parsedStep }) => parsedStep.instruments[0]);
   const fileLists = steps.flatMap(({ parsedStep }) => parsedStep.instruments.slice(1).join() || []);
-  return { lastStep: steps.at(-1) as HistoryStep, rows, fileLists };
+  return { lastStep: (steps.at(-1) ?? history[0]) as HistoryStep, rows, fileLists };
+}
+
+/** Whether a clerk has added the record's scan, or has filed the judge's document of an order. */
+function hasOwnPaper(rules: Rules, history: readonly HistoryStep[]): boolean {
+  return history.some(
+    ({ parsedStep }) => setsScan(parsedStep) || (keepsOrders(rules) && parsedStep.name === "file-order"),
+  );
+}
+
+/** An import can give a right to a party with a key. Only that party signs it away. */
+function affectsKey({ holders, entries }: RecordState, delta: RecordDelta | undefined): boolean {
+  const affected = [
+    ...(delta?.differences.some(({ part }) => part === "holder") ? holders : []),
+    ...entries.filter(({ id }) => delta?.endedEntryIds.includes(id)),
+  ];
+  return affected.some(({ party }) => party !== undefined && !isByName(party));
 }
 
 async function reviewOwn(
@@ -101,41 +130,86 @@ async function reviewOwn(
   const { reader } = context;
   const { register, number, state } = stored.record;
   const { lastStep, rows, fileLists } = readFeedHistory(history);
-  const files = (await listFileHashes(context, rules, item.files)).join();
-  const hasOtherFiles = files !== "" && files !== fileLists.at(-1);
+  const firstStep = history[0] as HistoryStep;
+  const isImported = !hasFeedStep([firstStep]);
+  if (isImported && item.fingerprint !== rows.at(-1) && (await isImportedRow(context, rules, stored, firstStep, item)))
+    rows.unshift(item.fingerprint);
+  const hashes = await listFileHashes(context, rules, item.files);
+  const files = hashes.join();
+  const awaitsFiles = isImported && fileLists.length === 0;
+  const isNamedIn = (steps: readonly HistoryStep[]) => (hash: string) =>
+    steps.some(({ parsedStep }) => parsedStep.instruments.includes(hash));
+  const hasOtherFiles = awaitsFiles ? !hashes.every(isNamedIn(history)) : files !== "" && files !== fileLists.at(-1);
   const hasOtherRow = item.fingerprint !== rows.at(-1);
   const isRemoved = state === removedState;
   const writtenAs = ({ entry: "added", correction: "corrected" } as const)[
     feedStepKindOf(lastStep.parsedStep.name) as "entry"
   ];
   const written = writtenAs && { entryIndex: lastStep.entry, as: writtenAs };
-  const same: Review = { comparison: { kind: "same", isFollowed: !isRemoved && !item.isRemoved, written } };
-  if (item.isRemoved ? isRemoved : !hasOtherRow && !hasOtherFiles) return same;
+  const lacksImage = lacksPublicImage(rules, stored, item);
+  const isImageWithheld = lacksImage && item.isImageWithheld === true;
+  const same: Review = {
+    comparison: {
+      kind: "same",
+      isFollowed: !isRemoved && !item.isRemoved,
+      written,
+      lacksImage,
+      isJustSealed: lastStep.parsedStep.name === adoptionStepName,
+    },
+  };
+  if (item.isRemoved ? isRemoved : !hasOtherRow && !hasOtherFiles && !isImageWithheld) return same;
   const isErased = (await reader.listErasures(register, number)).length > 0;
   // A record that was erased on an order is expected to vanish from the office's system too.
   if (item.isRemoved && isErased && Object.values(stored.values).every((value) => value === undefined))
     return { comparison: { kind: "same", isFollowed: false } };
   let obstacle: FeedObstacle["code"] | undefined = isErased && !item.isRemoved ? "erased" : undefined;
   if (isSignedByParty(context, rules, history)) obstacle ??= "signed";
-  const delta = hasOtherRow && !item.isRemoved ? compareRecord(stored, item.record, mappedFields) : undefined;
+  const delta =
+    hasOtherRow && !item.isRemoved
+      ? compareRecord(withMappedParts(stored, rules, item), item.record, mappedFields)
+      : undefined;
   const differences: FeedDifference[] = [...(delta?.differences ?? [])];
-  if (item.record.state !== undefined && item.record.state !== state && hasOtherRow && !isRemoved)
+  if (item.record.state !== undefined && stateOfWord(rules, item.record.state) !== state && hasOtherRow && !isRemoved)
     differences.push({ part: "state", before: state, after: item.record.state });
+  const seal = findSeals(context, stored.record, history).at(-1);
+  const sealedSteps = history.slice(0, seal ?? 0);
+  const hasSealedFile = hasOtherFiles && hashes.some(isNamedIn(sealedSteps));
+  if (hasSealedFile || (await repeatsOriginal(context, sealedSteps, differences))) obstacle ??= "erased";
   // Which parts differ could tell what was erased or sealed.
   if (obstacle !== undefined && differences.length > 0) differences.splice(0, differences.length, { part: "record" });
   if (item.isRemoved || isRemoved) differences.push({ part: "record" });
-  if (hasOtherFiles) differences.push({ part: "file" });
+  const lacksFiles = hasOtherFiles && awaitsFiles && !hasOwnPaper(rules, history);
+  // After an adoption, the file may show the original.
+  const isFirstFile = lacksFiles && seal === undefined;
+  const isSameRow = differences.length === 0;
+  if (lacksFiles ? isFirstFile && isSameRow : hasOtherFiles) differences.push({ part: "file" });
+  if (isImageWithheld) differences.push({ part: "file", name: "withheld" });
   if (differences.length === 0) return same;
   const rule = rules.steps[stepNameFor(rules, item, "change", state)];
   const endsReference = !hasCounterSteps(rules) && (delta?.endedReferences.length ?? 0) > 0;
   if (!rule?.from.includes(state) || endsReference || differences.some(({ part }) => part === "parcel"))
     obstacle ??= "rules";
+  if (affectsKey(stored.record, delta)) obstacle ??= "rules";
+  // Nothing has changed in the office's system, and the record cannot take the file.
+  if (isFirstFile && isSameRow && obstacle !== undefined) return same;
   if ((await reader.listWaiting(register, [number])).length > 0) obstacle ??= "pending";
   const isEarlierVersion = rows.includes(item.fingerprint) && (files === "" || fileLists.includes(files));
   const version = String(lastStep.entry);
   const mayDisclose = await mayShowMore(context, rules, stored.record, differences);
   return {
-    comparison: { kind: "different", version, differences, obstacle, isEarlierVersion, mayDisclose },
+    comparison: {
+      kind: "different",
+      version,
+      differences,
+      obstacle,
+      isEarlierVersion,
+      mayDisclose,
+      mayConceal: await mayConceal(context, rules, stored, history, differences),
+      lacksImage,
+      isFirstFile,
+      adoption: findAdoption(rules, state, differences),
+      sealEntry: history[seal ?? -1]?.entry,
+    },
     basis: { stored, delta },
   };
 }
@@ -170,7 +244,7 @@ export async function reviewItems(
     }
     const stored = readStoredRecord(record, namesOf(record));
     const history = await reader.readSteps(rules.register, record.number);
-    if (!isOwnRecord(history)) {
+    if (!isFromOutside(history)) {
       const isSame =
         !item.isRemoved && item.files.length === 0 && compareRecord(stored, item.record, []).differences.length === 0;
       return {

@@ -21,10 +21,12 @@ import { toTableRecord } from "../../registers/import/table-record.ts";
 import type { ApplicationNote } from "../../registers/store/register-store.ts";
 import type { RegisterContext, WriteLock } from "../../registers/store/state/register-context.ts";
 import type { ItemToWrite, TargetChange } from "../model/feed-target.ts";
+import { adoptionStepName, completeAdoption } from "./adoption.ts";
 import { draftMoves, withoutSealNames } from "./compare-record.ts";
 import { type CounterPolicy, isRestricted, withCounterValues } from "./counter-values.ts";
 import { reviewItems, stepNameFor, toRefusal } from "./review-items.ts";
 import { listFileHashes, parseStoredFiles } from "./stored-files.ts";
+import { masksValue } from "./withdrawn-parts.ts";
 
 export interface Writer {
   readonly context: RegisterContext;
@@ -166,7 +168,7 @@ export async function addBacklog(writer: Writer, items: readonly ItemToWrite[]):
 
 export function changeRecord(
   { context, register, policy }: Writer,
-  { item, version, acceptedBy }: TargetChange,
+  { item, version, acceptedBy, isAdoption = false }: TargetChange,
 ): Promise<FeedRefusal | undefined> {
   return context.transact(async (tx) => {
     const { rules } = await tx.beginRegister(register);
@@ -184,6 +186,13 @@ export function changeRecord(
     const plain = delta?.additions ?? { fields: {}, entries: [], refers: [] };
     const additions =
       policy === undefined ? plain : withCounterValues(policy, plain, parseStoredFiles(item).scan, values);
+    // The record may have been imported before one of its names was protected.
+    const showsProtected =
+      comparison.isFirstFile && item.record.entries?.some(({ name = "" }) => policy?.isProtected(name));
+    const isImageHidden =
+      showsProtected || item.isImageWithheld || (item.storedFiles === undefined && masksValue(comparison.differences));
+    const copyField = isImageHidden &&
+      ("counter-scan" in values || "counter-scan" in additions.fields) && { copy: "withheld" };
     const wrongBefore = parseWrongReferences(values["counter-wrong"]);
     const wrong = [
       ...wrongBefore.filter((number) => !plain.refers.includes(number)),
@@ -192,7 +201,8 @@ export function changeRecord(
     const wrongField = hasCounterSteps(rules) &&
       wrong.join() !== wrongBefore.join() && { "counter-wrong": JSON.stringify(wrong) };
     const draft = createChangeDraft(tidyText);
-    const moves = delta === undefined ? [] : draftMoves(stored, item.record, draft);
+    const hasOtherHolders = delta?.differences.some(({ part }) => part === "holder");
+    const moves = hasOtherHolders ? draftMoves(stored, item.record, draft) : [];
     if (moves === undefined) return { code: "share" };
     const isLinked = (number: string): boolean =>
       record.links.some((link) => link.kind === referenceLinkKind && link.record === number);
@@ -203,12 +213,19 @@ export function changeRecord(
         ({ kind, name }): Change => ({ verb: "add", kind, ...(name && { party: draft.hashValue(partyField, name) }) }),
       ),
       ...plain.refers.flatMap((number) => (isLinked(number) ? [] : draft.addLink(referenceLinkKind, number, false))),
-      ...Object.entries({ ...additions.fields, ...wrongField }).map(([field, value]) => draft.setField(field, value)),
+      ...Object.entries({ ...additions.fields, ...wrongField, ...copyField }).map(([field, value]) =>
+        draft.setField(field, value),
+      ),
     ];
-    // Those who follow a name are told of a new image too.
-    const oldEntries = item.storedFiles === undefined ? [] : (toTableRecord(record, stored.names).entries ?? []);
+    if (isAdoption) change.push(...completeAdoption(rules, stored, item.record, change, draft));
+    // Those who follow a name are told of a swapped image too.
+    const oldEntries =
+      item.storedFiles === undefined || comparison.isFirstFile
+        ? []
+        : (toTableRecord(record, stored.names).entries ?? []);
     const entries = [...oldEntries, ...additions.entries];
-    const name = stepNameFor(rules, item, acceptedBy === undefined ? "correction" : "change", record.state);
+    const kind = acceptedBy === undefined ? "correction" : "change";
+    const name = isAdoption ? adoptionStepName : stepNameFor(rules, item, kind, record.state);
     const step = { ...(await headerOf(tx, rules, item, name)), record: record.number, version: record.version, change };
     return apply(tx, rules, { step, draft, item, names: listPublicNames(policy, { ...additions, entries }, values) });
   });

@@ -150,7 +150,13 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
       description: "Accepting it changes the record. One that was rejected can still be accepted.",
       params: feedItemParams,
       body: Type.Object(
-        { state: Type.Enum(["accepted", "rejected"]), reason: Type.String({ maxLength: 512 }) },
+        {
+          state: Type.Enum(["accepted", "rejected"]),
+          reason: Type.String({ maxLength: 512 }),
+          isAdoption: Type.Optional(
+            Type.Boolean({ description: "Accepts a changed parent as an adoption, which seals the original" }),
+          ),
+        },
         strict,
       ),
       response: { 200: alarmSchema },

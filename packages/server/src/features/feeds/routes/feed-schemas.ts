@@ -26,6 +26,12 @@ export const settingsSchema: TSchema = defineResource(
     target: Type.Enum(["register", "cases"], {
       description: "Where its records go: the register of its name, or the vault's cases",
     }),
+    publishes: Type.Optional(
+      Type.Enum(["proofs", "records"], {
+        description:
+          "What the public gets of the register. `proofs` (recommended): whoever has a file can check it, and nothing can be searched or downloaded. `records`: what the register's own rules show. If it is absent, nothing changes",
+      }),
+    ),
     folder: Type.Optional(
       Type.String({
         pattern: "^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$",
@@ -127,6 +133,11 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
     ),
   ),
   obstacle: Type.Optional(obstacleSchema),
+  adoption: Type.Optional(
+    Type.Enum(["possible", "unapproved"], {
+      description: "Set if a birth's parent differs: whether the register's rules let it be accepted as an adoption",
+    }),
+  ),
   decided: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time: timeSchema })),
 });
 
@@ -146,6 +157,21 @@ export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
       },
       { description: "Settings that are not approved yet. Until then, `settings` apply, if there are any" },
     ),
+  ),
+  publication: Type.Optional(
+    Type.Object(
+      {
+        shows: Type.Enum(["nothing", "proofs", "records", "images"], { description: "`images` includes the records" }),
+        needsChoice: Type.Boolean({ description: "The settings do not say, or the rules contradict them" }),
+      },
+      { description: "What the public gets of the register, by the rules in force. Absent for cases" },
+    ),
+  ),
+  counter: Type.Optional(
+    Type.Enum(["open", "unused", "closed"], {
+      description:
+        "For a register with a counter. `closed`: it gives out no numbers, since they may be the followed system's. `unused`: its numbers are its own, and it has given out none this year or last",
+    }),
   ),
   lastNight: Type.Optional(nightSchema),
   overdueSince: Type.Optional({ ...timeSchema, description: "If an export is missing: when the last one was written" }),

@@ -41,16 +41,24 @@ export interface StoredNight extends FeedNight {
   readonly digest?: string;
   /** The hash of the cache that it has left. */
   readonly cache?: string;
+  /** How many pages of numbers `readFound` has for it. */
+  readonly foundPages?: number | undefined;
 }
 
 export interface StoredAlarm
   extends Pick<FeedAlarm, "id" | "kind" | "state" | "night" | "raisedAt" | "count" | "decided"> {
   /** A keyed hash of the difference, by which it is known when it returns. */
   readonly difference: string;
+  /** From `recordKeyOf`. An alarm of version 0.5.0 has its record only in its details. */
+  readonly recordKey?: string;
   /** The sizes of the log when it was raised, and decided. */
   readonly raisedSize: number;
   readonly decidedSize?: number;
 }
+
+/** Stands for a record in an alarm's row, which administrators can read. @param hashText from `FeedStore.loadHasher` */
+export const recordKeyOf = (hashText: (text: string) => string, feed: string, number: string): string =>
+  hashText(JSON.stringify(["record", feed, number])).slice(0, 32);
 
 export interface AlarmDetails {
   /** Undefined for an alarm that stands for many records. */
@@ -73,15 +81,22 @@ export interface AlarmDetails {
  */
 export interface FeedStore {
   listFeeds(): Promise<StoredFeed[]>;
+  /** Also finds a definition that was replaced, or whose feed is stopped. */
+  findDefinition(hash: string): Promise<FeedDefinition | undefined>;
   putFeed(principal: Principal, feed: StoredFeed, action?: "feed-approved"): Promise<void>;
   /** Oldest first. */
   listNights(feed: string): Promise<StoredNight[]>;
   /** Compares the stored row with the log. Call it for each night that is shown. */
   checkNight(id: string): Promise<void>;
   putNight(feed: string, night: StoredNight, lines?: readonly FeedLine[]): Promise<void>;
+  /** The numbers of imported records that this night's export was the first to cover. Undefined if they are lost. */
+  readFound(night: string, page: number): Promise<string[] | undefined>;
+  putFound(night: string, page: number, numbers: readonly string[]): Promise<void>;
   readLines(night: string): Promise<FeedLine[] | undefined>;
   /** Oldest first. */
   listAlarms(feed: string): Promise<StoredAlarm[]>;
+  /** Grows whenever any notary raises or decides an alarm. */
+  countAlarmChanges(): Promise<number>;
   /** Compares the stored row with the log. Call it for each alarm that is shown. */
   checkAlarm(id: string): Promise<void>;
   /** @param principal who decides it */
@@ -106,6 +121,8 @@ export const feedPrincipal: Principal = createLocalPrincipal("notary (feeds)");
 const cipherName = "aes-256-gcm";
 const nonceBytes = 12;
 const tagBytes = 16;
+
+const foundIdOf = (night: string, page: number): string => hash("sha256", `found ${night} ${page}`).slice(0, 32);
 
 export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStoreDeps): FeedStore {
   const feeds = createDerivedStore(feedRows, access.sources);
@@ -148,6 +165,17 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
   return {
     readLogSize,
     listFeeds: async () => (await feeds.list()).map(({ name, definitions }) => ({ name, ...JSON.parse(definitions) })),
+    async findDefinition(wanted) {
+      const findIn = (rows: readonly { readonly definitions?: string }[]) =>
+        rows
+          .flatMap(({ definitions }) => (definitions ? (JSON.parse(definitions) as StoredFeed).definitions : []))
+          .find((definition) => definition.hash === wanted);
+      const current = findIn(await feeds.listLogged());
+      if (current !== undefined) return current;
+      const actions = await access.actions.listAll();
+      const known = "knownItems" in actions ? actions.knownItems : actions;
+      return findIn(known.flatMap((action) => feedRows.rowsWrittenBy?.(action) ?? []));
+    },
     putFeed(principal, { name, ...rest }, action) {
       const definition = rest.definitions.at(-1)?.hash;
       const prepare = () => feeds.preparePut({ name, definitions: JSON.stringify(rest) });
@@ -165,9 +193,12 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       if (state === "running") await perform(feedPrincipal, "feed-night-started", { feed, night: id }, prepare);
       else await perform(feedPrincipal, "feed-night-ended", { feed, night: id, state, ...counts }, prepare);
     },
+    readFound: (night, page) => readDetails(foundIdOf(night, page)),
+    putFound: (night, page, numbers) => putDetails(foundIdOf(night, page), numbers),
     readLines: readDetails,
     listAlarms: async (feed) =>
       parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
+    countAlarmChanges: alarms.countChanges,
     checkAlarm: async (id) => void (await alarms.read({ id })),
     putAlarm(feed, alarm, principal = feedPrincipal) {
       const { id, kind, state, decided } = alarm;

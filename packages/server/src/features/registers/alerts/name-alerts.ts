@@ -7,7 +7,9 @@ import { createHash } from "node:crypto";
 import { isGranted, partiesIn } from "@attestry/core/register";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { wordsOf } from "../fields/search-words.ts";
+import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
+import { decryptMentions } from "../records/record-history.ts";
 import { setsScan } from "../records/scan-hashes.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -49,6 +51,8 @@ export async function findFollowedNameTargets(
 interface RecordedDocument {
   /** As the index spells it. */
   readonly name: string;
+  /** The spelling that the step has added, if an export has corrected it since. */
+  readonly formerName?: string;
   readonly role: string;
   readonly kind: string | undefined;
 }
@@ -61,7 +65,9 @@ export async function findRecordedUnderName(
 ): Promise<RecordedDocument | undefined> {
   const followedName = parseName(name);
   const documents = await shareRecordedNames(context, application);
-  return documents.find((document) => compareNames(followedName, parseName(document.name)) !== undefined);
+  return documents.find(
+    (document) => compareNames(followedName, parseName(document.formerName ?? document.name)) !== undefined,
+  );
 }
 
 /** The reads that are under way, by register and application. A finished read is not kept, since a name may be hidden later. */
@@ -88,5 +94,15 @@ async function readRecordedNames(
   const addedParties = new Set(partiesIn(step.change));
   const entries = visibleRecord?.entries.filter(({ party = "" }) => setsScan(step) || addedParties.has(party)) ?? [];
   const kind = visibleRecord?.fields.find((field) => field.name === "kind")?.value;
-  return entries.map((entry) => ({ name: entry.name ?? "", role: entry.kind, kind }));
+  const documents = entries.map((entry) => ({ name: entry.name ?? "", role: entry.kind, kind }));
+  if (stored === undefined || [...addedParties].every((party) => entries.some((entry) => entry.party === party)))
+    return documents;
+  // The next export may be taken before the mail is sent, and must not stop it by changing a letter.
+  const mentions = await view.describeRecords([stored], async ([grants = []]) =>
+    decryptMentions(context, stored, await readShownSteps(context, stored), grants, new Set()),
+  );
+  const respelled = (mentions ?? []).flatMap(({ text, role, respelledAs }) =>
+    respelledAs === undefined ? [] : { name: respelledAs, formerName: text, role, kind },
+  );
+  return [...documents, ...respelled];
 }

@@ -135,8 +135,13 @@ test("changes at the counter", async (t) => {
     }),
   );
 
+  // Once the name is shielded, an import would protect it too.
+  const unshielded = await Array.fromAsync({ length: 4 }, () => addInstrument());
+  const withoutScan = await addInstrument({});
+  const cutOff = await addInstrument({ ...scanFields, copy: "withheld", protected: "ZORN, AL" });
+
   await t.test("a shielded name is erased from the index, and only staff see or find it", async () => {
-    const number = await addInstrument();
+    const number = unshielded.pop() ?? assert.fail();
     const isFoundBy = async (viewer: Viewer): Promise<boolean> =>
       JSON.stringify(await registers.search(register, "zorn", viewer)).includes(`"${number}"`);
     assert.equal(await isFoundBy(anonymousViewer), true);
@@ -148,21 +153,24 @@ test("changes at the counter", async (t) => {
   });
 
   await t.test("shielding erases each of its names in every version, also from lines that have ended", async () => {
-    const number = await addInstrument();
+    const number = unshielded.pop() ?? assert.fail();
     const wrong = (await recordOf(number)).entries.slice(1).map(({ id }) => id);
     await correct(number, 1, {
       ended: wrong,
       lines: [grantee("ZORNE, AL"), { role: "grantor", name: "ZORNE, AL" }],
       publicNames: ["ZORNE, AL"],
     });
-    assert.match(await publicText(number), /ZORN, AL/);
+    const readChanges = async () => (await recordOf(number)).steps.slice(0, 2).map(({ changes }) => changes);
+    assert.doesNotMatch(await publicText(number), /ZORN, AL/);
+    assert.match(JSON.stringify(await readChanges()), /ZORN, AL/);
     await shield(number, { version: 2, names: ["ZORN, AL", "ZORNE, AL"] });
+    assert.doesNotMatch(JSON.stringify(await readChanges()), /ZORN/);
     assert.doesNotMatch(await publicText(number), /ZORN/);
     assert.match(await publicText(number), /OAK, BEN/);
   });
 
   await t.test("a further name joins those that are protected, and a repeated request changes nothing", async () => {
-    const number = await addInstrument();
+    const number = unshielded.pop() ?? assert.fail();
     await shield(number, { version: 1, names: ["ZORN, AL"] });
     const further = { version: 2, names: ["zorn, al", "OAK, BEN"] };
     await shield(number, further);
@@ -173,13 +181,13 @@ test("changes at the counter", async (t) => {
   });
 
   await t.test("repeating a request that was cut off before the erasure completes it", async () => {
-    const number = await addInstrument({ ...scanFields, copy: "withheld", protected: "ZORN, AL" });
+    const number = cutOff;
     await shield(number, { version: 1, names: ["ZORN, AL"] });
     assert.deepEqual([(await recordOf(number)).version, await namesOf(number)], [1, ["OAK, BEN", undefined]]);
   });
 
   await t.test("black areas can be moved, and erase no name", async () => {
-    const [number, moved] = [await addInstrument(), [{ ...area, page: 1 }]];
+    const [number, moved] = [unshielded.pop() ?? assert.fail(), [{ ...area, page: 1 }]];
     await shield(number, { version: 1, hidden: [area] });
     await shield(number, { version: 2, hidden: moved });
     const fields = await fieldsOf(number);
@@ -188,7 +196,7 @@ test("changes at the counter", async (t) => {
   });
 
   await t.test("a name is shielded in an instrument without a scan, which gets no copy by it", async () => {
-    const number = await addInstrument({});
+    const number = withoutScan;
     await shield(number, { version: 1, names: ["ZORN, AL"] });
     assert.deepEqual(await fieldsOf(number), { kind: "deed", protected: "ZORN, AL", clerk: "Cleo Clerk" });
   });

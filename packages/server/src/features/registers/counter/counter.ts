@@ -15,6 +15,7 @@ import type {
   Rescan,
   ScanAnswer,
   Shielding,
+  UnshieldedInstruments,
 } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { findVoidingOrder, hasCounter, hasPublicCopies } from "@attestry/core/internal/register";
@@ -26,6 +27,7 @@ import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { DocumentVault } from "../applications/application-documents.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
 import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
+import { checkNotWithdrawn, hasGuessedKind } from "../records/audience/withdrawals.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { ReadScanHash } from "../views/record-standing-view.ts";
@@ -33,12 +35,13 @@ import { createRegisterView, type RegisterView } from "../views/register-view.ts
 import { correctIndex } from "./change-instrument.ts";
 import { correctFee } from "./correct-fee.ts";
 import { readFieldValues, readRecordedValues } from "./counter-steps.ts";
+import { findUnshielded } from "./find-unshielded.ts";
 import { findReservedNumber } from "./instrument-numbers.ts";
 import { readInstrumentVersions } from "./instrument-versions.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
 import { claimsLostNumber, receiveStampedCopy, recordAgain } from "./record-again.ts";
-import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
+import { type CounterContext, recordInstrument, rejectPaper, type SharesNumbers } from "./record-instrument.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
 import { type PaperKind, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
 import { rescanInstrument } from "./rescan-instrument.ts";
@@ -77,6 +80,8 @@ export interface Counter {
   correctFee(request: CounterRequest, number: string, correction: FeeCorrection): Promise<void>;
   /** The scans and bills that an instrument has had, the oldest first. */
   listVersions(request: CounterRequest, number: string): Promise<InstrumentVersion[]>;
+  /** The instruments that still show one of these names. */
+  findUnshielded(request: CounterRequest, names: readonly string[]): Promise<UnshieldedInstruments>;
   shieldNames(request: CounterRequest, number: string, shielding: Shielding): Promise<void>;
   releaseImage(request: CounterRequest, number: string, release: ImageRelease): Promise<void>;
   renderPaper(
@@ -101,7 +106,8 @@ async function readPaperValues(
   record: RecordState,
 ): Promise<Record<string, string | undefined>> {
   const values = await readFieldValues(context, record);
-  if ((await readAccess(context, record)) === "public") return values;
+  if ((await readAccess(context, record)) === "public")
+    return (await hasGuessedKind(context, record)) ? { ...values, copy: "withheld" } : values;
   const isClerk = view.viewer.roles.includes("officers") && isGranted(view.grants, "field");
   if (!isClerk) return { ...values, copy: "withheld" };
   if (record.fields.some(({ name }) => name === "protected")) return values;
@@ -113,6 +119,7 @@ export function createCounter(
   notary: Notary,
   vault: DocumentVault,
   recordChanges: RecordChanges,
+  sharesNumbers: SharesNumbers,
 ): Counter {
   // The public has a thread of its own, so that no clerk waits for its copies.
   const staffWorker = createPdfWorker(32);
@@ -128,7 +135,7 @@ export function createCounter(
     accountName = "a member of the public",
   }: CounterRequest): Promise<CounterContext> {
     const profile = await readProfile(context, register);
-    if (hasCounter(profile)) return { context, register, profile, clerk: accountName, protectedNames };
+    if (hasCounter(profile)) return { context, register, profile, clerk: accountName, protectedNames, sharesNumbers };
     const message = `The register "${register}" has no counter, since its profile lacks a stamp or fees.`;
     throw new AttestryError("NOT_FOUND", message);
   }
@@ -158,6 +165,11 @@ export function createCounter(
       const storedRecord = await view.readRecord(number);
       if (storedRecord === undefined || (await view.showSearchSummary(storedRecord)) === undefined)
         throw recordNotFoundError(register, number);
+      const checkCopy = async (): Promise<void> => {
+        if (kind === "certified")
+          await checkNotWithdrawn(context, storedRecord, viewer.roles.length > 0 && isGranted(view.grants, "field"));
+      };
+      await checkCopy();
       const fieldValues = await readPaperValues(context, view, storedRecord);
       const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
       const voidedBy = findVoidingOrder(storedRecord.links, fieldValues["counter-wrong"]);
@@ -177,7 +189,8 @@ export function createCounter(
         baseUrl,
         officer,
       });
-      // Drawing takes seconds, in which a clerk may have shielded a name.
+      // Drawing takes seconds, in which a clerk may have shielded a name, or a feed raised an alarm.
+      await checkCopy();
       const isCurrent = (await readLatest())?.version === storedRecord.version;
       return isCurrent ? paper : buildPaper(counter);
     };
@@ -239,6 +252,7 @@ export function createCounter(
         if (record === undefined) throw recordNotFoundError(register, number);
         return readInstrumentVersions(context, record);
       }),
+    findUnshielded: (request, names) => asStaff(request, (counter) => findUnshielded(counter, names)),
     shieldNames: (request, number, shielding) => asStaff(request, (counter) => shieldNames(counter, number, shielding)),
     releaseImage: (request, number, release) => asStaff(request, (counter) => releaseImage(counter, number, release)),
     renderPaper: (request, number, kind, language) =>

@@ -1,5 +1,7 @@
 /** What a certified copy adds to an instrument: the certificate before it, and a line on each of its pages. */
+
 import { formatDay } from "@attestry/core/internal/format";
+import { publishableGrantsOf } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
 import type { Paper } from "../../../pdf/paper.ts";
 import { certificationOf } from "../../../pdf/profile-certification.ts";
@@ -40,7 +42,7 @@ export function describeCopy(
 ): { readonly cover: Paper; readonly footersByPage: string[] } {
   const { rules, profile, notary, number, language, officer } = input;
   const messages = copyMessages[language];
-  const publicFields = ["kind", "recorded"].filter((field) => isGranted(rules.visibility.public, "field", field));
+  const publicFields = ["kind", "recorded"].filter((field) => isGranted(publishableGrantsOf(rules), "field", field));
   const facts = fieldRows(input, publicFields).map(({ label, value }) => [label, value] as const);
   const day = formatDay(issuedAt, timeStyleOf(input));
   const footerOf = (page: number): string =>

@@ -1,8 +1,9 @@
 /** The stamp on each page of an instrument, as the profile words it. It is never translated. */
+
 import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatDay, formatTime, localeOf, type TimeStyle } from "@attestry/core/internal/format";
-import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
+import { choiceLabel, formatStampLines, publishableGrantsOf, type StampLayout } from "@attestry/core/internal/register";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
@@ -60,7 +61,7 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
       ? { time: formatTimeAsFirstReleased, money: formatMoney }
       : { time: formatTime, money: formatAmount };
   const publicValues = Object.entries(fieldValues).filter(([field]) =>
-    isGranted(rules.visibility.public, "field", field),
+    isGranted(publishableGrantsOf(rules), "field", field),
   );
   const placeholders = {
     ...Object.fromEntries(

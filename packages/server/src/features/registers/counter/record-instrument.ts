@@ -24,6 +24,9 @@ import type { ProtectedNames } from "./protected-names.ts";
 import { checkRepeated, type FirstStep } from "./repeated-step.ts";
 import type { Scan } from "./scan-store.ts";
 
+/** Whether the counter's next number may be that of a system which the register follows. */
+export type SharesNumbers = (context: ReadContext, register: string) => Promise<boolean>;
+
 /** A clerk at the counter of a register. */
 export interface CounterContext {
   readonly context: RegisterContext;
@@ -31,6 +34,7 @@ export interface CounterContext {
   readonly profile: Profile;
   readonly clerk: string;
   readonly protectedNames: ProtectedNames;
+  readonly sharesNumbers: SharesNumbers;
 }
 
 export function counterRefusalError(message: string, fault: string): AttestryError {
@@ -138,7 +142,7 @@ export function encodeBasis({
 
 /** @param valuesAt gives the values that depend on the time of recording. A repeated request keeps its first ones */
 async function createNextRecord(
-  { context, register, clerk }: CounterContext,
+  { context, register, clerk, sharesNumbers }: CounterContext,
   idempotencyKey: string,
   step: FirstStep,
   valuesAt?: (now: number) => FirstStep["fieldValues"],
@@ -150,6 +154,12 @@ async function createNextRecord(
       await checkRepeated(tx, register, existingNumber, step);
       return { number: existingNumber, isRepeated: true };
     }
+    if (await sharesNumbers(tx, register))
+      throw new AttestryError(
+        "POLICY_FORBIDDEN",
+        `The register "${register}" follows your own system, whose next number the counter might take. Record the paper there. The counter opens when the feed is stopped, or when its exports have added records whose numbers are unlike "numbers" in the rules.`,
+        { data: { fault: "followed" } },
+      );
     const now = tx.now();
     const record = await findNextInstrumentNumber(tx, register, now, await tx.readGaps(register));
     const fieldValues = { ...step.fieldValues, ...valuesAt?.(now), recorded: toLocalTimeText(now, tx.timeZone) };

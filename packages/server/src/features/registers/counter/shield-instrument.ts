@@ -2,12 +2,13 @@
  * Changes what the public sees of an instrument. Nobody but a clerk can tell whether the black areas cover a name, so
  * whatever may uncover one withholds the image, and only `releaseImage` ends that.
  */
-import { encodeHex, equalBytes, sha256 } from "@attestry/core";
+import { AttestryError, encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import type { HiddenArea, ImageRelease, Shielding } from "@attestry/core/client";
-import { isTypedField } from "@attestry/core/internal/register";
-import { encodeErasure, type Hash, partiesIn, type RecordState, valuesIn } from "@attestry/core/register";
+import { removedState } from "@attestry/core/internal/register";
+import { encodeErasure, type Hash, type RecordState } from "@attestry/core/register";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
+import { hasGuessedKind } from "../records/audience/withdrawals.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import { changeRecord, checkVersion } from "./change-instrument.ts";
 import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
@@ -18,14 +19,20 @@ import {
   coversAnything,
   encodeAreas,
 } from "./record-instrument.ts";
+import { listTypedTexts } from "./typed-texts.ts";
 
 type FieldValues = Readonly<Record<string, string | undefined>>;
 
-/** A line of the index, or a version of a field. */
-interface TypedText {
-  readonly digest: Hash;
-  readonly text: string;
-  readonly field?: string;
+/** What is to be shielded in one instrument. Without a version, no black area may be given. */
+interface InstrumentShielding extends Partial<Omit<Shielding, "others">> {
+  readonly number: string;
+}
+
+interface ShieldingPlan {
+  /** What a step must set; undefined if none is needed. */
+  readonly fieldValues: FieldValues | undefined;
+  /** What must then be erased. */
+  readonly digests: readonly Hash[];
 }
 
 const storedAreasOf = (values: FieldValues): HiddenArea[] => JSON.parse(values["counter-hidden"] ?? "[]");
@@ -36,33 +43,42 @@ function areasMissingFrom(others: readonly HiddenArea[], areas: readonly HiddenA
   return areas.filter((area) => !otherKeys.has(areaKeyOf(area)));
 }
 
-/** All that clerks have typed into the record, in every version, unless it is erased. */
-async function listTypedTexts(tx: WriteLock, register: string, record: RecordState): Promise<TypedText[]> {
-  const changes = (await tx.reader.readSteps(register, record.number)).flatMap(({ parsedStep }) => parsedStep.change);
-  const places = [
-    ...[...new Set(partiesIn(changes))].map((digest) => ({ digest })),
-    ...valuesIn(changes).flatMap(({ name: field, digest }) => (isTypedField(field) ? { digest, field } : [])),
-  ];
-  const digests = places.map(({ digest }) => digest);
-  const findOpening = await (await tx.loadSecrets()).decryptAll(digests, undefined, [record]);
-  return places.flatMap((place) => {
-    const value = findOpening(place.digest)?.value;
-    return value === undefined ? [] : { ...place, text: toProtectedName(value) };
-  });
+/** The image of a kind that a feed only guessed is withheld, whatever is stored, until a clerk's step sets `copy`. */
+async function readShownValues(tx: WriteLock, record: RecordState): Promise<FieldValues> {
+  const values = await readFieldValues(tx, record);
+  return (await hasGuessedKind(tx, record)) ? { ...values, copy: "withheld" } : values;
 }
 
-/** Registers a step, unless the record has these values already. */
-async function setPublicFields(
+const hasValues = (values: FieldValues, wanted: FieldValues): boolean =>
+  Object.entries(wanted).every(([field, value]) => values[field] === value);
+
+/** A rejection takes no further step, so its reason is only erased. */
+export function allowsShielding({ context, register }: CounterContext, { state }: RecordState): boolean {
+  return (
+    state === "rejected" || context.ruleBook.current(register).rules.steps["shield"]?.from.includes(state) === true
+  );
+}
+
+/** @throws MALFORMED_REQUEST, CONFLICT_EXISTS */
+function checkStepAllowed(counter: CounterContext, record: RecordState, version = record.version): void {
+  checkVersion(record, version);
+  if (allowsShielding(counter, record)) return;
+  const problem = `The register's rules do not allow shielding ${record.number}, since it is ${record.state}.`;
+  throw record.state === removedState
+    ? counterRefusalError(
+        `${problem} Ask an administrator to save the feed's set-up again, and have the new rules approved.`,
+        "old_feed_rules",
+      )
+    : counterRefusalError(`${problem} Ask an administrator to add that state to the step "shield".`, "old_rules");
+}
+
+function setPublicFields(
   tx: WriteLock,
   { register, clerk }: CounterContext,
-  record: RecordState,
-  version: number,
+  { number, version }: RecordState,
   fieldValues: FieldValues,
 ): Promise<void> {
-  const values = await readFieldValues(tx, record);
-  if (Object.entries(fieldValues).every(([field, value]) => values[field] === value)) return;
-  checkVersion(record, version);
-  await registerCounterStep(tx, { register, record: record.number, version, name: "shield", clerk, fieldValues });
+  return registerCounterStep(tx, { register, record: number, version, name: "shield", clerk, fieldValues });
 }
 
 function copyAfterShielding(values: FieldValues, areas: readonly HiddenArea[], protectsMore: boolean): string {
@@ -72,47 +88,109 @@ function copyAfterShielding(values: FieldValues, areas: readonly HiddenArea[], p
   return areas.length > 0 ? "redacted" : "whole";
 }
 
+/** Works out what is still to do, and changes nothing. @throws MALFORMED_REQUEST, CONFLICT_EXISTS */
+async function planShielding(
+  tx: WriteLock,
+  counter: CounterContext,
+  record: RecordState,
+  shielding: InstrumentShielding,
+): Promise<ShieldingPlan> {
+  const secrets = await tx.loadSecrets();
+  const sameNameAs = (a: string) => (b: string) => equalBytes(secrets.nameSearchKeyOf(a), secrets.nameSearchKeyOf(b));
+  const values = await readShownValues(tx, record);
+  const names = shielding.names?.map(toProtectedName) ?? [];
+  const protectedNames = parseProtectedNames(values["protected"]);
+  const typedTexts = await listTypedTexts(tx, record);
+  const isRejected = record.state === "rejected";
+  // Nothing is left of an erased reason, by which a repeated request could be recognized.
+  if (isRejected && typedTexts.length === 0) return { fieldValues: undefined, digests: [] };
+  const knownNames = [...protectedNames, ...typedTexts.map(({ text }) => text)];
+  const unknownName = names.find((name) => !knownNames.some(sameNameAs(name)));
+  if (unknownName !== undefined)
+    throw counterRefusalError(`The index of ${record.number} has no "${unknownName}".`, "name");
+  const named = typedTexts.filter(({ text }) => names.some(sameNameAs(text)));
+  const exposed = typedTexts.filter(
+    (typed) => named.includes(typed) || named.some(({ field }) => field !== undefined && field === typed.field),
+  );
+  for (const name of [...names, ...exposed.map(({ text }) => text)])
+    if (!protectedNames.some(sameNameAs(name))) protectedNames.push(name);
+  const { version, hidden: areas = storedAreasOf(values) } = shielding;
+  const hasScan = values["counter-scan"] !== undefined;
+  if (hasScan) checkAreas(areasMissingFrom(storedAreasOf(values), areas), Number(values["pages"]));
+  const fieldValues = {
+    ...(hasScan && {
+      copy: copyAfterShielding(values, areas, exposed.length > 0 || shielding.isWithheld === true),
+      "counter-hidden": encodeAreas(areas),
+    }),
+    ...(protectedNames.length > 0 && { protected: protectedNames.join(nameSeparator) }),
+  };
+  const digests = [...new Set(exposed.map(({ digest }) => digest))];
+  if (isRejected || hasValues(values, fieldValues)) return { fieldValues: undefined, digests };
+  checkStepAllowed(counter, record, version);
+  return { fieldValues, digests };
+}
+
 /**
- * Moves the names, or the values of typed fields, to a field that only staff see, and then erases them where they were,
- * in every version. So no page, search or alert can show them. A request that was cut off between the two is completed
- * by repeating it. A rejection takes no further step, so its reason is only erased.
- * @throws CONFLICT_EXISTS if the record has changed, since the areas replace those that a colleague may have drawn
+ * Shields one instrument up to that stage. Each call plans anew, since colleagues work between the stages.
+ * - `check` changes nothing.
+ * - `withhold` copies the names to a field that only staff see, and withholds the image.
+ * - `erase` also erases the names where they were, which cannot be undone.
  */
-export async function shieldNames(counter: CounterContext, number: string, shielding: Shielding): Promise<void> {
+function shieldUpTo(
+  stage: "check" | "withhold" | "erase",
+  counter: CounterContext,
+  shielding: InstrumentShielding,
+): Promise<void> {
   const { register } = counter;
-  await changeRecord(counter, number, async (tx, record) => {
-    const secrets = await tx.loadSecrets();
-    const sameNameAs = (a: string) => (b: string) => equalBytes(secrets.nameSearchKeyOf(a), secrets.nameSearchKeyOf(b));
-    const values = await readFieldValues(tx, record);
-    const names = shielding.names?.map(toProtectedName) ?? [];
-    const protectedNames = parseProtectedNames(values["protected"]);
-    const typedTexts = await listTypedTexts(tx, register, record);
-    const knownNames = [...protectedNames, ...typedTexts.map(({ text }) => text)];
-    const unknownName = names.find((name) => !knownNames.some(sameNameAs(name)));
-    if (unknownName !== undefined) throw counterRefusalError(`The index of ${number} has no "${unknownName}".`, "name");
-    const named = typedTexts.filter(({ text }) => names.some(sameNameAs(text)));
-    const exposed = typedTexts.filter(
-      (typed) => named.includes(typed) || named.some(({ field }) => field !== undefined && field === typed.field),
-    );
-    for (const name of [...names, ...exposed.map(({ text }) => text)])
-      if (!protectedNames.some(sameNameAs(name))) protectedNames.push(name);
-    const { version, hidden: areas = storedAreasOf(values) } = shielding;
-    const hasScan = values["counter-scan"] !== undefined;
-    if (hasScan) checkAreas(areasMissingFrom(storedAreasOf(values), areas), Number(values["pages"]));
-    if (record.state !== "rejected")
-      await setPublicFields(tx, counter, record, version, {
-        ...(hasScan && {
-          copy: copyAfterShielding(values, areas, exposed.length > 0 || shielding.isWithheld === true),
-          "counter-hidden": encodeAreas(areas),
-        }),
-        ...(protectedNames.length > 0 && { protected: protectedNames.join(nameSeparator) }),
-      });
-    if (exposed.length === 0) return;
-    const digests = exposed.map(({ digest }) => digest);
+  const { number } = shielding;
+  return changeRecord(counter, number, async (tx, record) => {
+    const { fieldValues, digests } = await planShielding(tx, counter, record, shielding);
+    if (stage !== "check" && fieldValues !== undefined) await setPublicFields(tx, counter, record, fieldValues);
+    if (stage !== "erase" || digests.length === 0) return;
     const order = encodeHex(sha256((await tx.reader.readSteps(register, number)).at(-1)?.step ?? new Uint8Array()));
     await tx.eraseValues(encodeErasure({ register, record: number, digests, order, time: tx.now() }));
   });
-  await counter.context.searchIndex.purgeErased();
+}
+
+function halfShieldedError(cause: unknown, failed: string, unfinished: ReadonlySet<string>): AttestryError {
+  const { code, message } = isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL");
+  const numbers = [...new Set([failed, ...unfinished])];
+  // Of an internal error, the client is told only the `reason`.
+  const reason = `Shielding stopped at ${failed}, and names may still be public in ${numbers.join(", ")}. Send the request again.`;
+  return new AttestryError(code, `${message} ${reason}`, { cause, data: { fault: "half_shielded", reason, numbers } });
+}
+
+/**
+ * Shields names, or the values of typed fields, in every version of this instrument and of the `others`. So no page,
+ * search or alert can show them. Nothing is erased until all instruments have taken their steps, and a request that was
+ * cut off is completed by repeating it.
+ * @throws CONFLICT_EXISTS if the record has changed, since the areas replace those that a colleague may have drawn; any
+ * code with the fault `half_shielded`, and the `numbers` of the unfinished instruments, the one that failed first
+ */
+export async function shieldNames(
+  counter: CounterContext,
+  number: string,
+  { others = [], ...shielding }: Shielding,
+): Promise<void> {
+  const first = { ...shielding, number };
+  const unfinished = new Set([number, ...others.map((other) => other.number)]);
+  if (unfinished.size <= others.length) throw counterRefusalError("List each instrument only once.", "listed_twice");
+  async function continueWith(stage: "withhold" | "erase", instrument: InstrumentShielding): Promise<void> {
+    await shieldUpTo(stage, counter, instrument).catch((error: unknown) => {
+      throw halfShieldedError(error, instrument.number, unfinished);
+    });
+    if (stage === "erase") unfinished.delete(instrument.number);
+  }
+  for (const other of others) await shieldUpTo("check", counter, other);
+  await shieldUpTo("withhold", counter, first);
+  try {
+    for (const other of others) await continueWith("withhold", other);
+    // The clerk's own page comes last, so that it shows the name for as long as any other does.
+    for (const instrument of [...others, { number, names: shielding.names ?? [] }])
+      await continueWith("erase", instrument);
+  } finally {
+    await counter.context.searchIndex.purgeErased();
+  }
 }
 
 /**
@@ -125,7 +203,7 @@ export function releaseImage(
   { version, hidden }: ImageRelease,
 ): Promise<void> {
   return changeRecord(counter, number, async (tx, record) => {
-    const values = await readFieldValues(tx, record);
+    const values = await readShownValues(tx, record);
     if (values["counter-scan"] === undefined) throw counterRefusalError(`${number} has no image.`, "no_image");
     const areas = hidden ?? storedAreasOf(values);
     checkAreas(areasMissingFrom(storedAreasOf(values), areas), Number(values["pages"]));
@@ -134,6 +212,9 @@ export function releaseImage(
     if (record.fields.some(({ name }) => name === "protected") && !areas.some(coversAnything))
       throw counterRefusalError("Black out what is protected before you release the image.", "uncovered");
     const copy = areas.length > 0 ? "redacted" : "whole";
-    await setPublicFields(tx, counter, record, version, { copy, "counter-hidden": encodeAreas(areas) });
+    const fieldValues = { copy, "counter-hidden": encodeAreas(areas) };
+    if (hasValues(values, fieldValues)) return;
+    checkStepAllowed(counter, record, version);
+    await setPublicFields(tx, counter, record, fieldValues);
   });
 }

@@ -16,6 +16,10 @@ const messagesByLanguage = {
     statement: (agency: string, number: string) =>
       `${agency} certifies that the attached pages are a true and correct copy of the court’s document in order ${number}, as filed in this office.`,
     scan: "Scan the code to learn whether the order is in force today, and whether it was served.",
+    ancillary: {
+      heading: "The attached document is not the order itself",
+      text: "It concerns the order, as a stay does. This page and its code say whether the order is in force, not whether this document is.",
+    },
     notInForce: "Not in force when this copy was made",
     forces: {
       pending: "The clerk had not entered the order yet.",
@@ -40,6 +44,10 @@ const messagesByLanguage = {
     statement: (agency: string, number: string) =>
       `${agency} certifica que las páginas adjuntas son copia fiel y exacta del documento del tribunal en la orden ${number}, tal como consta en esta oficina.`,
     scan: "Escanee el código para saber si la orden está vigente hoy y si fue notificada.",
+    ancillary: {
+      heading: "El documento adjunto no es la orden misma",
+      text: "Se refiere a la orden, como una suspensión. Esta página y su código dicen si la orden está vigente, no si lo está este documento.",
+    },
     notInForce: "No estaba vigente al expedir esta copia",
     forces: {
       pending: "El secretario aún no había registrado la orden.",
@@ -62,6 +70,7 @@ interface OrderCopyFacts extends TimeStyle, Pick<Paper, "agency" | "officer" | "
   readonly number: string;
   readonly caption: readonly { readonly name: string; readonly value: string }[];
   readonly outcome: OrderOutcome;
+  readonly isAncillary?: boolean;
   readonly pages: number;
   readonly link: string;
 }
@@ -89,6 +98,7 @@ export function describeOrderCopy(facts: OrderCopyFacts): { readonly cover: Pape
       title: messages.title,
       subtitle: messages.order(number),
       notices: [
+        ...(facts.isAncillary ? [{ tone: "warn", ...messages.ancillary } as const] : []),
         ...(force === "full" ? [] : [{ tone: "bad", heading: messages.notInForce, text: forceText } as const]),
         ...((status.amendedOn ?? status.extendedOn) ? [{ tone: "warn", ...messages.changed } as const] : []),
       ],

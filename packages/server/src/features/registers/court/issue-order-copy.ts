@@ -16,14 +16,15 @@ import type { PdfWorker } from "../counter/pdf-worker.ts";
 import { drawPages } from "../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../counter/render-paper.ts";
 import { computeOrderKey } from "../records/order-holder.ts";
-import { isOrderDocumentStep, type OrderPaper, readCaption, readOrderOutcome } from "../records/order-status.ts";
+import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "../records/order-status.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
 
 export interface OrderCopyRequest {
   readonly register: string;
   readonly number: string;
-  /** SHA-256 of one of the order's documents. Default: the newest that the office has stored. */
+  /** SHA-256 of one of the order's documents. Default: the newest with its terms that the office has stored. */
   readonly document?: Hash | undefined;
   readonly language: CertificateLanguage;
   readonly baseUrl: string;
@@ -61,6 +62,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
     number,
     caption: await readCaption(context, paper),
     outcome: await readOrderOutcome(context, paper),
+    isAncillary: isAncillary(rules, paper.history[paper.index] as HistoryStep),
     pages: scan.pages,
     timeZone: context.timeZone,
     agency: notary.agency,
@@ -96,7 +98,7 @@ async function readOrderDocument(
 ): Promise<{ readonly paper: OrderPaper; readonly hash: Hash; readonly content: Uint8Array }> {
   const history = await reader.readSteps(register, number);
   for (const [index, step] of [...history.entries()].reverse()) {
-    if (!isOrderDocumentStep(ruleBook.current(register).rules, step)) continue;
+    if (document === undefined && isAncillary(ruleBook.current(register).rules, step)) continue;
     const application = await reader.readApplication(register, step.number);
     const note =
       application &&

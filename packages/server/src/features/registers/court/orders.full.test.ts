@@ -79,7 +79,12 @@ test("a court's orders", async (t) => {
     const printed = Object.entries(caption).map(([name, value]) => ({ name, value }));
     assert.deepEqual(behindSteps?.[0]?.caption, printed, "an earlier paper does not learn of a further person");
 
-    await court.take("PO-1", "stay", add("stay"));
+    const stay = await court.take("PO-1", "stay", add("stay"));
+    const stayCopy = await admin.orderCopy(register, "PO-1", "en", encodeHex(sha256(stay)));
+    assert.match(textOf(stayCopy), /not the order itself/i);
+    assert.doesNotMatch(textOf(await court.issueCopy("PO-1")), /not the order itself/i);
+    assert.equal(wordOf(await standingOf(server, stay, stayCopy)), "suspended");
+    assert.equal((await judgeAsOfficer(server, stay)).behindSteps?.[0]?.isAncillary, true);
     assert.equal(wordOf(await standing()), "suspended");
     await court.take("PO-1", "lift-stay", await end("PO-1", "stay"));
     assert.equal(wordOf(await standing()), "in_force");
@@ -141,7 +146,7 @@ test("a court's orders", async (t) => {
       assert.deepEqual(await anybody.search(register, "PO-4"), []);
       await assert.rejects(admin.extract(register, "PO-4"), { code: "POLICY_FORBIDDEN" });
       assert.deepEqual(await standingOf(server, original, copy), before);
-      assert.equal((await judgeAsOfficer(server, sealingOrder)).verdict, "not_found");
+      assert.deepEqual((await judgeAsOfficer(server, sealingOrder)).standing, before);
       await court.take("PO-4", "unseal-record", await end("PO-4", "seal"));
       assert.equal((await anybody.record(register, "PO-4")).state, state);
     }

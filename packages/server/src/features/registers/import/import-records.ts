@@ -5,10 +5,13 @@
 
 import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
+import { hasCounterSteps } from "@attestry/core/internal/register";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { readComparisons } from "../applications/compare-dates.ts";
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
+import { withProtectedNames } from "../counter/protect-record.ts";
+import type { ProtectedNames } from "../counter/protected-names.ts";
 import { decryptNames } from "../records/describe-record.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
@@ -53,13 +56,15 @@ const readerTimeoutMs = 10_000;
  */
 export async function importRecords(
   context: RegisterContext,
+  protectedNames: ProtectedNames,
   register: string,
   options: ImportOptions,
 ): Promise<ImportResult> {
   if (options.dryRun !== true) await context.waitForReaders(readerTimeoutMs);
+  const records = await protectAll(context, protectedNames, register, options.records);
   using _postponed = options.dryRun === true ? undefined : context.searchIndex.postponeIndexing();
   return await context.transact(async (tx) => {
-    const { records, dryRun = false } = options;
+    const { dryRun = false } = options;
     const { rules } = dryRun ? tx.ruleBook.current(register) : await tx.beginRegister(register);
     if (rules.steps[importStepName] === undefined)
       throw new AttestryError("NOT_FOUND", `The register "${register}" does not import records from older registers.`);
@@ -84,10 +89,10 @@ export async function importRecords(
         await yieldToRequests();
         const existingRecord = await evaluator.readRecord(record.number);
         const currentRecord = existingRecord && withoutExpiredEntries(existingRecord, tx.now());
-        if (
-          currentRecord !== undefined &&
-          isSameRecord(record, toTableRecord(currentRecord, namesOf(currentRecord)), tx.timeZone)
-        ) {
+        const stored = currentRecord && toTableRecord(currentRecord, namesOf(currentRecord));
+        // A name may have been protected elsewhere since this record was imported.
+        const forms = [record, options.records[startIndex + offset] as OldRecord];
+        if (stored !== undefined && forms.some((form) => isSameRecord(form, stored, tx.timeZone))) {
           outcome.unchanged += 1;
           continue;
         }
@@ -108,6 +113,21 @@ export async function importRecords(
     if (dryRun) for (const chunk of chunks) await decideChunk(chunk);
     else await registerImportedSteps(tx, register, decideAll(), options.onBeforeCommit);
     return outcome;
+  });
+}
+
+async function protectAll(
+  { ruleBook }: RegisterContext,
+  protectedNames: ProtectedNames,
+  register: string,
+  records: readonly OldRecord[],
+): Promise<readonly OldRecord[]> {
+  const { rules } = ruleBook.current(register);
+  if (!hasCounterSteps(rules)) return records;
+  const isProtected = await protectedNames.createMatcher(register);
+  return Array.fromAsync(records, async (record) => {
+    await yieldToRequests();
+    return withProtectedNames(rules, isProtected, record);
   });
 }
 

@@ -2,7 +2,7 @@
 import { isAttestryError, tidyText } from "@attestry/core";
 import type { OldHolder, OldRecord } from "@attestry/core/client";
 import type { Comparison } from "@attestry/core/internal/register";
-import { referenceLinkKind } from "@attestry/core/internal/register";
+import { otherImportedStates, referenceLinkKind } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Change,
@@ -24,7 +24,7 @@ import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { EncryptValue } from "./encrypt-ahead.ts";
-import { findImportStep, otherImportedStates } from "./imported-states.ts";
+import { findImportStep } from "./imported-states.ts";
 import { parseEndTime } from "./table-record.ts";
 
 /** A record whose step the rules allow. */

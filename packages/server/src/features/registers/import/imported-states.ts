@@ -1,13 +1,7 @@
 /** Chooses the step that opens an imported record, by the state that the office's table gives it. */
-import { expiredState } from "@attestry/core/internal/register";
+import { expiredState, otherImportedStates } from "@attestry/core/internal/register";
 import { isDay, type Rules } from "@attestry/core/register";
 import { importStepName } from "../store/state/imported-step.ts";
-
-/** The states that have a step of their own: "stayed" for "take-over-stayed". */
-export function otherImportedStates({ steps }: Rules): string[] {
-  const names = Object.keys(steps).filter((name) => name.startsWith(`${importStepName}-`));
-  return names.map((name) => name.slice(importStepName.length + 1));
-}
 
 /**
  * Undefined if the rules import no record in that state.

@@ -93,7 +93,9 @@ export function isSameRecord(imported: OldRecord, stored: OldRecord, timeZone = 
     // Versions up to 0.5.0 read an entry's day in UTC, as a notary without a time zone does.
     (imported.entries === undefined ||
       [timeZone, "UTC"].some((zone) => haveSameItems(entriesOf(imported, zone), entriesOf(stored, zone)))) &&
-    Object.entries(imported.fields ?? {}).every(([name, text]) => stored.fields?.[name] === tidyText(text))
+    Object.entries(imported.fields ?? {}).every(
+      ([name, text]) => (stored.fields?.[name] ?? removedValue) === tidyText(text),
+    )
   );
 }
 

@@ -5,6 +5,7 @@ import type { DisclosureDecision, Paper } from "../../vault/papers/paper-owner.t
 import { confidentialityOf } from "../records/audience/confidential.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
 import { registrarViewer } from "../records/audience/viewer.ts";
+import { isUnderReview } from "../records/audience/withdrawals.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { isPublicPaper, listValidClaims, mayReadPaper } from "./paper-access.ts";
 
@@ -33,6 +34,7 @@ async function isCovered(
   if ((await reader.readSteps(register, number)).some(({ entry }) => entry >= logSize)) return false;
   if ((await reader.listErasures(register, number)).some(({ entryIndex }) => entryIndex >= logSize)) return false;
   if (closedIds !== undefined) return closedIds.includes(paper.originalId);
+  if (await isUnderReview(context, record)) return false;
   // Later rules, or the office's own profile, may be what closed it.
   const effectOf = (rules: Rules): string =>
     [hasPublicCopies(rules), isSealed(rules, record), rules.visibility.confidentialBy].join();

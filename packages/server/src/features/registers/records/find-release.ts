@@ -4,12 +4,15 @@ import type { RecordState } from "@attestry/core/register";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { isRemoved, isUnderReview } from "./audience/withdrawals.ts";
 import { readVoidingOrder } from "./voiding-order.ts";
 
 export interface ReleaseSearch {
   /** The oldest first. */
   readonly releases: readonly RecordState[];
-  /** False if the index may lack one. */
+  /** If no release counts: those that did until the office removed them. */
+  readonly removed?: readonly RecordState[];
+  /** False if the index may lack one, or if one is under review. */
   readonly isComplete: boolean;
 }
 
@@ -41,15 +44,20 @@ export async function findReleases(context: ReadContext, record: RecordState): P
     parsedStep.register === register ? parsedStep.record : [],
   );
   const releases: RecordState[] = [];
+  const removed: RecordState[] = [];
+  let hasReleaseUnderReview = false;
   for (const other of await reader.readRecords(register, [...new Set(numbers)])) {
     if (!other.links.some((link) => link.kind === referenceLinkKind && link.record === number)) continue;
     const values = await readKindValues(context, other);
     if (!isFullRelease(values) || parseWrongReferences(values["counter-wrong"]).includes(number)) continue;
-    if ((await readVoidingOrder(context, other)) === undefined) releases.push(other);
+    if ((await readVoidingOrder(context, other)) !== undefined) continue;
+    if (isRemoved(context, other)) removed.push(other);
+    else if (await isUnderReview(context, other)) hasReleaseUnderReview = true;
+    else releases.push(other);
   }
   if (releases.length > 0) return { releases, isComplete: true };
-  const isWhole = hasCaughtUp && entries.length < maxReferences;
-  return { releases, isComplete: isWhole && (await searchIndex.checkComplete().catch(skipMismatch(false))) };
+  const isWhole = hasCaughtUp && entries.length < maxReferences && !hasReleaseUnderReview;
+  return { releases, removed, isComplete: isWhole && (await searchIndex.checkComplete().catch(skipMismatch(false))) };
 }
 
 async function readKindValues(context: ReadContext, record: RecordState): Promise<Values> {

@@ -6,6 +6,8 @@ import {
   isExpiredOn,
   isExtension,
   isImportStepName,
+  paperHashesOf,
+  removedValue,
   sealKind,
   servedOnField,
   serviceKind,
@@ -34,8 +36,9 @@ export interface OrderOutcome {
   readonly isLastDayErased: boolean;
 }
 
-export function isOrderDocumentStep(rules: Rules, { parsedStep: { name } }: HistoryStep): boolean {
-  return statesTerms(rules, rules.steps[name]);
+/** Whether the paper only stays, ends, seals or serves its order. Its holder must not take the order's standing for its own. */
+export function isAncillary(rules: Rules, { parsedStep: { name } }: HistoryStep): boolean {
+  return !statesTerms(rules, rules.steps[name]);
 }
 
 /** The order as it stands now, whichever of its documents is asked about. */
@@ -50,12 +53,25 @@ export async function readOrderOutcome(
     step === undefined || isImportStepName(step.parsedStep.name)
       ? undefined // an import does not say when something happened
       : formatLocalDay(step.registeredStep.entered, zone);
+  const sealIds = history.flatMap(({ number, parsedStep }) =>
+    parsedStep.change.flatMap((one, position) =>
+      one.verb === "add" && one.kind === sealKind ? `${number}.${position}` : [],
+    ),
+  );
+  const termsOf = ({ parsedStep }: HistoryStep) =>
+    parsedStep.change.filter((one) => !isBesideTerms(rules, one, sealIds));
+  const hasPaper = ({ parsedStep }: HistoryStep): boolean => paperHashesOf(parsedStep).length > 0;
   const changesTerms = (step: HistoryStep): boolean => {
     const rule = ruleOf(step);
-    const { change } = step.parsedStep;
-    const leavesTerms = change.length > 0 && change.every((one) => isBesideTerms(rules, one));
-    return rule !== undefined && rule.to === undefined && allows(rule, "set", rules.expires) && !leavesTerms;
+    if (rule === undefined || step === history[0] || !allows(rule, "set", rules.expires)) return false;
+    if (step.parsedStep.change.length > 0) return termsOf(step).length > 0;
+    // The first file that an export brings for an imported order is the order itself.
+    return rule.to === undefined && (rule.instrument || step !== history.find(hasPaper));
   };
+  // A judge's amendment may say more in its document than its fields show.
+  const extendsOnly = (step: HistoryStep): boolean =>
+    isExtension(rules, ruleOf(step)) ||
+    (!hasPaper(step) && termsOf(step).every((one) => one.verb === "set" && one.field === rules.expires));
   const serves = (step: HistoryStep): boolean =>
     ruleOf(step)?.change.includes(`add ${serviceKind}`) === true || fieldsSetBy([step]).has(servedOnField);
 
@@ -67,14 +83,16 @@ export async function readOrderOutcome(
   const force = hasExpired ? "expired" : stateForce;
   const laterChanges = history.slice(index + 1).filter(changesTerms);
   const serviceIndex = history.findLastIndex(serves);
-  const service = history[serviceIndex];
+  const lastService = history[serviceIndex];
+  const servedOn =
+    lastService && (await readValues(context, record, [lastService], [servedOnField])).get(servedOnField);
+  const service = servedOn === removedValue ? undefined : lastService;
   const days = {
     lastDay: lastDay || undefined,
     endedOn: hasExpired || force === "full" || force === "pending" ? undefined : dayOf(stateStep),
-    extendedOn: dayOf(laterChanges.findLast((step) => isExtension(rules, ruleOf(step)))),
-    amendedOn: dayOf(laterChanges.findLast((step) => !isExtension(rules, ruleOf(step)))),
-    servedOn:
-      service && ((await readValues(context, record, [service], [servedOnField])).get(servedOnField) ?? dayOf(service)),
+    extendedOn: dayOf(laterChanges.findLast(extendsOnly)),
+    amendedOn: dayOf(laterChanges.findLast((step) => !extendsOnly(step))),
+    servedOn: service && (servedOn ?? dayOf(service)),
   };
   const isServedSinceChange = !history.slice(serviceIndex + 1).some(changesTerms);
   const served = isServedSinceChange ? "served" : "served_before_change";
@@ -102,8 +120,9 @@ export async function readCaption(
 }
 
 /** Whether the change is about service or secrecy alone. */
-function isBesideTerms({ visibility }: Rules, change: Change): boolean {
+function isBesideTerms({ visibility }: Rules, change: Change, sealIds: readonly string[]): boolean {
   if (change.verb === "add") return change.kind === sealKind || change.kind === serviceKind;
+  if (change.verb === "end") return sealIds.includes(change.entry);
   return change.verb === "set" && (change.field === visibility.confidentialBy || change.field === servedOnField);
 }
 

@@ -13,8 +13,8 @@ import { isOrderPublic, readVoidingOrder } from "./voiding-order.ts";
 const batchSize = 100;
 
 /**
- * Call it before the application's step is registered. In a register that is not public, the log does not name a copy's
- * record, so none is found.
+ * Call it before the application's step is registered. The log names a copy's record only while the register is public,
+ * so only those copies are found.
  */
 export async function findOutdatedCopies(
   tx: WriteLock,
@@ -25,7 +25,7 @@ export async function findOutdatedCopies(
   const isRescan = application.step.version > 0 && setsScan(application.step);
   if (
     !(isRescan || links.some(({ kind }) => kind === voidLinkKind)) ||
-    !isPublicRegister(tx.ruleBook.current(register).rules)
+    !tx.ruleBook.history(register).some(({ rules }) => isPublicRegister(rules))
   )
     return undefined;
   const recordBefore = await tx.reader.readRecord(register, number);

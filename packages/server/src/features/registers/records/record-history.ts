@@ -1,7 +1,7 @@
 /** The names and values of a record's history, as far as they are granted. */
 
 import type { StepChange } from "@attestry/core/client";
-import { counterDataFields, isImportStepName } from "@attestry/core/internal/register";
+import { counterDataFields, feedStepKindOf, isImportStepName } from "@attestry/core/internal/register";
 import {
   type Change,
   type Grants,
@@ -14,6 +14,7 @@ import {
   type RegisterParty,
   type Rules,
 } from "@attestry/core/register";
+import { isRespelling } from "../fields/names/respelling.ts";
 import { isFieldGranted, isOutlineField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";
 import { holdsName } from "../fields/search-words.ts";
@@ -21,12 +22,18 @@ import type { ValueOpening } from "../store/secrets/secrets.ts";
 import { importedHashesOf } from "../store/state/imported-step.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { findHiddenValues } from "./audience/former-values.ts";
 import { changesOn, createNameHashLookup, holderRole, listMentions, type Mention, textField } from "./mentions.ts";
 import { readRelatedSteps } from "./related-steps.ts";
 
 /** A name or value that a record has, or once had. */
 export interface MentionText extends Pick<Mention, "source" | "role" | "isFormer"> {
   readonly text: string;
+  /**
+   * Set for a spelling that the viewer may not see: the present one, to show in its place. A search must still find the
+   * record by it, since nothing but a mark in an export has replaced it.
+   */
+  readonly respelledAs?: string;
 }
 
 /** The most characters of a value that a history repeats. */
@@ -105,10 +112,11 @@ export async function decryptMentions(
     grants,
     mentions.flatMap(({ hashes }) => hashes),
   );
+  const hidden = findHiddenValues(context.ruleBook.current(record.register).rules, record, history, grants);
   const mentionTexts = mentions.flatMap(({ source, role, hashes, isFormer }) => {
-    const texts = hashes.flatMap(
-      (hash) => (source === "field" ? values.readField(hash) : values.readName([hash])) ?? [],
-    );
+    const texts = hashes
+      .filter((hash) => !hidden.has(hash))
+      .flatMap((hash) => (source === "field" ? values.readField(hash) : values.readName([hash])) ?? []);
     const visibleTexts = history.length === 0 ? texts.slice(0, 1) : texts;
     return visibleTexts.flatMap((value, index) =>
       (source === "field" ? splitFieldValue(role, value) : [value]).map(
@@ -116,8 +124,17 @@ export async function decryptMentions(
       ),
     );
   });
+  const respellings = mentions.flatMap(({ source, role, hashes }): MentionText[] => {
+    const hash = hashes.find((candidate) => feedStepKindOf(hidden.get(candidate) ?? "") === "correction");
+    const text = source === "field" ? values.readField(hash) : values.readName([hash]);
+    if (text === undefined) return [];
+    const present = mentionTexts.find(
+      (other) => other.role === role && !other.isFormer && isRespelling(text, other.text),
+    );
+    return present === undefined ? [] : [{ source, role, text, isFormer: true, respelledAs: present.text }];
+  });
   const byRoleAndText = Map.groupBy(
-    mentionTexts.sort((a, b) => Number(a.isFormer) - Number(b.isFormer)),
+    [...mentionTexts, ...respellings].sort((a, b) => Number(a.isFormer) - Number(b.isFormer)),
     ({ role, text }) => `${role} ${text}`,
   );
   return Array.from(byRoleAndText.values(), ([first]) => first as MentionText);
@@ -198,7 +215,14 @@ export async function describeChanges(
   const collect = (hash: Hash | undefined): undefined => void (hash !== undefined && neededHashes.add(hash));
   const collectName = isGranted(grants, "names") ? collect : () => undefined;
   describeAll({ readName: (hashes) => void hashes.map(collectName), readText: collectName, readField: collect });
-  return describeAll(await decryptHistoryValues(context, record, history, grants, [...neededHashes]));
+  const hidden = findHiddenValues(rules, record, history, grants);
+  const values = await decryptHistoryValues(context, record, history, grants, [...neededHashes.difference(hidden)]);
+  const ifShown = (hash: Hash | undefined): Hash | undefined => (hidden.has(hash ?? "") ? undefined : hash);
+  return describeAll({
+    readName: (hashes) => values.readName(hashes.map(ifShown)),
+    readText: (hash) => values.readText(ifShown(hash)),
+    readField: (hash) => values.readField(ifShown(hash)),
+  });
 }
 
 type PartialStepChange = { readonly [Member in keyof StepChange]: StepChange[Member] | undefined };

@@ -6,6 +6,7 @@ import type { ObjectFacts } from "../../vault/catalogue/catalogue.ts";
 import type { RecordName } from "../../vault/papers/paper-owner.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { readAccess } from "./audience/restricted-kinds.ts";
+import { isImageWithdrawn } from "./audience/withdrawals.ts";
 import { fieldsSetBy, readValueSetBy } from "./earlier-fields.ts";
 import { scanSubjectOf } from "./scan-hashes.ts";
 
@@ -27,6 +28,7 @@ export async function isScanPublic(context: ReadContext, record: RecordState): P
     hasPublicCopies(context.ruleBook.current(register).rules) &&
     !fields.some(({ name }) => name === "counter-pages") &&
     (await readAccess(context, record)) === "public" &&
+    !(await isImageWithdrawn(context, record)) &&
     (await readValueSetBy(context, record, await context.reader.readSteps(register, number), "copy")) === "whole"
   );
 }

@@ -14,6 +14,7 @@ import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { readShownSteps } from "./audience/sealed-original.ts";
+import { isRemovedFrom } from "./audience/withdrawals.ts";
 import { createTextMatcher } from "./match-texts.ts";
 import { dayField, kindField } from "./mentions.ts";
 import { decryptMentions, type MentionText } from "./record-history.ts";
@@ -125,7 +126,8 @@ export async function readSearchedMentions(
   search: RecordSearch,
 ): Promise<MentionText[]> {
   const history = await readHistory(context, record, search);
-  return decryptMentions(context, record, history, search.grants, new Set(search.fields));
+  const mentions = await decryptMentions(context, record, history, search.grants, new Set(search.fields));
+  return mentions.filter(({ respelledAs }) => respelledAs === undefined);
 }
 
 async function matchRecord(
@@ -136,6 +138,8 @@ async function matchRecord(
   isKnownMatch: boolean,
 ) {
   const { text, grants, fields, role } = search;
+  if (isRemovedFrom(context, record, grants))
+    return isSameNumber(record.number, text) ? { record, matchDetails: {} } : undefined;
   const history = await readHistory(context, record, search);
   const mentions = await decryptMentions(context, record, history, grants, new Set([...fields, kindField, dayField]));
   const textOf = (name: string): string | undefined =>
@@ -159,6 +163,12 @@ async function matchRecord(
     (role === undefined && (isKnownMatch || text === "" || hasNumber || matchedBy !== undefined));
   if (!isFound) return undefined;
   const matches = matching
+    .flatMap(({ respelledAs, ...mention }) => {
+      if (respelledAs === undefined) return mention;
+      return matching.some((other) => other.text === respelledAs)
+        ? []
+        : { ...mention, text: respelledAs, isFormer: false };
+    })
     .slice(0, maxMatches)
     .map(({ text: name, role, isFormer }) => ({ name: name.slice(0, 200), role, ...(isFormer && { isFormer }) }));
   const matchDetails = {

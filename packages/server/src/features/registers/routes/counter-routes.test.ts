@@ -27,6 +27,7 @@ test("the counter's routes", async (t) => {
     scans: testPdf("Lease"),
     [`scans/${scan}/pages/1`]: undefined,
     instruments: { scan, values: { kind: "deed" }, lines },
+    unshielded: { names: ["OAK, BEN"] },
     rejections: { reason: "Not signed", request: "1" },
     [`records/${number}/corrections`]: { version: 1, note: "Misread", lines },
     [`records/${number}/shielding`]: { version: 1, names: ["OAK, BEN"] },

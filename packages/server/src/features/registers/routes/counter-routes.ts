@@ -19,6 +19,8 @@ import {
   scanResponse,
   shieldingSchema,
   turnsSchema,
+  unshieldedResponse,
+  unshieldedSearchSchema,
 } from "./counter-schemas.ts";
 import { addInstrumentVersionRoutes } from "./instrument-version-routes.ts";
 import { registerLimits } from "./register-limits.ts";
@@ -96,10 +98,21 @@ export async function addCounterRoutes(
       counter.correctIndex(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
   });
 
+  app.post<{ Params: RegisterParams; Body: { names: string[] } }>(`${registerPath}/unshielded`, {
+    ...clerkRouteOptions(
+      "Find the instruments that still show a person's name",
+      "It changes nothing. The names are in the body, so that no log of addresses has them.",
+      registerParams,
+      unshieldedSearchSchema,
+      unshieldedResponse,
+    ),
+    handler: (request) => counter.findUnshielded(toCounterRequest(request), request.body.names),
+  });
+
   app.post<{ Params: RecordParams; Body: Shielding }>(`${registerPath}/records/:number/shielding`, {
     ...clerkRouteOptions(
       "Shield names, or black out parts of an instrument",
-      "A newly protected name withholds the image until it is released.",
+      "A newly protected name withholds the image until it is released. If only a part was saved, the error has the fault `half_shielded`: send the request again.",
       recordParams,
       shieldingSchema,
       Type.Object({}),

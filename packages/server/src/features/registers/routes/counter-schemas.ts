@@ -1,6 +1,7 @@
 /** JSON schemas of a register's counter. */
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { maxShieldedTogether } from "../counter/find-unshielded.ts";
 import {
   hashSchema,
   nameSchema,
@@ -192,6 +193,8 @@ export const feeCorrectionSchema: TSchema = defineResource(
   strict,
 );
 
+const shieldedNames = Type.Array(textSchema, { minItems: 1, maxItems: 500 });
+
 export const shieldingSchema: TSchema = defineResource(
   "Shielding",
   "What the public no longer sees of an instrument. `hidden`, if given, replaces the earlier areas",
@@ -202,8 +205,46 @@ export const shieldingSchema: TSchema = defineResource(
     ),
     hidden: hiddenAreas,
     isWithheld,
+    others: Type.Optional(
+      Type.Array(Type.Object({ number: recordNumberSchema, names: shieldedNames }, strict), {
+        maxItems: maxShieldedTogether,
+        description: "The person's other instruments, each with the names as it spells them",
+      }),
+    ),
   },
   strict,
+);
+
+export const unshieldedSearchSchema: TSchema = Type.Object({ names: shieldedNames }, strict);
+
+const unshieldedTextSchema = defineResource(
+  "UnshieldedText",
+  "A line of an index, or a value that is like a sought name",
+  {
+    text: Type.String(),
+    role: Type.Optional(Type.String({ description: "The kind of line" })),
+    field: Type.Optional(Type.String()),
+    like: Type.Array(Type.String(), { description: "The sought names by which a search finds it" }),
+    sameAs: Type.Array(Type.String(), { description: "Those of them that differ at most in spelling or initials" }),
+  },
+);
+
+const unshieldedInstrumentSchema = defineResource("UnshieldedInstrument", "An instrument that shows a sought name", {
+  number: recordNumberSchema,
+  state: Type.String(),
+  kind: Type.Optional(Type.String()),
+  recorded: Type.Optional(Type.String()),
+  texts: Type.Array(unshieldedTextSchema),
+  canBeShielded: Type.Boolean({ description: "Whether the register's rules allow it in this state" }),
+});
+
+export const unshieldedResponse: TSchema = defineResource(
+  "UnshieldedInstruments",
+  "The instruments that show a person's name",
+  {
+    instruments: Type.Array(unshieldedInstrumentSchema),
+    isComplete: Type.Boolean({ description: "False if there are too many to check, or if a record is damaged" }),
+  },
 );
 
 export const imageReleaseSchema: TSchema = defineResource(

@@ -14,6 +14,7 @@ import {
   textSchema,
   timeSchema,
   uintSchema,
+  underReviewSchema,
 } from "./value-schemas.ts";
 
 const daySchema = Type.String({
@@ -99,10 +100,12 @@ export const searchResponse: TSchema = Type.Object({
       kind: optionalText("Its field `kind`"),
       day: optionalText("The day in its field `recorded`"),
       voidedBy: optionalText("The recorded order by which a court has struck it"),
+      isUnderReview: underReviewSchema,
       isRestricted: optionalFlag("Its kind is for entitled persons only, so the caller finds it only by its number"),
     }),
   ),
   more: optionalFlag("More records may match"),
+  unpublished: optionalFlag("The register gives the caller proofs only, so it may have records that match"),
   incomplete: incompleteSchema,
   behind: behindSchema,
 });
@@ -139,6 +142,7 @@ export const parcelInstrumentsResponse: TSchema = Type.Object({
             Type.Literal("void"),
             Type.Literal("unknown"),
           ]),
+          isUnderReview: underReviewSchema,
           endedBy: optionalText("The number of the release, or of the court's order"),
           lastChange: Type.Optional(indexChangeSchema),
         }),
@@ -206,6 +210,7 @@ export const dayBookSchema: TSchema = defineResource(
         changes: stepChangesSchema,
         bill: Type.Optional(billSchema),
         previousBill: Type.Optional(billSchema),
+        isUnderReview: underReviewSchema,
         previousFee: Type.Optional(Type.String({ description: "For a correction of the price: the fee before it" })),
       }),
     ),
@@ -278,6 +283,7 @@ export const recordStandingSchema: TSchema = defineResource("RecordStanding", "W
     ...indexChangeSchema,
     description: "For land: the last change among the instruments that name it. Earlier extracts are replaced",
   }),
+  isUnderReview: underReviewSchema,
   isPending: optionalFlag("It is not in force yet"),
   isClosed: optionalFlag("It is not public, so it may have ended in a way that this does not tell"),
   incomplete: incompleteSchema,
@@ -302,6 +308,7 @@ export const paperResponse: TSchema = Type.Object({
       step: optionalText(
         "The registered step, base64url, whose SHA-256 is in that entry. Only if the caller may see all of it",
       ),
+      unpublished: optionalFlag("The register gives the caller proofs only, so the record cannot be opened"),
       salt: optionalText("For a counter's scan: base64url, the salt of the hash that stands for it in the step"),
       ended: Type.Optional(
         Type.Object(
@@ -321,6 +328,8 @@ export const paperResponse: TSchema = Type.Object({
           description: "For the key of an order's certified copy: the fields that it prints",
         }),
       ),
+      isUnderReview: underReviewSchema,
+      isAncillary: optionalFlag("The document is not the order itself, but stays, ends, seals or serves it"),
       isPending: optionalFlag("The order is not in force yet"),
       incomplete: optionalFlag("The register cannot tell whether its effect has ended"),
     }),

@@ -17,6 +17,7 @@ import {
   textSchema,
   timeSchema,
   uintSchema,
+  underReviewSchema,
 } from "./value-schemas.ts";
 
 export interface FindQuery {
@@ -178,6 +179,7 @@ export const recordSchema: TSchema = defineResource(
     version: positiveIntSchema,
     since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
     state: Type.String(),
+    isUnderReview: underReviewSchema,
     expiredFrom: Type.Optional(Type.String({ description: "If `state` is expired: the state from which steps start" })),
     holders: Type.Array(
       defineResource("RegisterHolder", "A holder of a record", {

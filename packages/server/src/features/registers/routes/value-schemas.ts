@@ -53,3 +53,7 @@ export const behindSchema: TOptional<TString> = Type.Optional(
 export const incompleteSchema: TOptional<TBoolean> = Type.Optional(
   Type.Boolean({ description: "The notary is still indexing, so records may be missing. Ask again shortly" }),
 );
+
+export const underReviewSchema: TSchema = Type.Optional(
+  Type.Boolean({ description: "The office's own system differs from the record, and an officer has yet to decide" }),
+);

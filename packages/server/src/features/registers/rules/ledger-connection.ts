@@ -1,14 +1,15 @@
 /** Puts registers on a ledger. Each register gets a contract, which its rule file names from then on. */
 
 import { AttestryError } from "@attestry/core";
-import { isSameAddress, type LedgerAddress, parseRules, type RegisterParty } from "@attestry/core/register";
+import { appoint, isSameAddress, type LedgerAddress, parseRules, type RegisterParty } from "@attestry/core/register";
 import { backOff, pause } from "@attestry/core/retry";
 import type { Logger } from "pino";
 import type { RegisterHost } from "../../../notary/anchoring/ledger-config.ts";
 import { reevaluatePending } from "../applications/advance-application.ts";
+import { awaitsLedgerConsent, hasApprovers } from "../ledger/ledger-consent.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { catchUpWithLedger } from "./ledger-catch-up.ts";
-import { proposeRenewal } from "./rule-proposals.ts";
+import { proposeRenewal, proposeRules } from "./rule-proposals.ts";
 
 export interface LedgerConnectionDeps {
   readonly context: RegisterContext;
@@ -18,6 +19,8 @@ export interface LedgerConnectionDeps {
 }
 
 const maxRetryDelayMs = 60_000;
+/** How often the rules in memory are looked at, while the officers decide. */
+const consentPollMs = 500;
 
 /**
  * Puts the named registers on the ledger, and connects those already on it. Retries in the background until it
@@ -52,6 +55,13 @@ async function connectWithRetries(
       const { entryIndex, rules } = context.ruleBook.current(register);
       const currentAddress = rules.ledger;
       const ledger = await openRegister((await findProposedContract(context, register)) ?? currentAddress, logParty);
+      if (await awaitsLedgerConsent(context, context.ruleBook.current(register).rules)) {
+        await askOfficers(deps, register, ledger.address);
+        continue; // they may have approved another notary's contract
+      }
+      // The officers may have approved a contract while this one was being opened.
+      if (currentAddress === undefined && context.ruleBook.history(register).at(-1)?.rules.ledger !== undefined)
+        continue;
       if (entryIndex === undefined || !isSameAddress(currentAddress, ledger.address))
         await moveToContract(context, register, ledger.address);
       context.ledgers.setLedger(register, ledger);
@@ -67,6 +77,29 @@ async function connectWithRetries(
       logger.error({ err: error, register }, "the register's ledger cannot be used yet");
       await pause(backOff(failures, 1000, maxRetryDelayMs), { ref: false });
     }
+  }
+}
+
+/**
+ * Proposes the contract, and resolves once the rules name one. The register works without a ledger meanwhile. Any other
+ * change of the rules drops the proposal, so it is made again for each version.
+ */
+async function askOfficers(
+  { context, logger }: LedgerConnectionDeps,
+  register: string,
+  address: LedgerAddress,
+): Promise<void> {
+  for (let askedVersion: number | undefined; ; await pause(consentPollMs, { ref: false })) {
+    const { rules, text } = context.ruleBook.current(register);
+    if (rules.ledger !== undefined) return;
+    if (rules.version === askedVersion || !hasApprovers(rules)) continue;
+    await proposeRules(context, register, appoint(text, {}, undefined, address), async () => {
+      // This runs under the write lock. A text from before another change would propose to undo that change.
+      if (context.ruleBook.current(register).text !== text)
+        throw new AttestryError("CONFLICT_EXISTS", "The rules have just changed.");
+      logger.warn({ register }, "the register goes onto the ledger once its officers approve");
+    });
+    askedVersion = rules.version;
   }
 }
 
@@ -92,11 +125,11 @@ async function moveToContract(context: RegisterContext, register: string, addres
 }
 
 /** A contract that was deployed for the register earlier and awaits approval. */
-async function findProposedContract(
-  { reader, ruleBook }: RegisterContext,
-  register: string,
-): Promise<LedgerAddress | undefined> {
-  const { ledger } = ruleBook.current(register).rules;
+async function findProposedContract(context: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
+  const { reader, ruleBook } = context;
+  const { rules } = ruleBook.current(register);
+  const { ledger } = rules;
+  if (ledger === undefined && !(await awaitsLedgerConsent(context, rules))) return undefined;
   const proposedAddresses = (await reader.listProposals(register)).map(({ text }) => parseRules(text).ledger);
-  return ledger && proposedAddresses.find((address) => address !== undefined && !isSameAddress(address, ledger));
+  return proposedAddresses.find((address) => address !== undefined && !isSameAddress(address, ledger));
 }

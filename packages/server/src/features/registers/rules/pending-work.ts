@@ -4,6 +4,7 @@
  * it names, so starting with another origin or ledger would invalidate all pending work.
  */
 import { AttestryError } from "@attestry/core";
+import { awaitsLedgerConsent } from "../ledger/ledger-consent.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { listProposals } from "./rule-proposals.ts";
 
@@ -28,7 +29,8 @@ export async function checkSettings(
   for (const register of context.ruleBook.registers) {
     const { rules } = context.ruleBook.current(register);
     const isNewOrigin = passkeyOrigin !== undefined && passkeyOrigin !== rules.page;
-    const isNewLedger = rules.ledger === undefined && ledgerRegisters.includes(register);
+    const isNewLedger =
+      rules.ledger === undefined && ledgerRegisters.includes(register) && !(await awaitsLedgerConsent(context, rules));
     const pendingWork = isNewOrigin || isNewLedger ? await describePending(context, register) : undefined;
     if (pendingWork === undefined) continue;
     const previousOption = rules.page === undefined ? "without --public-url" : `with --public-url ${rules.page}`;

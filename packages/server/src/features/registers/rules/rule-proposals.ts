@@ -12,7 +12,6 @@ import {
   deadline,
   describeAmendment,
   type Missing,
-  missingForAmendment,
   newVersion,
   parseRules,
   type RegisterParty,
@@ -24,6 +23,7 @@ import {
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { reevaluatePending } from "../applications/advance-application.ts";
 import { signersOf } from "../applications/approvals.ts";
+import { checkLedgerApprovers, missingWithLedgerConsent } from "../ledger/ledger-consent.ts";
 import type { StoredApproval, StoredProposal } from "../store/register-store.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import type { RuleFile } from "../store/state/rule-book.ts";
@@ -57,6 +57,7 @@ export function proposeRules(
     if (currentRules !== undefined) checkContinuity({ ...currentRules, ...(isUnused && { entries: {} }) }, nextRules);
     const preparedText = ruleBook.prepareNextVersion(register, text);
     if (currentRules?.ledger !== undefined) checkSameOrder(ruleBook.history(register), parseRules(preparedText));
+    if (currentRules !== undefined) await checkLedgerApprovers(writeLock, currentRules, parseRules(preparedText));
     return propose(writeLock, register, preparedText, announce);
   });
 }
@@ -307,7 +308,7 @@ function registerExists({ ruleBook }: Pick<ReadContext, "ruleBook">, register: s
 }
 
 function findMissingApprovals(currentRules: Rules, { text, approvals }: StoredProposal): Missing[] {
-  return missingForAmendment(currentRules, parseRules(text), signersOf(approvals));
+  return missingWithLedgerConsent(currentRules, parseRules(text), signersOf(approvals));
 }
 
 /** Excludes expired proposals and those made for an earlier version. */

@@ -20,6 +20,7 @@ import { signersOf } from "../applications/approvals.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isOutline, isOutlineField } from "../fields/place-fields.ts";
 import { hasApplicantText, knownPartiesOf } from "../records/audience/applicant-text.ts";
+import { readHiddenValues } from "../records/audience/former-values.ts";
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { decidesNextStep } from "../records/audience/next-step.ts";
 import { encodePlaceholderStep, placeholderParty } from "../records/audience/placeholder-step.ts";
@@ -37,6 +38,7 @@ import {
   seesAllRecords,
   viewerGrantsOf,
 } from "../records/audience/viewer-grants.ts";
+import { wasEverFed } from "../records/audience/withdrawals.ts";
 import type { ReasonCode, RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -125,7 +127,7 @@ async function findUnsealedRelation(
 
 /** An application has the names and values of its record, so they are withheld with that. */
 async function readPublicGrantsOnStep(context: ReadContext, rules: Rules, step: Step): Promise<Grants> {
-  if (!hasCounterSteps(rules)) return rules.visibility.public;
+  if (!hasCounterSteps(rules) && !wasEverFed(context, rules.register)) return rules.visibility.public;
   const readGrants = async (): Promise<Grants> => {
     const record = await context.reader.readRecord(rules.register, step.record);
     return record === undefined
@@ -271,7 +273,7 @@ export function toVisibleReason(
 /** The values behind the step's hashes, as far as the viewer may see them. */
 export async function readVisibleValues(
   context: ReadContext,
-  { visibility }: Rules,
+  rules: Rules,
   application: RegisterApplication,
   { grants, isParty, readsFreeText, isWithheld }: ViewerRelation,
 ): Promise<RegisterValue[]> {
@@ -284,6 +286,8 @@ export async function readVisibleValues(
   const showsOutline = hasOutline && (readsFreeText || (await isSignedByKnownParty(context, application)));
   const hashes = hashesIn(change);
   const openings = await (await context.loadSecrets()).decryptAll(hashes, application);
+  const hidden =
+    application.state === "registered" ? await readHiddenValues(context, rules, application.record, grants) : undefined;
   return [...hashes].flatMap((hash) => {
     const opening = openings(hash);
     // The name of a party identified by a key has no hash of its own.
@@ -302,7 +306,8 @@ export async function readVisibleValues(
     // Anybody can put a registered value's hash into a step, so the step's parties see only values that were supplied
     // with the application.
     const isSupplied = isParty && application.supplied.includes(hash);
-    const isShown = isPublished || (isSupplied && isAllowedBy(visibility.applicationParties, field));
+    const isShown =
+      (isPublished && !hidden?.has(hash)) || (isSupplied && isAllowedBy(rules.visibility.applicationParties, field));
     return isShown ? [{ ...opening, salt: encodeBase64Url(opening.salt) }] : [];
   });
 }

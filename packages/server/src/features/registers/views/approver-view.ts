@@ -17,6 +17,7 @@ import type { DocumentAccess } from "../applications/application-documents.ts";
 import type { WarningCode } from "../applications/application-warnings.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { holdsName } from "../fields/search-words.ts";
+import { readHiddenValues } from "../records/audience/former-values.ts";
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { findConfirmedEntries } from "../records/audience/single-official-rights.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
@@ -72,7 +73,7 @@ export async function readVisibleNames(
   const seesAllNames = isGranted(grants, "names");
   if (relation.sealedAccess === "opened" && opensOriginal(rules.steps[step.name]))
     return { facts: await readOriginalFacts(context, step.register, step.record) };
-  if (isDecided(application)) return seesAllNames ? readFormerNames(context, application) : {};
+  if (isDecided(application)) return seesAllNames ? readFormerNames(context, rules, application, grants) : {};
   if (!(isParty || seesAllNames)) return {};
   const certificateFacts = await readCertificateFacts(context, rules, application, relation);
   if (certificateFacts !== undefined) return { ...certificateFacts, nameAccess: "all" };
@@ -115,14 +116,18 @@ export async function readVisibleNames(
 
 /** The names of those who gave a share in a decided application. They may no longer be in its record. */
 async function readFormerNames(
-  { loadSecrets }: ReadContext,
+  context: ReadContext,
+  rules: Rules,
   { step }: RegisterApplication,
+  grants: Grants,
 ): Promise<Pick<ApplicationState, "names">> {
   const transferors = new Set(
     step.change.flatMap((operation) => (operation.verb === "move" ? operation.from.party : [])),
   );
-  const openings = await (await loadSecrets()).decryptAll(transferors).catch(skipMismatch(undefined));
-  const names = [...transferors].flatMap((party) => {
+  if (transferors.size === 0) return {};
+  const hidden = await readHiddenValues(context, rules, step.record, grants);
+  const openings = await (await context.loadSecrets()).decryptAll(transferors).catch(skipMismatch(undefined));
+  const names = [...transferors.difference(hidden)].flatMap((party) => {
     const opening = openings?.(party);
     return opening !== undefined && holdsName(opening.field) ? { party, name: opening.value } : [];
   });

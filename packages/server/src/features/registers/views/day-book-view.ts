@@ -12,6 +12,7 @@ import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { isSealedFrom } from "../records/audience/viewer-grants.ts";
+import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { readValueSetBy } from "../records/earlier-fields.ts";
 import { listLostNumbers } from "../records/lost-numbers.ts";
 import { kindField } from "../records/mentions.ts";
@@ -130,6 +131,7 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
         ...times,
         entryIndex: entry,
         changes,
+        ...((await isUnderReview(context, record)) && { isUnderReview: true }),
         ...(await readCharges(context, record, history.slice(0, index + 1), recordGrants)),
       };
     }

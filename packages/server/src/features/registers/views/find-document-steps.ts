@@ -2,7 +2,14 @@
 
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import { endReasonOfStep, forceOf, hasCounterSteps, keepsOrders } from "@attestry/core/internal/register";
+import {
+  confirmsFiles,
+  endReasonOfStep,
+  forceOf,
+  hasCounterSteps,
+  keepsOrders,
+  paperHashesOf,
+} from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Grants,
@@ -16,15 +23,16 @@ import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
+import { isRemoved, isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { fieldsSetBy } from "../records/earlier-fields.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
-import { isOrderDocumentStep } from "../records/order-status.ts";
 import { computeScanHashes, maySeeScanHash, type ScanHashes, setsScan } from "../records/scan-hashes.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { asFileHolder, confirmsFilesOf } from "./file-holder.ts";
 import { findInstrumentEnding } from "./instrument-ending.ts";
 import { showOrderPaper } from "./order-paper-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
@@ -60,7 +68,8 @@ export async function findStepsByDocument(
   const steps: Shown<PaperStep>[] = [];
   for (const register of ruleBook.registers) {
     const view = createRegisterView(context, register, await viewerIn(register));
-    if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0) continue;
+    if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0 && !confirmsFiles(view.rules))
+      continue;
     const hasScans = ruleBook.history(register).some((file) => "record" in file.rules.steps);
     const scan = hasScans ? await computeScanHashes(context, register, hash) : undefined;
     const keys = [hash, ...(scan ? [scan.saltedHash] : [])].map((documentHash) =>
@@ -69,15 +78,20 @@ export async function findStepsByDocument(
     const entries = searchIndex.find([keys], { maxCount: maxCandidates });
     for (const candidate of await searchIndex.readLoggedStepsAt(entries)) {
       if (steps.length >= maxSteps) break;
+      const stepContext = confirmsFilesOf(view.rules, candidate.parsedStep.name)
+        ? asFileHolder(context, register)
+        : context;
+      const stepView = createRegisterView(stepContext, register, view.viewer);
       const pendingStep =
-        keepsOrders(view.rules) && isOrderDocumentStep(view.rules, candidate)
-          ? showOrderPaper(context, view, candidate, hash, key)
-          : describeStep(context, view, candidate, hash, scan);
+        keepsOrders(view.rules) && paperHashesOf(candidate.parsedStep).includes(hash)
+          ? showOrderPaper(stepContext, stepView, candidate, hash, key)
+          : describeStep(stepContext, stepView, candidate, hash, scan);
       // Damage is an error only for those who may know of every step.
       const step = await (view.seesInAllRecords(["record", "step"])
         ? pendingStep
         : pendingStep.catch(skipMismatch(undefined)));
-      if (step !== undefined) steps.push(step);
+      const isUnpublished = confirmsFiles(view.rules) && !isGranted(view.grants, "record");
+      if (step !== undefined) steps.push(isUnpublished ? { ...step, unpublished: true } : step);
     }
     if (requiredItemKinds.some((kind) => mismatches.has({ register, kind }))) hasNoMismatch = false;
   }
@@ -95,7 +109,11 @@ async function describeStep(
 ) {
   const { register } = view.rules;
   const records = await context.reader.readRecords(register, recordsOf(candidate.parsedStep));
-  return view.describeRecords(records, async ([grants = [], ...otherGrants]): Promise<PaperStep | undefined> => {
+  // Whoever has a removed record's file must still learn that it has ended, so the removal takes no grant from them.
+  const asIfKept = records.map((record) =>
+    isRemoved(context, record) ? { ...record, state: view.rules.states[0] as string } : record,
+  );
+  return view.describeRecords(asIfKept, async ([grants = [], ...otherGrants]): Promise<PaperStep | undefined> => {
     const [record] = records;
     if (record === undefined || !isGranted(grants, "step", candidate.parsedStep.name)) return undefined;
     const history = await readShownSteps(context, record);
@@ -135,6 +153,7 @@ async function describeStep(
       ...(isScan && { salt: encodeBase64Url(scan.salt) }),
       ...(ending && { ended: { ...summarizeStep(ending.step), ...ending.details } }),
       ...doubts,
+      ...((await isUnderReview(context, record)) && reviewStanding),
     };
   });
 }
@@ -191,6 +210,10 @@ async function describeOutcome(
     const { ending, isComplete } = await findInstrumentEnding(context, view, record, history, grants);
     if (ending?.step !== undefined)
       return { ending: { step: ending.step, details: { reason: ending.reason, instrument: ending.instrument } } };
+    const removal =
+      isRemoved(context, record) &&
+      history.findLast(({ parsedStep }) => rules.steps[parsedStep.name]?.to === record.state);
+    if (removal) return { ending: { step: removal, details: { reason: "revoked" } } };
     const replacingStep =
       scan === false ? undefined : history[findReplacingScan({ record, history, index, grants }, scan.saltedHash)];
     if (replacingStep !== undefined) return { ending: { step: replacingStep, details: { reason: "replaced" } } };

@@ -1,6 +1,7 @@
 /** Whether an instrument at a recorder's counter has ended (docs/format/standing.md). */
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
-import { findReleases } from "../records/find-release.ts";
+import { isUnderReview } from "../records/audience/withdrawals.ts";
+import { findReleases, type ReleaseSearch } from "../records/find-release.ts";
 import { findVoidingStep, readVoidingOrder } from "../records/voiding-order.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -21,7 +22,7 @@ export async function findInstrumentEnding(
   record: RecordState,
   history: readonly HistoryStep[],
   grants: Grants,
-): Promise<{ readonly ending?: InstrumentEnding; readonly isComplete: boolean }> {
+): Promise<{ readonly ending?: InstrumentEnding } & Omit<ReleaseSearch, "releases">> {
   const ifShown = (step: HistoryStep | undefined, stepGrants: Grants): HistoryStep | undefined =>
     step && isGranted(stepGrants, "step", step.parsedStep.name) ? step : undefined;
   const order = await readVoidingOrder(context, record);
@@ -29,11 +30,12 @@ export async function findInstrumentEnding(
     const step = ifShown(await findVoidingStep(context, record, history), grants);
     return { ending: { reason: "void", instrument: order, step }, isComplete: true };
   }
+  if (await isUnderReview(context, record)) return { isComplete: false };
   // An answer that depended on a hidden release would reveal it.
   if (!view.seesInAllRecords(["record", "links"])) return { isComplete: false };
-  const { releases, isComplete } = await findReleases(context, record);
+  const { releases, removed = [], isComplete } = await findReleases(context, record);
   const [release] = releases;
-  if (release === undefined) return { isComplete };
+  if (release === undefined) return { removed, isComplete };
   const [step] = await context.reader.readSteps(release.register, release.number);
   return { ending: { reason: "released", instrument: release.number, step: ifShown(step, view.grants) }, isComplete };
 }

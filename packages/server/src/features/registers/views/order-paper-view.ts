@@ -9,9 +9,10 @@ import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
+import { isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { isHashPublished, isOrderKey } from "../records/order-holder.ts";
-import { type OrderOutcome, readCaption, readOrderOutcome } from "../records/order-status.ts";
+import { isAncillary, type OrderOutcome, readCaption, readOrderOutcome } from "../records/order-status.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
@@ -39,7 +40,9 @@ export async function showOrderPaper(
     if (isHidden && (!isSealed(rules, record) || (await isHashPublished(context, hash)))) return undefined;
     const paper = { record, history, index };
     const outcome = await readOrderOutcome(context, paper);
-    const ended = describeEnding(context, outcome);
+    // The change that waits may be an extension, or the end of a stay.
+    const review = (await isUnderReview(context, record)) && reviewStanding;
+    const ended = review ? undefined : describeEnding(context, outcome);
     const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
     return {
       register,
@@ -48,8 +51,10 @@ export async function showOrderPaper(
       entryIndex: step.entry,
       ...((hasCopy || (await seesAllLinks(context, view, step))) && { step: encodeBase64Url(step.step) }),
       order: outcome.status,
+      ...(isAncillary(rules, step) && { isAncillary: true }),
       ...(hasCopy && { caption: await readCaption(context, paper) }),
       ...(ended && { ended }),
+      ...review,
       ...(outcome.force === "pending" && { isPending: true }),
       ...((!isConfirmed || outcome.isLastDayErased) && { incomplete: true }),
     };

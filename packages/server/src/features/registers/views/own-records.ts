@@ -15,6 +15,7 @@ import {
 import { readPublicGrants } from "../records/audience/confidential.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, isRecordParty, seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { checkNotWithdrawn } from "../records/audience/withdrawals.ts";
 import { decryptNames } from "../records/describe-record.ts";
 import {
   type Certification,
@@ -92,6 +93,7 @@ export function createOwnRecordService(
     const { view, record } = await readVisibleRecord(register, number, viewer);
     if (!isPublicRegister(view.rules))
       throw new AttestryError("POLICY_FORBIDDEN", "This register is not public. Ask its office for an extract.");
+    await checkNotWithdrawn(context, record, false);
     const description = isRecordParty(viewer, [record]) ? await view.showRecord(record) : undefined;
     // The extract's proof contains every step, so the viewer must be allowed to see them all.
     if (
@@ -112,6 +114,7 @@ export function createOwnRecordService(
     await context.checkKeyMayAct(party);
     const viewer: Viewer = { roles: [], parties: [party] };
     const { view, record } = await readVisibleRecord(register, number, viewer);
+    await checkNotWithdrawn(context, record, false);
     const certifications = await findCertifications(context, record);
     const rule = certifications.find((certification) => certification.recipients.includes(party))?.rule;
     const description = await (rule
@@ -189,6 +192,7 @@ export function createOwnRecordService(
         ({ rule, recipients }) =>
           (rule.for === "anybody" && isPublic) || viewer.parties.some((party) => recipients.includes(party)),
       );
+      if (ownCertification !== undefined) await checkNotWithdrawn(context, record, viewer.roles.length > 0);
       if (ownCertification !== undefined) return view.showOwnDocument(createIssueCallback(ownCertification));
       const readsValues = viewer.roles.length > 0 || isGranted(viewerGrantsOf(rules, viewer), "field");
       if (readyCertifications[0] !== undefined && readsValues)

@@ -14,6 +14,7 @@ import {
 import { isGranted, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
+import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { listLostNumbers } from "../records/lost-numbers.ts";
 import { dayField, kindField } from "../records/mentions.ts";
 import { decryptMentions } from "../records/record-history.ts";
@@ -46,10 +47,18 @@ async function describeInstrument(
   const mentions = await decryptMentions(context, record, [], grants, new Set([kindField, dayField]));
   const textOf = (field: string) => mentions.find(({ source, role }) => source === "field" && role === field)?.text;
   const [kind, day] = [textOf(kindField), textOf(dayField)?.slice(0, 10)];
-  const { ending, isComplete } = isGranted(grants, "links")
+  const {
+    ending,
+    removed = [],
+    isComplete,
+  } = isGranted(grants, "links")
     ? await findInstrumentEnding(context, view, record, history, grants)
     : { isComplete: false };
-  const steps = history.filter(
+  // The removal of a release outdates the extracts that call this instrument released.
+  const removedHistories = await Array.fromAsync(removed, ({ register, number }) =>
+    context.reader.readSteps(register, number),
+  );
+  const steps = [...history, ...removedHistories.flat()].filter(
     ({ parsedStep: { name } }) => isGranted(grants, "step", name) && !neutralSteps.includes(name),
   );
   const lastStep = [...steps, ...(ending?.step ? [ending.step] : [])].toSorted((a, b) => a.entry - b.entry).at(-1);
@@ -59,6 +68,7 @@ async function describeInstrument(
     ...(kind && { kind, kindLabel: inBothLanguages((language) => choiceLabel(profile, kindField, kind, language)) }),
     ...(day && { day }),
     standing: ending?.reason ?? (isComplete && forceOf(view.rules, record.state) === "full" ? "recorded" : "unknown"),
+    ...((await isUnderReview(context, record)) && { isUnderReview: true }),
     ...(ending && { endedBy: ending.instrument }),
     ...(lastStep && { lastChange: { entryIndex: lastStep.entry, at: toIsoTime(lastStep.registeredStep.entered) } }),
   };

@@ -7,10 +7,12 @@ import { forceOf, hasCounterSteps } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import { type Grants, type Hash, isGranted, type RecordState, recordSubject } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { isUnderReview, reviewStanding, wasEverFed } from "../records/audience/withdrawals.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { hasExpired, lastDayOf } from "../records/record-expiry.ts";
 import { maySeeScanHash } from "../records/scan-hashes.ts";
+import { readVoidingOrder } from "../records/voiding-order.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { findInstrumentEnding } from "./instrument-ending.ts";
 import { findLastChange, listParcelIndexes } from "./parcel-instruments.ts";
@@ -63,6 +65,9 @@ async function describeVisible(
   readScanHash: ReadScanHash,
 ): Promise<Answer> {
   const { rules } = view;
+  // What a court has struck stays void, whatever an export says.
+  if ((await isUnderReview(context, record)) && (await readVoidingOrder(context, record)) === undefined)
+    return reviewStanding;
   if (await hasExpired(context, record)) {
     const lastDay = isGranted(grants, "field", rules.expires) ? await lastDayOf(context, record) : undefined;
     return { ended: { reason: "expired", ...(lastDay && { lastDay }) } };
@@ -80,7 +85,11 @@ async function describeVisible(
   if (!hasCounterSteps(rules)) {
     const indexes = isGranted(grants, "parcels") ? await listParcelIndexes(context, record) : [];
     const instrumentsChanged = findLastChange(indexes);
-    const isIncomplete = indexes.some(({ incomplete }) => incomplete);
+    // An extract lists the instruments on its land, and one of those, or its release, may be under review.
+    const isIncomplete = indexes.some(
+      ({ incomplete, register, instruments }) =>
+        incomplete || (wasEverFed(context, register) && instruments.some(({ standing }) => standing === "unknown")),
+    );
     return { ...doubt, ...(instrumentsChanged && { instrumentsChanged }), ...(isIncomplete && { incomplete: true }) };
   }
   if (!isGranted(grants, "links")) return { isClosed: true, ...doubt };

@@ -37,6 +37,7 @@ import { isConfidentialOrder, readPublicGrants } from "../records/audience/confi
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { hasGuessedKind, isImageWithdrawn, isRemovedFrom, isUnderReview } from "../records/audience/withdrawals.ts";
 import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { describeDecidedBy } from "../records/ledger-status.ts";
@@ -213,6 +214,22 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     return links.filter((_, index) => mayKnow[index]);
   }
 
+  async function markReview(record: RecordState, recordGrants: Grants): Promise<{ readonly isUnderReview?: true }> {
+    const isMarked = isGranted(recordGrants, "state", record.state) && (await isUnderReview(context, record));
+    return isMarked ? { isUnderReview: true } : {};
+  }
+
+  /** The field `copy` must not promise an image that the viewer would be refused. */
+  async function withTrueCopy(
+    record: RecordState,
+    fields: RegisterRecord["fields"],
+  ): Promise<RegisterRecord["fields"]> {
+    const copy = hasCounterSteps(rules) && fields.find(({ name, value }) => name === "copy" && value !== undefined);
+    const isWithheld = isGranted(viewerGrants, "field") ? hasGuessedKind : isImageWithdrawn;
+    if (!copy || !(await isWithheld(context, record))) return fields;
+    return fields.map((field) => (field === copy ? { ...field, value: "withheld" } : field));
+  }
+
   return {
     rules,
     viewer,
@@ -255,6 +272,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const links = await filterVisibleLinks(allLinks);
       return markAsShown({
         ...description,
+        ...(await markReview(record, recordGrants)),
+        fields: await withTrueCopy(record, description.fields),
         ...(links.length > 0 && { links }),
         entries: await Promise.all(entries),
         applications: applications.filter((summary) => summary !== undefined),
@@ -263,11 +282,19 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     async showSearchSummary(record, matchReason) {
       const recordGrants = await grantsOn(record);
       if (recordGrants === undefined) return undefined;
+      const { state } = await describeState(context, record, recordGrants);
+      if (isRemovedFrom(context, record, recordGrants))
+        return markAsShown({ number: record.number, state, parcels: [] });
       const parcels = isGranted(recordGrants, "parcels") ? record.parcels : [];
       const about = matchReason ? await readSummaryTexts(context, record, recordGrants) : [];
-      const { state } = await describeState(context, record, recordGrants);
       const voidedBy = isGranted(recordGrants, "links") ? await readVoidingOrder(context, record) : undefined;
-      const summary = { number: record.number, state, parcels, ...(voidedBy !== undefined && { voidedBy }) };
+      const summary = {
+        number: record.number,
+        state,
+        parcels,
+        ...(voidedBy !== undefined && { voidedBy }),
+        ...(await markReview(record, recordGrants)),
+      };
       if (hasCounterSteps(rules) && isGranted(universalGrants, "names") && !isGranted(recordGrants, "names")) {
         const { kind, day } = matchReason ?? {};
         return markAsShown({ ...summary, ...(kind && { kind }), ...(day && { day }), isRestricted: true });
@@ -289,7 +316,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     },
     async showMapSummary(record) {
       const recordGrants = await grantsOn(record);
-      if (recordGrants === undefined) return undefined;
+      if (recordGrants === undefined || isRemovedFrom(context, record, recordGrants)) return undefined;
       const outline = await decryptOutline(context, record, recordGrants);
       const { state } = await describeState(context, record, recordGrants);
       return markAsShown({ number: record.number, state, ...(outline && { outline }) });
@@ -301,7 +328,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const status = versionStatus(record, version, rules);
       const standing = status === "current" && (await hasExpired(context, record)) ? "expired" : status;
       const isInDoubt =
-        standing === "current" && !isConfirmedByLedger((await compareWithLedger(context, record))?.state);
+        (status === "current" && (await isUnderReview(context, record))) ||
+        (standing === "current" && !isConfirmedByLedger((await compareWithLedger(context, record))?.state));
       return markAsShown({
         standing: isInDoubt ? "unknown" : standing,
         since: laterSteps.map((step) => ({ version: step.version, name: step.name, registeredAt: step.registeredAt })),

@@ -2,7 +2,12 @@
 
 import { AttestryError, tidyText } from "@attestry/core";
 import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/client";
-import { canHideRecords, hasCounterSteps, normalizeRecordNumber } from "@attestry/core/internal/register";
+import {
+  canHideRecords,
+  confirmsFiles,
+  hasCounterSteps,
+  normalizeRecordNumber,
+} from "@attestry/core/internal/register";
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
 import { matchParcel } from "../fields/names/parcel-numbers.ts";
 import { isLocationField } from "../fields/place-fields.ts";
@@ -41,6 +46,8 @@ export interface SearchResult {
   readonly more?: true;
   /** The index is still being built, so a search for part of a name or place may miss records. */
   readonly incomplete?: true;
+  /** The register gives this viewer proofs only, so an empty result denies nothing. */
+  readonly unpublished?: true;
 }
 
 /** @throws MALFORMED_REQUEST */
@@ -73,7 +80,8 @@ export async function searchRegister(
 ): Promise<SearchResult> {
   checkDays(filter);
   const { rules, viewer } = view;
-  if (!isGranted(view.grants, "record") && viewer.parties.length === 0) return { records: [] };
+  const unpublished = confirmsFiles(rules) && !isGranted(view.grants, "record") && ({ unpublished: true } as const);
+  if (!isGranted(view.grants, "record") && viewer.parties.length === 0) return { records: [], ...unpublished };
   const { register } = rules;
   const text = tidyText(input);
   // The index's candidates would include hidden records. Its filters alone would count what is hidden in public ones.
@@ -96,6 +104,7 @@ export async function searchRegister(
     records: [...results.values()].sort((a, b) => rankOf(a.matchedBy) - rankOf(b.matchedBy)).slice(0, limit),
     ...((isTruncated || results.size > limit) && { more: true }),
     ...(isIncomplete && { incomplete: true }),
+    ...unpublished,
   });
 
   const maxExactMatches = usesIndex ? limit + 1 : maxExtraCandidates;

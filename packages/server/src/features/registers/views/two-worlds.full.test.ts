@@ -16,6 +16,7 @@ import {
   comparable,
   draftsOf,
   exchange,
+  firstDifference,
   listHiddenProbes,
   listProbes,
   type OpenApi,
@@ -206,8 +207,3 @@ const withoutDisk = (body: Buffer, data: string): Buffer =>
   );
 /** The length of a newly issued document depends on random hashes too. */
 const withoutPdfLength = (text: string): string => text.replace(/content-length: \d+(?=.*\{"pdf":)/s, "");
-
-function firstDifference(a: string, b: string): string {
-  const at = Math.max(0, [...a].findIndex((letter, index) => letter !== b[index]) - 60);
-  return `${a.slice(at, at + 160)}  ≠  ${b.slice(at, at + 160)}`.replaceAll("\n", " ");
-}

@@ -1,4 +1,5 @@
-/** The last step of a feed's set-up: how the exports arrive, and saving it all. */
+/** The last steps of a feed's set-up: how the exports arrive, what the public gets, and saving it all. */
+
 import { createAccessClient, type FeedSettings, type FeedState } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
 import type { VNode } from "preact";
@@ -13,6 +14,7 @@ import { useAction } from "../../../../use-action.ts";
 import { createFeedsClient } from "../feed-client.ts";
 import type { FeedWords } from "../feed-frame.tsx";
 import type { FeedTarget } from "../feed-target.ts";
+import { PublicationField } from "./publication-field.tsx";
 
 export interface SavedFeed {
   readonly feed: FeedState;
@@ -35,7 +37,7 @@ interface DeliveryFormProps {
 const defaultOverdueHours = 36;
 
 export function DeliveryForm({
-  words: { setUp: words },
+  words: { setUp: words, publication, summary },
   session,
   target,
   earlier,
@@ -47,6 +49,9 @@ export function DeliveryForm({
   const [way, setWay] = useState<string>(initialWay);
   const [hours, setHours] = useState(earlier?.overdueHours ?? defaultOverdueHours);
   const [wantsNewToken, setWantsNewToken] = useState(false);
+  // A feed that never chose gets no default, lest a change of one column close an index that the public uses.
+  const [publishes, setPublishes] = useState<FeedSettings["publishes"]>(earlier ? earlier.publishes : "proofs");
+  const { publishable } = target;
   // A second try after a refusal uses the token of the first.
   const newToken = useRef<{ readonly id: string; readonly token?: string }>(undefined);
   const { busy, error, run } = useAction();
@@ -63,6 +68,7 @@ export function DeliveryForm({
     const sender = made?.id ?? (way === "sender" || way === initialWay ? earlier?.sender : undefined);
     const feed = await createFeedsClient(session).propose(target.name, {
       target: target.kind,
+      ...(publishable && publishes && { publishes }),
       ...(way === "folder" && { folder: earlier?.folder ?? target.name.replaceAll(" ", "-") }),
       ...(sender && { sender }),
       ...(hours !== defaultOverdueHours && { overdueHours: hours }),
@@ -93,6 +99,13 @@ export function DeliveryForm({
       </div>
       {way === "sender" && earlier?.sender !== undefined && (
         <Checkbox label={words.newToken} isChecked={wantsNewToken} onChange={setWantsNewToken} />
+      )}
+      {target.hasScans && <p>{summary.counter}</p>}
+      {publishable && (
+        <>
+          <h2>{words.steps.publication}</h2>
+          <PublicationField words={publication} publishable={publishable} value={publishes} onChange={setPublishes} />
+        </>
       )}
       {earlier !== undefined && <p>{words.changeNote}</p>}
       {error?.code.startsWith("MALFORMED") ? (

@@ -1,4 +1,5 @@
 /** An administrator sets a feed up from a sample night, or changes it. */
+
 import type { FeedSettings } from "@attestry/core/client";
 import type { TableDraft } from "@attestry/intake/feed";
 import type { VNode } from "preact";
@@ -13,6 +14,7 @@ import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
 import { useAction } from "../../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../../use-draft.ts";
 import { useRemote } from "../../../../use-remote.ts";
+import { PublicationLine } from "../../publication-line.tsx";
 import { createFeedsClient, feedPageHref } from "../feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "../feed-frame.tsx";
 import { Delivery } from "../feed-summary.tsx";
@@ -164,6 +166,7 @@ function Saved({ words, target, feed, secret }: FeedContext & SavedFeed): VNode 
         {words.setUp.saved}
       </h2>
       <p>{feed.proposed === undefined ? words.setUp.inForce : words.conditions.unapproved}</p>
+      {feed.publication && <PublicationLine words={words.publication} when="now" shows={feed.publication.shows} />}
       {settings && <Delivery words={words} name={target.name} settings={settings} />}
       {secret !== undefined && (
         <>

@@ -11,6 +11,7 @@ import {
 } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
+import { isRemovedFrom, toNumberOnly } from "./withdrawals.ts";
 
 /** @throws UNAVAILABLE_MISMATCH */
 export async function readAccess(context: ReadContext, record: RecordState): Promise<Access> {
@@ -37,6 +38,7 @@ export async function readAccess(context: ReadContext, record: RecordState): Pro
  * @throws UNAVAILABLE_MISMATCH
  */
 export async function withholdRestricted(context: ReadContext, record: RecordState, grants: Grants): Promise<Grants> {
+  if (isRemovedFrom(context, record, grants)) return toNumberOnly(grants);
   if (isGranted(grants, "field")) return grants;
   const access = await readAccess(context, record);
   if (access === "public") return grants;

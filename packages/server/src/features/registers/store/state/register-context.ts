@@ -28,6 +28,8 @@ export interface ReadContext {
   readonly duplicateIndex: DuplicateIndex;
   readonly pendingIndex: PendingIndex;
   readonly followedNames: FollowedNames;
+  /** Undefined if the registers are opened without feeds. */
+  readonly feedFacts: FeedFacts | undefined;
   readonly ruleBook: RuleBook;
   readonly profiles: ProfileStore;
   /** The numbers that restores have lost. To give out a number, use `WriteLock.readGaps`. */
@@ -108,6 +110,21 @@ export function recordNotFoundError(register: string, number: string): AttestryE
 /** @throws NOT_FOUND */
 export function applicationNotFoundError(register: string, number: number): AttestryError {
   return new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
+}
+
+/** What the feeds know of the records that they follow, as the log has it. Both methods throw UNAVAILABLE_MISMATCH. */
+export interface FeedFacts {
+  /** An alarm that stands for many records counts for none of them. */
+  hasOpenAlarm(register: string, number: string): Promise<boolean>;
+  /**
+   * Whether a mapping may have given a record its kind without knowing the row's code.
+   * @param grounds the `ground` of the feed's steps when it wrote the record, and now
+   * @param values the record's `kind` and `old-kind`
+   */
+  isKindGuessed(
+    grounds: { readonly written: string; readonly current: string },
+    values: Readonly<Record<string, string | undefined>>,
+  ): Promise<boolean>;
 }
 
 /** The names for which somebody has asked for alerts. */

@@ -1,7 +1,8 @@
 // Every released version of every template, brought up to today's.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkProfile, parseProfile, renameRules } from "@attestry/core/internal/register";
+import { checkProfile, parseProfile, renameRules, withProofsOnly } from "@attestry/core/internal/register";
 import { checkContinuity, parseRules } from "@attestry/core/register";
 import { readReleasedTemplate } from "../../../../../test-kit/registers/released-template.ts";
 import { omitDefaultMembers } from "./default-members.ts";
@@ -65,4 +66,13 @@ test("the office's own rules stay, also those that it changes after the update",
   assert.ok(updated.steps["mark-deceased"]);
   const trimmed = edit(text, { steps: { ...JSON.parse(text).steps, "mark-deceased": undefined } });
   assert.equal(originOf(released, own, text, trimmed)?.pendingRules, undefined);
+});
+
+test("a register of proofs only stays so when the template changes who sees what", () => {
+  const released = readReleasedTemplate("court-orders", "0.4.0.rules.json");
+  const closed = edit(released, { visibility: withProofsOnly(parseRules(released)).visibility });
+  const published = parseRules(originOf(released)?.pendingRules?.text ?? "");
+  assert.notDeepEqual(published.visibility, parseRules(released).visibility);
+  const updated = parseRules(originOf(released, closed)?.pendingRules?.text ?? "");
+  assert.deepEqual(updated.visibility, withProofsOnly(published).visibility);
 });

@@ -2,13 +2,17 @@
  * Compares a register's rules and profile with today's version of the template that it began with. Nothing is stored:
  * the answer follows from the rule files in the log, and from the files that come with Attestry.
  */
+
 import { ifValid } from "@attestry/core/internal/fallback";
 import {
   checkProfile,
+  confirmsFiles,
   countDifferences,
   type JsonObject,
   mergeTemplate,
   parseProfile,
+  withoutProofsOnly,
+  withProofsOnly,
 } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { findReleasedProfile, loadTemplateHistories, type TemplateHistory } from "./released-templates.ts";
@@ -40,7 +44,7 @@ const omitMembers = (file: JsonObject, names: readonly string[]): JsonObject =>
 
 /** The rules without their office holders. A notary leaves out members that only state a default, so these are stated. */
 function toComparable(text: string): JsonObject {
-  const { visibility, certificates, officials } = parseRules(text);
+  const { visibility, certificates, officials } = withoutProofsOnly(parseRules(text));
   const offices = Object.fromEntries(Object.keys(officials).map((office) => [office, []]));
   const stated = JSON.parse(JSON.stringify({ visibility, certificates, officials: offices }));
   return { ...omitMembers(JSON.parse(text), ownRuleMembers), ...stated };
@@ -63,9 +67,13 @@ function mergeRules({ shipped, releasedRules }: TemplateHistory, text: string): 
     (name) => countDifferences(own[name], merged[name]) > 0,
   );
   if (changedMembers.length === 0) return undefined;
+  // What a template newly shows the public is set aside too.
+  const members: JsonObject = confirmsFiles(parseRules(text))
+    ? withProofsOnly({ ...merged, visibility: merged["visibility"] as Rules["visibility"] })
+    : merged;
   const file = {
     ...omitMembers(JSON.parse(text), ["approvals"]),
-    ...Object.fromEntries(changedMembers.map((name) => [name, merged[name]])),
+    ...Object.fromEntries(changedMembers.map((name) => [name, members[name]])),
     officials: { ...(merged["officials"] as JsonObject), ...parseRules(text).officials },
   };
   return { text: `${JSON.stringify(file, undefined, 2)}\n`, conflicts };

@@ -1,0 +1,65 @@
+// A registrar accepts an adoption, and a clerk certifies a fed order and its stay.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { encodeHex, sha256 } from "@attestry/core";
+import { createFeedClient, createRegisterClient } from "@attestry/core/client";
+import { type ExportFiles, tiffOf, writeExport } from "../../../../../server/test-kit/feeds.ts";
+import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
+import { caption, codeAddressOf, openCourt } from "../../../../../server/test-kit/registers/court.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
+import { goTo } from "../../../../test-kit/people.ts";
+import { sessionOf } from "../../../../test-kit/staff.ts";
+
+test("fed births and orders in the browser", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const root = temporaryFolder(t);
+  const server = await startPortal(t, { registers: ["births", "court-orders"], feedsFolder: root });
+  const connection = { url: server.url, token: server.token };
+  const feeds = createFeedClient(connection);
+  const registers = createRegisterClient(connection);
+  async function deliver(name: string, fields: Record<string, string>, nights: readonly ExportFiles[]): Promise<void> {
+    const tables = [{ file: "t.csv", number: "{no}", fields, files: ["{no}.tif"] }];
+    await feeds.propose(name, {
+      target: "register",
+      folder: name,
+      mapping: { scope: "full", isFileOptional: true, tables },
+    });
+    for (const [index, files] of nights.entries()) {
+      writeExport(join(root, name, String(index)), files);
+      while ((await feeds.takeNow(name)).lastNight?.state === "running");
+    }
+  }
+  await deliver("births", { name: "{name}", mother: "{mother}", "date-of-birth": "2025-03-04" }, [
+    { "t.csv": "no,name,mother\nB1,Zelda Quist,Yara Quist" },
+    { "t.csv": "no,name,mother\nB1,Ana Diaz,Ines Diaz" },
+  ]);
+  await deliver("court-orders", caption, [{ "t.csv": "no\nF1", "F1.tif": tiffOf("F1") }]);
+  const session = await sessionOf(server, "Ben Ruiz", "registrar");
+  const page = (await openPage(t, `${server.url}/staff/feeds/births`, session)) ?? assert.fail();
+
+  await t.test("a changed parent is accepted as an adoption", async () => {
+    const alarm = page.getByRole("article");
+    await alarm.getByRole("textbox").fill("Confirmed");
+    await look(page, "feed-adoption");
+    await alarm.getByRole("button", { name: "Accept as an adoption" }).click();
+    await alarm.waitFor({ state: "detached" });
+    assert.equal((await registers.record("births", "B1")).steps.at(-1)?.name, "change");
+  });
+
+  await t.test(
+    "each of an order's papers has a certified copy, and a stay's says that it is not the order",
+    async () => {
+      const stay = await (await openCourt(server)).take("F1", "stay", { change: [{ verb: "add", kind: "stay" }] });
+      await goTo(page, "/registers/court-orders/records/F1");
+      await page.getByRole("button", { name: /certified copy of “Stay”/ }).waitFor();
+      await page.getByRole("button", { name: "Issue a certified copy", exact: true }).click();
+      await page.getByRole("link", { name: "Save the certified copy" }).waitFor();
+      await look(page, "fed-order");
+      const code = codeAddressOf(await registers.orderCopy("court-orders", "F1", "en", encodeHex(sha256(stay))));
+      await goTo(page, code.pathname + code.search);
+      await page.getByText("not the order itself").waitFor();
+      await look(page, "stay-answer");
+    },
+  );
+});

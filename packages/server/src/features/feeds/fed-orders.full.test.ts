@@ -1,0 +1,70 @@
+// A fed or imported order answers its papers' holders as a typed one does.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { clockFrom } from "../../../test-kit/clock.ts";
+import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
+import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../test-kit/registers/court.ts";
+
+const table = {
+  file: "t.csv",
+  number: "{no}",
+  correction: "yes",
+  state: { from: "{status}", codes: { A: "in force", S: "stayed", V: "vacated", E: "ended" } },
+  fields: { ...caption, "last-day": "{last}", "served-on": "{served}" },
+  files: ["{no}.tif"],
+};
+const lastDay = "2026-06-30";
+const firstRows = {
+  imported: `A,${lastDay},2026-01-05`,
+  expired: "A,2025-06-30,",
+  suspended: "A,,",
+  vacated: "A,,",
+  closed: "E,,",
+  extended: "A,2025-06-30,",
+  permanent: `A,${lastDay},2026-01-05`,
+};
+const exportOf = (rows: typeof firstRows) => ({
+  "t.csv": ["no,status,last,served", ...Object.entries(rows).map((row) => row.join())].join("\n"),
+  ...Object.fromEntries(Object.keys(rows).map((number) => [`${number}.tif`, tiffOf(number)])),
+});
+
+test("a followed court", async (t) => {
+  const options = { registers: [register], clock: clockFrom("2026-03-02T12:00:00Z") };
+  const { server, registrarToken, staff, setUp, deliver } = await startFeedOffice(t, options);
+  const standingOf = async (number: string) => (await judgeAsOfficer(server, tiffOf(number))).standing;
+  const fields = { ...caption, "last-day": lastDay, "served-on": "2026-01-05" };
+  await staff.importRecords(register, { records: [{ number: "imported", holders: [], fields }] });
+  await setUp(register, { scope: "full", tables: [table] });
+  assert.deepEqual(countsOf(await deliver(register, exportOf(firstRows))), { added: 7 });
+  const rows = { ...firstRows, suspended: "S,,", vacated: "V,,", extended: `A,${lastDay},`, permanent: "A,," };
+  assert.deepEqual(countsOf(await deliver(register, exportOf(rows))), { corrected: 4, unchanged: 3 });
+
+  await t.test("a visitor learns why an order is not in force", async () => {
+    for (const reason of ["expired", "suspended", "vacated", "closed"])
+      assert.partialDeepStrictEqual(await standingOf(reason), { state: "ended", reason });
+  });
+
+  await t.test("a new last day extends an order, and emptied cells leave no last day and no service", async () => {
+    const order = { service: "none", extendedOn: "2026-03-02" };
+    assert.deepEqual(await standingOf("extended"), { state: "in_force", lastDay, order: { ...order, lastDay } });
+    assert.deepEqual(await standingOf("permanent"), { state: "in_force", order });
+  });
+
+  await t.test("an expired order does not borrow the standing of one to whose step it is attached", async () => {
+    const court = await openCourt(server, undefined, registrarToken);
+    await court.take(
+      "permanent",
+      "serve",
+      { change: [{ verb: "add", kind: "service" }], document: tiffOf("expired") },
+      court.clerk,
+    );
+    assert.partialDeepStrictEqual(await standingOf("expired"), { reason: "expired" });
+  });
+
+  await t.test("an imported order's first file is no amendment, and has a certified copy", async () => {
+    const standing = { state: "in_force", lastDay, order: { service: "served", servedOn: "2026-01-05", lastDay } };
+    assert.deepEqual(await standingOf("imported"), standing);
+    const code = codeAddressOf(await staff.orderCopy(register, "imported"));
+    assert.deepEqual((await judgeAsOfficer(server, code)).standing, standing);
+  });
+});

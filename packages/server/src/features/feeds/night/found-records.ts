@@ -1,0 +1,53 @@
+/**
+ * An imported record can vanish only from exports that have covered it. No step says that they have, so each night
+ * keeps the numbers of the records that it has found in the target, and that were not followed before.
+ */
+import type { StoredNight } from "../store/feed-store.ts";
+import { pageSize } from "./apply-export.ts";
+import { createRemoval, type NightContext } from "./night-context.ts";
+import { isTooMany } from "./raise-alarms.ts";
+
+/** Returns the night's `foundPages`. */
+export async function saveFound(context: NightContext, night: string): Promise<number | undefined> {
+  const { definition, target, store, scratch } = context;
+  if (definition.mapping.scope !== "full" || target.listImportedNumbers === undefined) return undefined;
+  let page = 0;
+  for (const numbers of scratch.readPages<string>("found", pageSize)) await store.putFound(night, page++, numbers);
+  return page;
+}
+
+/** For a night without a cache. If a list is lost, every imported record is followed, so that deleting it hides nothing. */
+export async function followFound(context: NightContext, nights: readonly StoredNight[]): Promise<void> {
+  const { target, store, scratch } = context;
+  for (const { id, foundPages = 0 } of nights)
+    for (let page = 0; page < foundPages; page++) {
+      const numbers = await store.readFound(id, page);
+      if (numbers === undefined) {
+        for await (const number of target.listImportedNumbers?.() ?? []) scratch.follow(number, "");
+        return;
+      }
+      const comparisons = await target.compare(numbers.map((number) => createRemoval(context, number).item));
+      for (const [index, number] of numbers.entries())
+        if (comparisons[index]?.kind === "different") scratch.follow(number, "");
+    }
+}
+
+/**
+ * The nights of version 0.5.0 kept no lists. So the first night after them asks once about the imported records that it
+ * lacks, unless the export is the same as before, or they are so many that the exports cannot have covered them.
+ */
+export async function addUnlistedVanished(
+  context: NightContext,
+  night: Pick<StoredNight, "digest">,
+  lastTaken: StoredNight | undefined,
+): Promise<void> {
+  const { definition, target, scratch } = context;
+  if (lastTaken === undefined || lastTaken.foundPages !== undefined) return;
+  if (definition.mapping.scope !== "full" || lastTaken.digest === night.digest) return;
+  const missing: string[] = [];
+  for await (const number of target.listImportedNumbers?.() ?? []) {
+    if (scratch.readFingerprint(number) === undefined && !scratch.isSeen(number)) missing.push(number);
+    if (isTooMany(missing.length, 0)) return;
+  }
+  for (const number of missing) scratch.push("vanished", createRemoval(context, number));
+}

@@ -1,0 +1,73 @@
+/** What a change in an export would take from the public. */
+import type { FeedDifference } from "@attestry/core/client";
+import {
+  feedStepKindOf,
+  hasCounterSteps,
+  hasPublicCopies,
+  kindFields,
+  parcelRole,
+  removedState,
+  withoutProofsOnly,
+} from "@attestry/core/internal/register";
+import { isGranted, type Rules } from "@attestry/core/register";
+import { isRespelling } from "../../registers/fields/names/respelling.ts";
+import { findHiddenValues } from "../../registers/records/audience/former-values.ts";
+import { dayField, listMentions } from "../../registers/records/mentions.ts";
+import { readSearchedFields } from "../../registers/records/search-by-words.ts";
+import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
+import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import type { FeedItem } from "../model/feed-target.ts";
+import type { StoredRecord } from "./compare-record.ts";
+
+/** An office that gives only proofs may publish later, and its withdrawals must count then. */
+const mayPublishImages = (rules: Rules): boolean => hasPublicCopies(withoutProofsOnly(rules));
+
+/** Whether the public may get an image of the record, and the export has none. */
+export function lacksPublicImage(rules: Rules, { record, values }: StoredRecord, item: FeedItem): boolean {
+  const isPublic =
+    mayPublishImages(rules) && record.state !== removedState && ["whole", "redacted"].includes(values["copy"] ?? "");
+  return isPublic && !item.isRemoved && item.files.length === 0;
+}
+
+const placeholderPattern = /\b(confiden[tc]ial|redacted|withheld|protected|restricted|sealed|exempt)\b|^[x*\s]+$/i;
+
+/** Whether a word such as CONFIDENTIAL replaces a value. The record's image would still show that value. */
+export function masksValue(differences: readonly FeedDifference[]): boolean {
+  return differences.some(
+    ({ before, after = "" }) =>
+      before !== undefined && placeholderPattern.test(after) && !placeholderPattern.test(before),
+  );
+}
+
+/**
+ * Whether a public search that finds the record now might miss it, or its image, afterwards.
+ * A respelled name is still found by its
+ * former spelling, but only a role's first respelling passes: a letter each night would add up to another name.
+ */
+export async function mayConceal(
+  context: ReadContext,
+  rules: Rules,
+  { record }: StoredRecord,
+  history: readonly HistoryStep[],
+  differences: readonly FeedDifference[],
+): Promise<boolean> {
+  const grants = rules.visibility.public;
+  if (mayPublishImages(rules) && masksValue(differences)) return true;
+  const searchedFields = await readSearchedFields(context, rules.register);
+  const former = findHiddenValues(rules, record, history, grants);
+  const respelledRoles = listMentions(record, history).flatMap(({ role, hashes }) =>
+    hashes.some((hash) => feedStepKindOf(former.get(hash) ?? "") === "correction") ? role : [],
+  );
+  return differences.some(({ part, name = part, before, after = "" }) => {
+    if (part === "reference") return hasCounterSteps(rules) && isGranted(grants, "links");
+    if (part === "field") {
+      if (!isGranted(grants, "field", name)) return false;
+      if (kindFields.includes(name) || name === dayField) return true;
+      if (!searchedFields.includes(name)) return false;
+    } else if ((part !== "entry" && part !== "holder") || !isGranted(grants, "names")) return false;
+    if (before === undefined) return false;
+    // Former spellings are searched only for those who see the history.
+    const mayRespell = name !== parcelRole && isGranted(grants, "step") && !respelledRoles.includes(name);
+    return !(mayRespell && isRespelling(before, after));
+  });
+}

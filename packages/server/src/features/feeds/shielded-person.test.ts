@@ -1,0 +1,71 @@
+// A person's fed, removed and imported instruments are shielded together, and the feed does not bring the name back.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createCounterClient, createRegisterClient } from "@attestry/core/client";
+import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
+
+const register = "instruments";
+
+test("shielding a person in a followed register", async (t) => {
+  const { server, registrarToken, registrar, staff, anybody, setUp, deliver } = await startFeedOffice(t);
+  const clerk = createCounterClient(register, { url: server.url, token: registrarToken });
+  const visitor = createCounterClient(register, { url: server.url });
+  const administrator = createRegisterClient({ url: server.url, token: server.token });
+  const names = ["ESPARZA,MONA A"];
+  const kept = [{ number: "101" }, { number: "102", grantor: "ESPARZA,MONA" }, { number: "104", grantor: "OAK,BEN" }];
+  const all = [...kept, { number: "103" }];
+  async function acceptAlarms(): Promise<void> {
+    for (const { id } of await registrar.listAlarms(register, { state: "open" }))
+      await registrar.decide(register, id, "accepted", "The office confirms it");
+  }
+  await setUp(register, browardMapping);
+  await deliver(register, browardExport(all));
+  await deliver(register, browardExport(kept));
+  await acceptAlarms();
+  const others = [
+    { number: "102", names: ["ESPARZA,MONA"] },
+    { number: "103", names },
+  ];
+  const shield = () => clerk.shield("101", { version: 1, names, others });
+  const listAllowed = async () =>
+    Object.fromEntries(
+      (await clerk.findUnshielded(names)).instruments.map(({ number, canBeShielded }) => [number, canBeShielded]),
+    );
+
+  await t.test("under the rules of 0.5.0, a removed record is refused with the cure, and nothing changes", async () => {
+    const rules = JSON.parse((await staff.rules(register)).text);
+    rules.steps.shield.from = ["recorded"];
+    await administrator.proposeRules(register, JSON.stringify(rules));
+    assert.deepEqual(await listAllowed(), { 101: true, 102: true, 103: false });
+    await assert.rejects(shield(), /103, since it is removed.*save the feed's set-up again/);
+    assert.equal((await staff.record(register, "101")).version, 1);
+  });
+
+  await t.test("once the set-up is saved again, all are shielded, also when the removed one comes back", async () => {
+    await setUp(register, browardMapping);
+    await shield();
+    assert.deepEqual(countsOf(await deliver(register, browardExport(kept))), { unchanged: 3 });
+    await deliver(register, browardExport(all));
+    await acceptAlarms();
+    assert.equal((await anybody.record(register, "103")).state, "recorded");
+    assert.deepEqual(await anybody.search(register, "Esparza"), []);
+    for (const number of ["101", "102", "103"]) {
+      assert.doesNotMatch(JSON.stringify(await anybody.record(register, number)), /ESPARZA/);
+      await assert.rejects(visitor.paper(number, "certified-copy"), { code: "POLICY_FORBIDDEN" });
+    }
+  });
+
+  await t.test("the list is longer than a search's page", async () => {
+    const entries = [{ kind: "grantor", name: "QUILL, UNA" }];
+    const records = Array.from({ length: 120 }, (_, index) => ({
+      number: `B-${index}`,
+      holders: [],
+      entries,
+      fields: { kind: "deed" },
+    }));
+    await staff.importRecords(register, { records });
+    const { instruments, isComplete } = await clerk.findUnshielded(["Una Quill"]);
+    assert.equal(instruments.length, records.length);
+    assert.equal(isComplete, true);
+  });
+});

@@ -1,0 +1,90 @@
+// What whoever can write an export must not achieve.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
+import { openCounter } from "../../../test-kit/registers/open-counter.ts";
+import { edit } from "../../../test-kit/tampering.ts";
+import { localPrincipal } from "../../access/roles.ts";
+import { findRecordedUnderName } from "../registers/alerts/name-alerts.ts";
+import { anonymousViewer } from "../registers/records/audience/viewer.ts";
+import { createRegisterTargets } from "./register/register-target.ts";
+
+test("no mark hides a lien, and no deleted row ends a review", async (t) => {
+  const { server, anybody, send, find, decideAll, listPublicImages, readPublicText } = await startRecorder(t);
+  const changes = [
+    { name: "OLDER, MONA" },
+    { name: "BIRCH, TOM" },
+    { name: "" },
+    { parcel: "10-20-B" },
+    { code: "DD214" },
+    { day: "1/5/1926" },
+    { refers: "1" },
+  ];
+  const marked: Rows = Object.fromEntries(changes.map((change, index) => [index + 1, { ...change, mark: "C" }]));
+  const numbers = Object.keys(marked);
+  await send(Object.fromEntries(numbers.map((number) => [number, {}])));
+  assert.deepEqual(await send(marked), { corrected: 1, alarming: 6 });
+  assert.deepEqual(await find("Mona Alder"), numbers);
+  assert.doesNotMatch(
+    JSON.stringify((await anybody.search(register, "Mona Alder")).find(({ number }) => number === "1")),
+    /ALDER/,
+  );
+  assert.match(await readPublicText(["1"]), /feed-correction/);
+  await decideAll("rejected");
+  assert.deepEqual(await listPublicImages(), numbers);
+  assert.deepEqual(await send({ ...marked, 1: { name: "OLDEN, MONA", mark: "C" } }), { rejected: 6, alarming: 1 });
+  for (const table of ["feed_details", "feed_alarms"]) edit(join(server.data, "access.db"), `DELETE FROM ${table}`);
+  assert.deepEqual(await listPublicImages(), numbers.slice(1));
+});
+
+test("a respelling into a protected name waits for a person", async (t) => {
+  const { clerk, send, find } = await startRecorder(t);
+  const judge = { name: "ELDER, MONA" };
+  await send({ 1: judge, 2: {} });
+  await clerk.shield("1", { version: 1, names: [judge.name] });
+  assert.deepEqual(await send({ 1: judge, 2: { ...judge, mark: "C" } }), { unchanged: 1, alarming: 1 });
+  assert.deepEqual(await find("Mona Alder"), ["2"]);
+});
+
+test("a mail that is sent after a respelling still reaches whoever follows the first spelling", async (t) => {
+  const feedsFolder = temporaryFolder(t);
+  const { feeds, registers, vault } = await openCounter(t, { feedsFolder });
+  const { context } = registers.keeper;
+  const mapping = { ...browardMapping, isFileOptional: true };
+  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping });
+  const nights = [
+    [],
+    [{ number: "2", grantor: "ALDER,MONA" }],
+    [{ number: "2", grantor: "OLDER,MONA", isCorrection: true }],
+  ];
+  for (const [night, documents] of nights.entries()) {
+    writeExport(
+      join(feedsFolder, "a", String(night)),
+      browardExport([{ number: "1" }, ...documents].map((row) => ({ ...row, image: "" }))),
+    );
+    await feeds.takeNow(register);
+  }
+  const application = (await context.reader.readApplication(register, 2)) ?? assert.fail();
+  assert.equal((await findRecordedUnderName(context, application, "Mona Alder"))?.name, "OLDER,MONA");
+
+  await t.test("and padding a night does not silence a followed name", async (t) => {
+    t.mock.method(context.followedNames, "findTargets", async (_: unknown, __: string, names: readonly string[]) =>
+      names.filter((name) => name === "FOLLOWED"),
+    );
+    const targets = createRegisterTargets(registers, vault);
+    t.after(targets.close);
+    const items = ["PADDING", "FOLLOWED"].map((name) => ({
+      record: { number: name, holders: [], entries: [{ kind: "grantor", name }], fields: { kind: "deed" } },
+      files: [],
+      isRemoved: false,
+      fingerprint: "1".repeat(64),
+    }));
+    await targets.open(register).add(items, "large-night");
+    const news = JSON.stringify(await registers.listNews(register, {}, "", anonymousViewer));
+    assert.match(news, /FOLLOWED/);
+    assert.doesNotMatch(news, /PADDING/);
+  });
+});

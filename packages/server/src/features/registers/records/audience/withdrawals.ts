@@ -1,0 +1,97 @@
+/**
+ * What an office has withdrawn in its own system, or may have, is withheld from the public (docs/format/feed.md). That is
+ * decided at each reading, so it needs no step, and also holds for what an earlier version has fed.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { AttestryError } from "@attestry/core";
+import { feedStepKindOf, feedStepNameOf, removedState } from "@attestry/core/internal/register";
+import { type Grants, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import type { ReadContext } from "../../store/state/register-context.ts";
+import { fieldsSetBy, readValueSetBy } from "../earlier-fields.ts";
+
+const entryStepName = feedStepNameOf("entry");
+
+/** Whether the register has, or once had, a feed. */
+export function wasEverFed({ ruleBook }: Pick<ReadContext, "ruleBook">, register: string): boolean {
+  const hasFeed = ({ rules }: { readonly rules: Rules }): boolean => entryStepName in rules.steps;
+  return hasFeed(ruleBook.current(register)) || ruleBook.history(register).some(hasFeed);
+}
+
+/** Whether the grants are those of staff: they show every field, and are not merely the public's. */
+export function seesWithdrawn({ visibility }: Rules, grants: Grants): boolean {
+  return isGranted(grants, "field") && !isDeepStrictEqual(grants, visibility.public);
+}
+
+/** Whether a person has accepted that the record has vanished from the office's own system. */
+export function isRemoved(context: ReadContext, { register, state }: RecordState): boolean {
+  return state === removedState && wasEverFed(context, register);
+}
+
+/** Whether these grants show only the number of the record, because it is removed. */
+export function isRemovedFrom(context: ReadContext, record: RecordState, grants: Grants): boolean {
+  return isRemoved(context, record) && !seesWithdrawn(context.ruleBook.current(record.register).rules, grants);
+}
+
+/** What is left of the grants on a removed record. The removal's own application is what tells its subscribers. */
+export function toNumberOnly(grants: Grants): Grants {
+  const removal = feedStepNameOf("removal");
+  return [
+    ...(["record", "state", "step"] as const).filter((part) => isGranted(grants, part)),
+    ...grants.filter((grant) => /^(state|step) /.test(grant)),
+    ...(isGranted(grants, "application", removal) ? [`application ${removal}`] : []),
+  ];
+}
+
+/** Whether the record's own alarm waits for a decision. A removed record stays removed meanwhile. @throws UNAVAILABLE_MISMATCH */
+export async function isUnderReview(context: ReadContext, record: RecordState): Promise<boolean> {
+  const { register, number } = record;
+  if (!wasEverFed(context, register) || isRemoved(context, record)) return false;
+  return (await context.feedFacts?.hasOpenAlarm(register, number)) === true;
+}
+
+/** The standing of a record under review. Earlier verifiers know only `incomplete`. */
+export const reviewStanding = { isUnderReview: true, incomplete: true } as const;
+
+/**
+ * Refuses a copy of a removed record, and gives one of a record under review only to staff.
+ * @throws POLICY_FORBIDDEN, UNAVAILABLE_MISMATCH
+ */
+export async function checkNotWithdrawn(context: ReadContext, record: RecordState, isStaff: boolean): Promise<void> {
+  const { number } = record;
+  if (isRemoved(context, record))
+    throw new AttestryError("POLICY_FORBIDDEN", `The office has removed ${number}, so it certifies no copy of it.`);
+  if (!isStaff && (await isUnderReview(context, record)))
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      `${number} is under review. Try again later, or ask the office for a copy.`,
+    );
+}
+
+/**
+ * Whether the record's image came with a kind that the feed only guessed, which may be a military discharge. That ends
+ * when a clerk sets the kind or releases the image, or when the mapping lists the code.
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function hasGuessedKind(context: ReadContext, record: RecordState): Promise<boolean> {
+  const { reader, ruleBook, feedFacts } = context;
+  const { register, number, fields } = record;
+  if (!fields.some(({ name }) => name === "counter-scan") || !wasEverFed(context, register)) return false;
+  const history = await reader.readSteps(register, number);
+  const step = history.findLast((candidate) =>
+    fieldsSetBy([candidate]).some(({ name }) => ["kind", "old-kind", "copy"].includes(name)),
+  )?.parsedStep;
+  if (step === undefined || feedStepKindOf(step.name) === undefined) return false;
+  const grounds = {
+    written: ruleBook.rulesOf(register, step.rules).steps[entryStepName]?.ground ?? "",
+    current: ruleBook.current(register).rules.steps[entryStepName]?.ground ?? "",
+  };
+  const read = (field: string) => readValueSetBy(context, record, history, field);
+  return (
+    (await feedFacts?.isKindGuessed(grounds, { kind: await read("kind"), "old-kind": await read("old-kind") })) === true
+  );
+}
+
+/** Whether the public gets no image, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
+export async function isImageWithdrawn(context: ReadContext, record: RecordState): Promise<boolean> {
+  return isRemoved(context, record) || (await isUnderReview(context, record)) || hasGuessedKind(context, record);
+}

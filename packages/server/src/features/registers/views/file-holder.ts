@@ -1,0 +1,31 @@
+/** What a register of proofs only tells whoever has one of its files: the step that names it, and what has ended it. */
+import { confirmsFiles, feedStepKindOf, publishableGrantsOf } from "@attestry/core/internal/register";
+import { type Grants, isGranted, type Rules } from "@attestry/core/register";
+import type { ReadContext } from "../store/state/register-context.ts";
+
+/** What the proof of a step and its standing need. It has no value and no name. */
+const proofGrants: Grants = ["record", "state", "step", "holders", "entries", "parcels", "links", "field names"];
+
+/** Whether the step's files are confirmed: a feed has brought them, or the step would be public. */
+export function confirmsFilesOf(rules: Rules, step: string): boolean {
+  // The step's name would tell of the adoption.
+  if (feedStepKindOf(step) === "adoption") return false;
+  return (
+    confirmsFiles(rules) && (feedStepKindOf(step) !== undefined || isGranted(publishableGrantsOf(rules), "step", step))
+  );
+}
+
+/**
+ * The context for the answer about one file. The register counts as published in it, so that whatever hides a single
+ * record from the public, such as a seal, hides it from a file's holder too.
+ */
+export function asFileHolder(context: ReadContext, register: string): ReadContext {
+  const { ruleBook } = context;
+  const file = ruleBook.current(register);
+  const visibility = { ...file.rules.visibility, public: [...publishableGrantsOf(file.rules), ...proofGrants] };
+  const openFile = { ...file, rules: { ...file.rules, visibility } };
+  return {
+    ...context,
+    ruleBook: { ...ruleBook, current: (name) => (name === register ? openFile : ruleBook.current(name)) },
+  };
+}
