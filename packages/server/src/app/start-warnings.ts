@@ -5,8 +5,8 @@
 
 import { findSoleHolderWarning } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
-import { findExposureWarning } from "../features/registers/ledger/ledger-consent.ts";
 import type { Registers } from "../features/registers/registers.ts";
+import { findExposureWarning } from "../features/registers/rules/ledger-consent.ts";
 import { findVolumeProblem } from "../features/vault/confirm-store.ts";
 import { confirmClockHint } from "../log/unconfirmed-time.ts";
 import { findSealProblem } from "./agency.ts";

@@ -1,4 +1,4 @@
-// A person's fed, removed and imported instruments are shielded together, and the feed does not bring the name back.
+// A person's fed and removed instruments are shielded together, and the feed does not bring the name back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCounterClient, createRegisterClient } from "@attestry/core/client";
@@ -41,17 +41,17 @@ test("shielding a person in a followed register", async (t) => {
     assert.equal((await staff.record(register, "101")).version, 1);
   });
 
-  await t.test("once the set-up is saved again, all are shielded, also when the removed one comes back", async () => {
+  await t.test("once the set-up is saved again, all are shielded, and no later export shows the name", async () => {
     await setUp(register, browardMapping);
     await shield();
     assert.deepEqual(countsOf(await deliver(register, browardExport(kept))), { unchanged: 3 });
-    await deliver(register, browardExport(all));
-    await acceptAlarms();
-    assert.equal((await anybody.record(register, "103")).state, "recorded");
+    const night = await deliver(register, browardExport([...all, { number: "105" }]));
+    assert.deepEqual(countsOf(night), { added: 1, unchanged: 3, alarming: 1 });
+    await assert.rejects(acceptAlarms(), /erased or shielded, so the feed no longer changes it/);
     assert.deepEqual(await anybody.search(register, "Esparza"), []);
-    for (const number of ["101", "102", "103"]) {
+    for (const number of ["101", "102", "103", "105"]) {
       assert.doesNotMatch(JSON.stringify(await anybody.record(register, number)), /ESPARZA/);
-      await assert.rejects(visitor.paper(number, "certified-copy"), { code: "POLICY_FORBIDDEN" });
+      await assert.rejects(visitor.paper(number, "certified-copy"), { code: /^POLICY_/ });
     }
   });
 

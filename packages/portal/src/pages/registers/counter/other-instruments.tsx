@@ -141,7 +141,9 @@ export function OtherInstruments(props: OtherInstrumentsProps): VNode | null {
         <OtherInstrument key={instrument.number} {...props} instrument={instrument} />
       ))}
       <TextField id="other-name" label={words.otherName} value={others.typedName} onInput={others.setTypedName} />
-      <Button label={words.search} onClick={others.search} />
+      <p>
+        <Button label={words.search} onClick={others.search} />
+      </p>
     </section>
   );
 }
@@ -159,7 +161,7 @@ function OtherInstrument({
     `${profileLabelOf(profile, field === undefined ? "entries" : "fields", field ?? role, language)}: ${text}`;
   const facts = [
     kind && choiceLabel(profile, "kind", kind, language),
-    recorded && formatIsoDate(recorded, language),
+    recorded && formatIsoDate(recorded.slice(0, 10), language),
     state === removedState && words.others.removed,
     state === "rejected" && words.others.rejected,
   ];

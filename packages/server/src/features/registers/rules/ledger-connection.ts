@@ -6,9 +6,9 @@ import { backOff, pause } from "@attestry/core/retry";
 import type { Logger } from "pino";
 import type { RegisterHost } from "../../../notary/anchoring/ledger-config.ts";
 import { reevaluatePending } from "../applications/advance-application.ts";
-import { awaitsLedgerConsent, hasApprovers } from "../ledger/ledger-consent.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { catchUpWithLedger } from "./ledger-catch-up.ts";
+import { awaitsLedgerConsent, hasApprovers } from "./ledger-consent.ts";
 import { proposeRenewal, proposeRules } from "./rule-proposals.ts";
 
 export interface LedgerConnectionDeps {

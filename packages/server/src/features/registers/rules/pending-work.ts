@@ -4,8 +4,8 @@
  * it names, so starting with another origin or ledger would invalidate all pending work.
  */
 import { AttestryError } from "@attestry/core";
-import { awaitsLedgerConsent } from "../ledger/ledger-consent.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { awaitsLedgerConsent } from "./ledger-consent.ts";
 import { listProposals } from "./rule-proposals.ts";
 
 export interface StartSettings {

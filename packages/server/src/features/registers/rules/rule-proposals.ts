@@ -23,10 +23,10 @@ import {
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { reevaluatePending } from "../applications/advance-application.ts";
 import { signersOf } from "../applications/approvals.ts";
-import { checkLedgerApprovers, missingWithLedgerConsent } from "../ledger/ledger-consent.ts";
 import type { StoredApproval, StoredProposal } from "../store/register-store.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import type { RuleFile } from "../store/state/rule-book.ts";
+import { checkLedgerApprovers, missingWithLedgerConsent } from "./ledger-consent.ts";
 
 /** Maximum pending proposals per register. */
 const maxProposals = 16;
