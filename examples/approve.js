@@ -4,7 +4,8 @@ import { approveStep, loadKey, readApplication } from "attestry";
 const [number, keyPath] = process.argv.slice(2);
 const key = await loadKey(keyPath);
 const application = await readApplication("land", Number(number), { key });
-for (const change of application.changes) console.log(change);
+// These, and the application's name and record, come from the bytes that approveStep signs.
+for (const line of [...application.changes, ...application.details]) console.log(line);
 
 if (application.name === "charge") {
   const { state } = await approveStep(application, { key });

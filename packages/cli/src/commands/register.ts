@@ -1,5 +1,6 @@
 /** `attestry register`: registers, whose changes must follow a rule file. */
 
+import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type Command, Option } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -27,6 +28,7 @@ import {
   addSignerOptions,
   createRoleClient,
 } from "../register/register-client.ts";
+import { addReviewOptions, createReview } from "../register/review.ts";
 import { addRules } from "../register/rules-command.ts";
 import { addSteps } from "../register/steps-command.ts";
 import { addWorkCommands, sendAnswer } from "../register/work-commands.ts";
@@ -68,7 +70,8 @@ export function configure(command: Command): void {
     "attestry register show land 4711": "shows its holders, entries and history",
     "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --instrument deed.pdf":
       "applies for a transfer and signs with your key",
-    "attestry register approve land 17 --key buyer.pem": "signs an application",
+    "attestry register approve land 17 --key buyer.pem --dry-run":
+      "shows an application, and the command that signs it",
     "attestry register extract land 4711 --out title.pdf": "writes title.pdf and title.pdf.proof",
   });
   addImport(command);
@@ -249,9 +252,9 @@ function addApplications(command: Command): void {
     "What each step may change, and who must approve: attestry register steps <register>\n",
   );
   applyCommand.option("--answer <text>", answerDescription);
-  addSignerOptions(applyCommand);
+  addReviewOptions(addSignerOptions(applyCommand));
   setAction<ApplyOptions & Options>(applyCommand, ({ output }, options, register, number, step) =>
-    runApply([register as string, number as string, step as string], options, output),
+    runApply([register as string, number as string, step as string], options, createReview(applyCommand, output)),
   );
 
   const approveCommand = addRegisterOptions(command.command("approve")).argument("<application>", "its number");
@@ -260,11 +263,14 @@ function addApplications(command: Command): void {
   approveCommand.option("--token-file <file>", "a registrar's token, to see every name and value before you sign");
   approveCommand.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
   approveCommand.option("--answer <text>", answerDescription);
-  approveCommand.addOption(new Option("--dry-run", "only show it; sign nothing").conflicts("all"));
+  addReviewOptions(approveCommand);
   approveCommand.addOption(
     new Option("--all", "also the applications that were lodged with it to identify the same person").conflicts("lift"),
   );
-  addExamplesHelp(approveCommand, { "attestry register approve land 18 --key buyer.pem": "signs application 18" });
+  addExamplesHelp(approveCommand, {
+    "attestry register approve land 18 --key buyer.pem --dry-run":
+      "shows application 18, and the command that signs it",
+  });
   setAction<ApproveCommandOptions & { readonly all?: boolean }>(
     approveCommand,
     ({ output }, options, register, application) =>
@@ -272,7 +278,7 @@ function addApplications(command: Command): void {
         register as string,
         parseApplicationNumber(application),
         options,
-        output,
+        createReview(approveCommand, output),
       ),
   );
 }
@@ -284,14 +290,24 @@ function addRefuse(command: Command): void {
     "Refuses an application: as a registrar, or with your --key if your approval is required. Only the parties and the officers see the reason.",
   );
   refuseCommand.requiredOption("--reason <text>", "for the parties");
+  addReviewOptions(refuseCommand);
   addExamplesHelp(refuseCommand, {
     'attestry register refuse land 18 --reason "the deed is not signed"': "ends the application",
   });
-  setAction<Options>(refuseCommand, async ({ output }, options, register, application) => {
-    checkText("--reason", options.reason);
-    const number = parseApplicationNumber(application);
-    if (options.key !== undefined) return sendAnswer("refusal", register as string, number, options, output);
-    printApplication(await createRoleClient(options).refuse(register as string, number, options.reason), output);
-    return 0;
-  });
+  setAction<Options & { readonly dryRun?: boolean; readonly expect?: string }>(
+    refuseCommand,
+    async ({ output }, options, register, application) => {
+      checkText("--reason", options.reason);
+      const number = parseApplicationNumber(application);
+      if (options.key !== undefined)
+        return sendAnswer("refusal", register as string, number, options, createReview(refuseCommand, output));
+      if (options.dryRun === true || options.expect !== undefined)
+        throw new AttestryError(
+          "USAGE",
+          "--dry-run and --expect need --key, since a registrar's refusal is not signed.",
+        );
+      printApplication(await createRoleClient(options).refuse(register as string, number, options.reason), output);
+      return 0;
+    },
+  );
 }

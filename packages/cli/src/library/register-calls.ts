@@ -1,13 +1,14 @@
 /** The library's calls for registers. */
-import { AttestryError, decodeBase64Url } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
-import { parseStep, partyOf } from "@attestry/core/register";
-import { submitApplication } from "../register/apply.ts";
+import { checkApplication, describeStep, stepOf } from "@attestry/core/internal/signing";
+import { partyOf } from "@attestry/core/register";
+import { prepareApplication, submitApplication } from "../register/apply.ts";
 import { checkNotWithheld, signAndApprove } from "../register/approve.ts";
 import { describeApplication } from "../register/describe-application.ts";
-import { formatApplication } from "../register/format-application.ts";
 import { fetchZoneFor } from "../register/parse-until.ts";
 import { signPass } from "../register/party-session.ts";
+import { warnOfNewAddress } from "../register/pass-address.ts";
 import { optionalTokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
@@ -26,12 +27,12 @@ export async function readRecord(register: string, record: string, options: Read
 export async function readApplication(register: string, number: number, options: ReadOptions): Promise<Application> {
   const applicationNumber = parseWholeNumber(String(number), "The application's number", 0, Number.MAX_SAFE_INTEGER);
   checkOptions(options, readOptionKinds);
-  const { application, description } = await describeApplication(
+  const { application, shown } = await describeApplication(
     await connect(register, options),
     register,
     applicationNumber,
   );
-  return { ...application, register, changes: description.changes };
+  return { ...application, register, changes: shown.changes, details: shown.details, notes: shown.notes };
 }
 
 export async function applyForStep(
@@ -74,14 +75,16 @@ export async function applyForStep(
     set: Object.entries(set).map(([field, value]) => formatPair("set", field, value)),
     holds: Object.entries(holds).map(([number, holder]) => formatPair("holds", number, formatParty(holder, "holds"))),
   });
-  const { state, description } = await submitApplication(
+  const client = await connect(register, options);
+  const prepared = await prepareApplication(
     target,
-    await connect(register, options),
+    client,
     { ...change, timeZone: await fetchZoneFor(options.until, { url: chooseServer(options) }) },
     async () => key,
   );
-  const { changes } = description ?? formatApplication(parseStep(decodeBase64Url(state.step)).change);
-  return { ...state, register, changes };
+  const { state, description } = await submitApplication(client, prepared, change);
+  const { changes, details } = describeStep(stepOf(state).step, prepared.values);
+  return { ...state, register, changes, details, notes: description?.notes ?? [] };
 }
 
 export async function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
@@ -92,9 +95,11 @@ export async function approveStep(application: Application, options: ApproveOpti
   // An application that was refused on submission loses its number, which another application may have by now.
   if (application.state === "refused") return application;
   checkNotWithheld(application);
-  const { register, changes } = application;
-  const state = await signAndApprove(await connect(register, options), register, application, key, options);
-  return { ...state, register, changes };
+  const { register, changes, details = [], notes = [] } = application;
+  // The caller may have stored or edited it since it was read, so a copy is parsed and checked anew.
+  const checked = checkApplication({ ...application }, register, application.application);
+  const state = await signAndApprove(await connect(register, options), checked, key, options);
+  return { ...state, register, changes, details, notes };
 }
 
 /** Checks the notary against its pinned keys, and returns a client. With `options.key`, it sends a signed pass. */
@@ -104,6 +109,7 @@ async function connect(register: string, options: ReadOptions): Promise<Register
   const url = chooseServer(options);
   const data = dataFolder(options.data);
   const { origin } = (await contactNotary(url, data)).status;
+  if (key !== undefined) await warnOfNewAddress(data, url, origin, (warning) => process.emitWarning(warning));
   const { token } = options;
   const tokenOptions =
     token === undefined

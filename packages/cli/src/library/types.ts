@@ -346,8 +346,14 @@ export interface Application extends ApplicationState {
   readonly state: "received" | "waiting" | "registered" | "refused";
   /** Why the application waits or was refused, as a readable sentence. */
   readonly message: string;
-  /** What the step changes, a line for each change. */
+  /** The step's name in the rules, such as `transfer`. It is checked against the signed bytes. */
+  readonly name: string;
+  /** What the step changes, a line for each change, from the signed bytes alone. */
   readonly changes: readonly string[];
+  /** The rest of what is signed: documents, applicant, version, rules, arrival and ledger. */
+  readonly details?: readonly string[];
+  /** What only the notary says, such as a present holder's name. It is not signed. */
+  readonly notes?: readonly string[];
 }
 
 /** One row that a statement of the application adds, changes or removes. */

@@ -3,13 +3,14 @@
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
 import { impliedEntryOf } from "@attestry/core/internal/register";
+import { describeStep, stepOf } from "@attestry/core/internal/signing";
 import {
   encodeStep,
+  type Hash,
+  hashOfValue,
   isPublicRegister,
   matchesRequest,
   notifiedRecord,
-  parseRules,
-  parseStep,
   partyOf,
   type Rules,
   type Step,
@@ -19,18 +20,19 @@ import {
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
+import { sanitize } from "../terminal/output.ts";
 import { signAndApprove, withAnswerHint } from "./approve.ts";
 import { buildChange, type ChangeOptions, type CurrentRecord } from "./build-change.ts";
 import { withDeclarantEntitled } from "./declarant.ts";
-import { describeRemarks, findBarredOffices, findRecord, isFullRecord } from "./describe-application.ts";
+import { describeRemarks, fetchRules, findBarredOffices, findRecord, isFullRecord } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
 import { type ApplicationDescription, formatApplication } from "./format-application.ts";
 import { fetchZoneFor } from "./parse-until.ts";
 import { connectApplicant, type SigningOptions } from "./party-session.ts";
-import { printApplication, printWarnings } from "./print-application.ts";
+import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
 import { findProfile } from "./profile-commands.ts";
+import { combineHashes, type Review } from "./review.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -42,14 +44,24 @@ export interface ApplyOptions extends SigningOptions, ChangeOptions {
 
 type ApplicationTarget = readonly [register: string, number: string, step: string];
 
-export async function runApply(target: ApplicationTarget, options: ApplyOptions, output: Output): Promise<ExitCode> {
+export async function runApply(target: ApplicationTarget, options: ApplyOptions, review: Review): Promise<ExitCode> {
+  const { output } = review;
   const [register, number, name] = target;
   const { client, getSigner } = await connectApplicant(register, options, output);
   const documents = options.store === true ? readDocuments(options.instrument ?? []) : [];
   const timeZone = await fetchZoneFor(options.until, notaryClientOptions(options.server));
   // Without --key, the data folder's key signs. That key is the office's, so it must not get a parent's rights.
   const requestOptions = { ...options, timeZone, entitlesApplicant: options.key !== undefined };
-  const { state, description } = await submitApplication(target, client, requestOptions, getSigner);
+  const prepared = await prepareApplication(target, client, requestOptions, getSigner);
+  const { request, values, record } = prepared;
+  const { notes } = formatApplication(request.draft.change, values, record);
+  const show = (step: Step): void => review.show({ action: "apply for", ...describeStep(step, values), notes });
+  review.bind(hashWithoutSalts(request.draft, values));
+  if (review.isDryRun) {
+    show(request.draft);
+    return review.finish();
+  }
+  const { state, description } = await submitApplication(client, prepared, options, show);
   if (description !== undefined) {
     const exitCode = printApplication(state, output, description);
     if (state.state === "refused") return exitCode;
@@ -73,21 +85,35 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
   return 1;
 }
 
+/** Each run salts its values anew, so `--expect` binds the values themselves. */
+function hashWithoutSalts(draft: Step, values: readonly RegisterValue[]): Hash {
+  const unsalted = new Map<unknown, string[]>(
+    values.map(({ salt, field, value }) => [hashOfValue(decodeBase64Url(salt), field, value), [field, value]]),
+  );
+  return combineHashes([JSON.stringify(draft, (_name, member: unknown) => unsalted.get(member) ?? member)]);
+}
+
+interface PreparedApplication {
+  readonly request: StepRequest;
+  readonly values: readonly RegisterValue[];
+  readonly record: CurrentRecord;
+  readonly signer: Signer;
+}
+
 /**
- * Applies for a step, checks that the notary returned what was asked for, and signs it. The result has no `description`
- * if the notary refused the application at once; its number is then reused for the next application.
+ * Drafts a step, and lodges nothing.
  * @param loadSigner called once the options have been checked
  */
-export async function submitApplication(
+export async function prepareApplication(
   [register, number, name]: ApplicationTarget,
   client: RegisterClient,
   options: ChangeOptions &
-    Pick<ApplyOptions, "instrument" | "store" | "assign" | "notified" | "answer"> & {
+    Pick<ApplyOptions, "instrument" | "notified"> & {
       readonly entitlesApplicant?: boolean;
     },
   loadSigner: () => Promise<Signer>,
-): Promise<{ readonly state: ApplicationState; readonly description?: ApplicationDescription }> {
-  const rules = parseRules((await client.rules(register)).text);
+): Promise<PreparedApplication> {
+  const rules = await fetchRules(client, register);
   const rule = rules.steps[name];
   if (rule === undefined)
     throw new AttestryError(
@@ -136,16 +162,39 @@ export async function submitApplication(
     record: isFullRecord(record) ? recordStateOf(record) : undefined,
     others: otherRecords.map(recordStateOf),
   };
+  return { request: { ...registerState, draft }, values, record, signer };
+}
+
+/**
+ * Applies for a step, checks that the notary returned what was asked for, and signs it. The result has no `description`
+ * if the notary refused the application at once; its number is then reused for the next application.
+ * @param show gets the lodged step before it is signed
+ */
+export async function submitApplication(
+  client: RegisterClient,
+  { request, values, record, signer }: PreparedApplication,
+  options: Pick<ApplyOptions, "store" | "assign" | "answer">,
+  show?: (step: Step) => void,
+): Promise<{ readonly state: ApplicationState; readonly description?: ApplicationDescription }> {
+  const { rules, draft } = request;
+  const { register, instruments } = draft;
   const profile = await findProfile(client, register);
-  const application = await submitDraft(client, { ...registerState, draft }, values, options.assign);
+  const application = await submitDraft(client, request, values, options.assign);
   if (application.state === "refused") return { state: application };
-  const step = parseStep(decodeBase64Url(application.step));
-  const description = formatApplication(step.change, values, record, rule.needs, findBarredOffices(rules, step));
-  const state = await signAndApprove(client, register, application, signer, { answer: options.answer })
-    .catch(withAnswerHint(register))
+  const { step, hash } = stepOf(application);
+  const description = formatApplication(
+    step.change,
+    values,
+    record,
+    rules.steps[step.name]?.needs,
+    findBarredOffices(rules, step),
+  );
+  show?.(step);
+  const state = await signAndApprove(client, application, signer, { answer: options.answer })
+    .catch(withAnswerHint(application))
     .catch((error: unknown) => {
       throw withResumeHint(error, application.application, [
-        `attestry register approve ${register} ${application.application} --key KEY.pem`,
+        `${formatApproveCommand(application)} --key KEY.pem --expect ${hash}`,
         ...(options.store === true && instruments.length > 0
           ? [formatAddDocumentsCommand(register, application.application)]
           : []),
@@ -190,10 +239,7 @@ export async function submitDraft(
   assign = false,
 ): Promise<ApplicationState> {
   const application = await client.apply(request.draft.register, encodeStep(request.draft), values, { assign });
-  if (
-    application.state === "refused" ||
-    matchesRequest(parseStep(decodeBase64Url(application.step)), request, application.buildsOn)
-  )
+  if (application.state === "refused" || matchesRequest(stepOf(application).step, request, application.buildsOn))
     return application;
   throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
 }

@@ -1,64 +1,51 @@
 /** Approvals from the command line: each party signs exactly the step that it is shown. */
 
-import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
+import { AttestryError, isAttestryError, type Signer } from "@attestry/core";
 import type { ApplicationState, RegisterClient } from "@attestry/core/client";
+import { checkAgreement, quoteTerm, stepOf } from "@attestry/core/internal/signing";
 import { signApproval } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
 import { type DescribedApplication, describeApplication } from "./describe-application.ts";
-import { describeNameAccess, describeRequest } from "./format-application.ts";
 import { connectParty, type SigningOptions } from "./party-session.ts";
-import { printApplication, printWarnings } from "./print-application.ts";
+import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
+import type { Review } from "./review.ts";
 
 export interface ApproveCommandOptions extends SigningOptions {
   readonly lift?: readonly string[];
   readonly answer?: string;
-  readonly dryRun?: boolean;
 }
 
 export async function approveApplication(
   register: string,
   number: number,
   options: ApproveCommandOptions,
-  output: Output,
+  review: Review,
 ): Promise<ExitCode> {
+  const { output } = review;
   // With the key's pass the notary also shows the names, and the warnings that concern its holder.
   const { signer, client } = await connectParty(options, output);
-  const describedApplication = await describeApplication(client, register, number);
-  printApproval(describedApplication, output, options.dryRun);
-  if (options.dryRun)
-    return printApplication(describedApplication.application, output, describedApplication.description);
-  return printApplication(
-    await signAndApprove(client, register, describedApplication.application, signer, options).catch(
-      withAnswerHint(register),
-    ),
-    output,
-    describedApplication.description,
-  );
+  const described = await describeApplication(client, register, number);
+  const { application, description } = described;
+  checkNotWithheld(application);
+  review.bind(stepOf(application).hash);
+  showApproval(described, review, options.lift);
+  const state = review.isDryRun
+    ? application
+    : await signAndApprove(client, application, signer, options).catch(withAnswerHint(application));
+  const exitCode = printApplication(state, output, description);
+  review.printCommand();
+  return exitCode;
 }
 
-/** Prints what is about to be approved. @throws as `checkNotWithheld` */
-export function printApproval(
-  { application, step, description, identifyingFields }: DescribedApplication,
-  output: Output,
-  isDryRun = false,
+/** Shows what is about to be approved, whatever state the notary reports. @param lift is signed with the step */
+export function showApproval(
+  { application, shown }: DescribedApplication,
+  review: Review,
+  lift: readonly string[] = [],
 ): void {
-  checkNotWithheld(application);
-  const { application: number, state, warnings = [], requests = [] } = application;
-  if (state !== "received" && state !== "waiting") return;
-  output.line(
-    `You ${isDryRun ? "would " : ""}approve application ${number}: ${sanitize(`${step.name} of ${step.register} ${step.record}`)}`,
-  );
-  if (identifyingFields.length > 0) output.line(`  ${sanitize(identifyingFields.join("; "))}`);
-  // For an identification, the IDENTITY warning already explains the key that has no name.
-  const unexplainedChanges = warnings.some(({ code }) => code === "IDENTITY") ? [] : description.changes;
-  for (const line of [
-    ...description.changes,
-    ...describeNameAccess(application, unexplainedChanges),
-    ...requests.map(describeRequest),
-  ])
-    output.line(`  ${sanitize(line)}`);
-  printWarnings(application, output);
+  const details = [...shown.details, ...lift.map((id) => `your approval overrides entry ${quoteTerm(id)}`)];
+  review.show({ ...shown, action: `approve application ${application.application}`, details });
+  printWarnings(application, review.output);
 }
 
 /** @throws POLICY_FORBIDDEN if the notary has sent only a placeholder for the step */
@@ -70,20 +57,30 @@ export function checkNotWithheld({ application, withheld }: ApplicationState): v
 
 export async function signAndApprove(
   client: RegisterClient,
-  register: string,
-  { application, step }: ApplicationState,
+  application: ApplicationState,
   signer: Signer,
   { lift, answer }: { readonly lift?: readonly string[] | undefined; readonly answer?: string | undefined } = {},
 ): Promise<ApplicationState> {
-  const hash = encodeHex(sha256(decodeBase64Url(step)));
-  return client.approve(register, application, await signApproval(hash, signer, lift), answer);
+  const { step, hash } = stepOf(application);
+  const approval = await signApproval(hash, signer, lift);
+  return checkSameStep(application, await client.approve(step.register, step.at.number, approval, answer));
+}
+
+/** Returns the answer to a signature. @throws VERIFY_DIGEST if it reports on another step than the signed one */
+export function checkSameStep(signed: ApplicationState, answer: ApplicationState): ApplicationState {
+  checkAgreement(`your signature on application ${signed.application}`, {
+    record: answer.record === signed.record,
+    name: answer.name === signed.name,
+    step: signed.withheld === true || answer.withheld === true || stepOf(answer).hash === stepOf(signed).hash,
+  });
+  return answer;
 }
 
 /** Adds the command that answers a question. */
-export function withAnswerHint(register: string): (error: unknown) => never {
+export function withAnswerHint(application: ApplicationState): (error: unknown) => never {
   return (error) => {
     if (!isAttestryError(error) || error.code !== "POLICY_QUESTION") throw error;
-    const command = `attestry register approve ${register} ${Number(error.data["application"])} --answer TEXT --key KEY.pem`;
+    const command = `${formatApproveCommand(application)} --answer TEXT --key KEY.pem --expect ${stepOf(application).hash}`;
     throw new AttestryError(error.code, `${error.message} Give it with: ${command}`, {
       data: error.data,
       cause: error,

@@ -72,7 +72,10 @@ for (const [where, args] of [
       ["1", "2", "3"],
     );
     const all = ["approve", "land", String(applications[0].application), "--all", "--key"];
-    assert.match(await text(...all, "senior.pem"), /entries of Old Savings Bank.*\n.*Check the person's identity/);
+    assert.match(
+      await text(...all, "senior.pem"),
+      /"Old Savings Bank".* only their entries move\n.*Check the person's identity/,
+    );
     await json(...all, "bank.pem");
     const [charged, other, owned] = [await show("1", 2), await show("2", 2), await show("3", 2)];
     const bank = owned.holders[0].party;
@@ -108,7 +111,10 @@ for (const [where, args] of [
     assert.match(early, /^You would approve.*shown once another official.*still to approve: Old Savings Bank/s);
     assert.doesNotMatch(early, /Ana Moreau/);
     await approve(sale, "officer", "senior");
-    assert.match(await text("approve", "land", number, "--key", "bank.pem"), /from Ana Moreau .* to Carl Ruiz /);
+    assert.match(
+      await text("approve", "land", number, "--key", "bank.pem"),
+      /to "Carl Ruiz" .*is the holder "Ana Moreau"/s,
+    );
     const sold = await show("1", 3);
     assert.deepEqual([sold.holders[0].name, sold.entries], ["Carl Ruiz", []]);
     assert.match(

@@ -1,31 +1,26 @@
-/** Fetches an application or a record, and gathers what the command says about it. */
-import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterClient, RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { certificateKindsOf, type Profile } from "@attestry/core/internal/register";
-import {
-  describeVacancies,
-  findVacancies,
-  parseRules,
-  parseStep,
-  type Rules,
-  type Step,
-} from "@attestry/core/register";
+import { checkAgreement, describeStep, stepOf } from "@attestry/core/internal/signing";
+import { describeVacancies, findVacancies, parseRules, type Rules, type Step } from "@attestry/core/register";
 import type { CurrentRecord } from "./build-change.ts";
 import {
   type ApplicationDescription,
+  describeNameAccess,
   describeNextStep,
+  describeRequest,
   formatApplication,
   formatIdentifyingFields,
 } from "./format-application.ts";
 import { findProfile } from "./profile-commands.ts";
+import type { ReviewItem } from "./review.ts";
 
 export interface DescribedApplication {
   readonly application: ApplicationState;
   readonly step: Step;
   readonly description: ApplicationDescription;
-  /** The record's address, or the child's name, birth and parents, as far as the reader may see them. */
-  readonly identifyingFields: readonly string[];
+  /** What a signer is shown: the step, and apart from it the notary's notes. */
+  readonly shown: Required<Omit<ReviewItem, "action">>;
 }
 
 /** Fetches an application, with its step and a description of what the step changes. */
@@ -36,8 +31,8 @@ export async function describeApplication(
   knownRules?: Rules,
 ): Promise<DescribedApplication> {
   const application = await client.application(register, number);
-  const step = parseStep(decodeBase64Url(application.step));
-  const rules = knownRules ?? parseRules((await client.rules(register)).text);
+  const { step } = stepOf(application);
+  const rules = knownRules ?? (await fetchRules(client, register));
   const storedRecord = await findRecord(client, register, step.record);
   const { holders, entries } = storedRecord;
   const withName = <T extends { readonly party?: string | undefined }>(item: T): T => ({
@@ -52,14 +47,29 @@ export async function describeApplication(
     rules.steps[step.name]?.needs,
     findBarredOffices(rules, step),
   );
+  const fields = formatIdentifyingFields(application.facts ?? (isFullRecord(storedRecord) ? storedRecord.fields : []));
+  const { state, warnings = [], requests = [] } = application;
+  // For an identification, the IDENTITY warning already explains the key that has no name.
+  const isUnexplained = description.hasUnnamedParty && !warnings.some(({ code }) => code === "IDENTITY");
+  const notes = [
+    ...(fields.length > 0 ? [fields.join("; ")] : []),
+    ...description.notes,
+    ...(state === "received" || state === "waiting" ? describeNameAccess(application, isUnexplained) : []),
+    ...requests.map(describeRequest),
+  ];
   return {
     application,
     step,
     description: { ...description, ...describeRemarks(rules, await findProfile(client, register), step) },
-    identifyingFields: formatIdentifyingFields(
-      application.facts ?? (isFullRecord(storedRecord) ? storedRecord.fields : []),
-    ),
+    shown: { ...describeStep(step, application.values), notes },
   };
+}
+
+/** @throws VERIFY_DIGEST for the rules of another register */
+export async function fetchRules(client: RegisterClient, register: string): Promise<Rules> {
+  const rules = parseRules((await client.rules(register)).text);
+  checkAgreement(`the rules of ${register}`, { register: rules.register === register });
+  return rules;
 }
 
 /**

@@ -5,7 +5,7 @@ import { encodeBase64Url } from "@attestry/core";
 import { type Change, hashOfValue, nameFieldOf } from "@attestry/core/register";
 import { describeAwaitedApprovers, describeNameAccess, formatApplication } from "./format-application.ts";
 
-test("people are called by their names, and a name that does not match its hash is not shown", () => {
+test("missing approvers are described by their names and roles", () => {
   const [owner, buyer] = ["a".repeat(64), "b".repeat(64)];
   const field = nameFieldOf(buyer);
   const salt = new Uint8Array(16);
@@ -14,10 +14,13 @@ test("people are called by their names, and a name that does not match its hash 
     { verb: "set", field, digest: hashOfValue(salt, field, "B. Diaz") },
   ];
   const record = { holders: [{ party: owner, share: "1/1", name: "A. Moreau" }], entries: [] };
-  const lines = (value: string): readonly string[] =>
-    formatApplication(change, [{ salt: encodeBase64Url(salt), field, value }], record).changes;
-  assert.equal(lines("B. Diaz")[0], "moves 1/2 from A. Moreau (aaaaaaaaaaaaaaaa…) to B. Diaz (bbbbbbbbbbbbbbbb…)");
-  assert.deepEqual(lines("C. Other"), [`moves 1/2 from A. Moreau (aaaaaaaaaaaaaaaa…) to ${buyer}`, "sets the name"]);
+  assert.equal(
+    formatApplication(change, [{ salt: encodeBase64Url(salt), field, value: "B. Diaz" }]).describeMissing({
+      as: "taker",
+      party: buyer,
+    }),
+    "B. Diaz (bbbbbbbbbbbbbbbb…), who gains by it",
+  );
   assert.equal(
     formatApplication(change, [], record).describeMissing({ as: "losers", party: owner }).split("…), ")[1],
     "who loses by it",
@@ -41,7 +44,7 @@ test("people are called by their names, and a name that does not match its hash 
   assert.match(listed.join("\n"), /^awaits Kent Bank, who loses by it, but has no key yet: withdraw .*again$/);
 });
 
-test("a split says who gets each part, and a new order of charges says which comes first", () => {
+test("the notes say what the record has for the keys and entries of a change", () => {
   const [owner, bank] = ["a".repeat(64), "b".repeat(64)];
   const record = {
     holders: [{ party: owner, share: "1/1", name: "A. Moreau" }],
@@ -51,14 +54,15 @@ test("a split says who gets each part, and a new order of charges says which com
     { verb: "open", record: "1b", holders: [{ party: owner, share: [1, 1] }], parcels: [{ number: "P2", area: 260 }] },
     { verb: "set", ranks: ["2.0", "1.1"] },
   ];
-  assert.deepEqual(formatApplication(change, [], record).changes, [
-    "opens 1b; parcel P2 of 260 m²; A. Moreau (aaaaaaaaaaaaaaaa…) holds 1/1",
-    "changes the order of the charges to: the mortgage 2.0 of Kent Bank (bbbbbbbbbbbbbbbb…); entry 1.1",
+  assert.deepEqual(formatApplication(change, [], record).notes, [
+    "entry 2.0 is the mortgage of bbbbbbbbbbbbbbbb…",
+    'aaaaaaaaaaaaaaaa… is the holder "A. Moreau"',
+    `bbbbbbbbbbbbbbbb… is the mortgage's holder "Kent Bank"`,
   ]);
 });
 
 test("a note says why a party is shown only by its key, even to a reader who may see all names", () => {
-  const { changes } = formatApplication([{ verb: "add", kind: "entitled", party: "a".repeat(64) }]);
-  assert.match(describeNameAccess({ nameAccess: "all" }, changes).join(), /has no name to show you/);
-  assert.deepEqual(describeNameAccess({ nameAccess: "all" }, ["sets name: Ana"]), []);
+  const { hasUnnamedParty } = formatApplication([{ verb: "add", kind: "entitled", party: "a".repeat(64) }]);
+  assert.match(describeNameAccess({ nameAccess: "all" }, hasUnnamedParty).join(), /has no name to show you/);
+  assert.deepEqual(describeNameAccess({ nameAccess: "all" }, false), []);
 });

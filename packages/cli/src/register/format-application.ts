@@ -1,26 +1,15 @@
-/**
- * Describes an application for its signers. Parties appear with their keys, and with names if the reader may see them.
- */
-import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationRequest, ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
+import { quoteTerm, quoteText, readSignedValues } from "@attestry/core/internal/signing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
-import {
-  type Change,
-  hashOfValue,
-  isByName,
-  isNameField,
-  type Need,
-  nameFieldOf,
-  type RegisterParty,
-  type Rules,
-} from "@attestry/core/register";
-import { formatAmount } from "./format-money.ts";
+import { type Change, isByName, type Need, partiesIn, type RegisterParty, type Rules } from "@attestry/core/register";
 
 type MissingApproval = NonNullable<ApplicationState["missing"]>[number];
 
 export interface ApplicationDescription {
-  /** A line for each change. */
-  readonly changes: readonly string[];
+  /** What the record says of the parties and entries that the change names. */
+  readonly notes: readonly string[];
+  /** Whether the change names a party whose name is not shown. */
+  readonly hasUnnamedParty: boolean;
   /** The record's state once the step is registered, where that is not obvious. */
   readonly resultingState?: string;
   /** If nobody can give an approval that is needed from an office: why, and what to do. Otherwise empty. */
@@ -73,83 +62,44 @@ export function formatApplication(
   barredOffices: readonly string[] = [],
 ): ApplicationDescription {
   const { holders = [], entries = [] } = record ?? {};
-  const valuesByHash = new Map(
-    values.map(({ salt, field, value }) => [hashOfValue(decodeBase64Url(salt), field, value), value]),
-  );
-  const digestsByField = new Map(
-    change.flatMap((operation) =>
-      operation.verb === "set" && operation.field ? [[operation.field, operation.digest]] : [],
-    ),
-  );
+  const signed = readSignedValues(change, values);
   const roleOf = (party: RegisterParty): string => {
     if (holders.some((holder) => holder.party === party)) return "the holder ";
     const entry = entries.find((candidate) => candidate.party === party);
     return entry === undefined ? "" : `the ${entry.kind}'s holder `;
   };
-  const describeParty = (
-    party: RegisterParty,
-    knownName = valuesByHash.get(digestsByField.get(nameFieldOf(party)) ?? ""),
-  ): string => {
-    const name =
-      knownName ??
-      valuesByHash.get(party) ??
-      [...holders, ...entries].find((candidate) => candidate.party === party)?.name;
+  const recordedNameOf = (party: RegisterParty): string | undefined =>
+    [...holders, ...entries].find((candidate) => candidate.party === party)?.name;
+  const nameOf = (party: RegisterParty): string | undefined => signed.nameOf(party) ?? recordedNameOf(party);
+  const describeParty = (party: RegisterParty): string => {
+    const name = nameOf(party);
     return name === undefined ? `${roleOf(party)}${party}` : `${name} (${party.slice(0, 16)}…)`;
   };
-
-  function describeEntry(id: string): string {
-    const entry = entries.find((candidate) => candidate.id === id);
-    const holderSuffix = entry?.party === undefined ? "" : ` of ${describeParty(entry.party)}`;
-    return `${entry === undefined ? "entry" : `the ${entry.kind}`} ${id}${holderSuffix}`;
-  }
-
-  function describeChange(operation: Change): string {
-    switch (operation.verb) {
-      case "move":
-        if (
-          holders.length > 0 &&
-          !holders.some(({ party }) => party === operation.from.party) &&
-          entries.some(({ party }) => party === operation.from.party)
-        )
-          return `gives the entries of ${describeParty(operation.from.party)} to the key ${describeParty(operation.to.party)}`;
-        return `moves ${operation.share.join("/")} from ${describeParty(operation.from.party)} to ${describeParty(operation.to.party)}`;
-      case "add": {
-        if (operation.kind === "entitled" && operation.party !== undefined)
-          return `entitles ${describeParty(operation.party, valuesByHash.get(operation.digest ?? ""))} to certificates`;
-        const amount =
-          operation.amount === undefined ? "" : ` of ${formatAmount({ ...operation, amount: operation.amount })}`;
-        return `adds ${/^[aeiou]/.test(operation.kind) ? "an" : "a"} ${operation.kind}${amount}${operation.party ? ` for ${describeParty(operation.party, valuesByHash.get(operation.digest ?? ""))}` : ""}`;
-      }
-      case "end":
-        return `ends ${describeEntry(operation.entry)}`;
-      case "set": {
-        const text = valuesByHash.get(operation.digest ?? "");
-        if (operation.field === undefined)
-          return `changes the order of the charges to: ${(operation.ranks ?? []).map(describeEntry).join("; ")}`;
-        return `sets ${isNameField(operation.field) ? "the name" : operation.field}${text === undefined ? "" : `: ${text.slice(0, 200)}`}`;
-      }
-      case "open": {
-        const nameOf = (party: RegisterParty): string | undefined =>
-          valuesByHash.get(operation.fields?.find(({ name }) => name === nameFieldOf(party))?.digest ?? "");
-        return [
-          `opens ${operation.record ?? "the record"}`,
-          ...(operation.parcels ?? []).map(
-            ({ number, area }) => `parcel ${number}${area === undefined ? "" : ` of ${area} m²`}`,
-          ),
-          ...operation.holders.map(
-            ({ party, share }) => `${describeParty(party, nameOf(party))} holds ${share.join("/")}`,
-          ),
-        ].join("; ");
-      }
-      case "close":
-        return `closes ${operation.record ?? "the record"}`;
-      case "link":
-        return `links it: ${operation.kind}${operation.record === undefined ? "" : ` ${operation.record}`}`;
-    }
-  }
+  const entryIds = new Set(change.flatMap(entryIdsIn));
+  const namedEntries = entries.filter(({ id }) => entryIds.has(id));
+  const parties = [...new Set([...partiesIn(change), ...namedEntries.flatMap(({ party }) => party ?? [])])];
+  const isNamedByEntry = (party: RegisterParty): boolean =>
+    change.some((item) => item.verb === "add" && item.party === party && signed.find(item.digest)?.field === "name");
+  const noteOnParty = (party: RegisterParty): string[] => {
+    const name = recordedNameOf(party);
+    const words = `${roleOf(party)}${name === undefined ? "" : quoteText(name)}`.trim();
+    const movesOnlyEntries =
+      holders.length > 0 &&
+      !holders.some((holder) => holder.party === party) &&
+      change.some((item) => item.verb === "move" && item.from.party === party);
+    const remark = movesOnlyEntries ? ", who holds no share, so only their entries move" : "";
+    return words === "" ? [] : [`${party.slice(0, 16)}… is ${words}${remark}`];
+  };
 
   return {
-    changes: change.map(describeChange),
+    notes: [
+      ...namedEntries.map(
+        ({ id, kind, party }) =>
+          `entry ${id} is the ${quoteTerm(kind)}${party === undefined ? "" : ` of ${party.slice(0, 16)}…`}`,
+      ),
+      ...parties.flatMap(noteOnParty),
+    ],
+    hasUnnamedParty: parties.some((party) => nameOf(party) === undefined && !isNamedByEntry(party)),
     areAlternatives: ({ as: role }, otherApproval) =>
       otherApproval !== undefined &&
       role !== otherApproval.as &&
@@ -166,8 +116,14 @@ export function formatApplication(
   };
 }
 
+function entryIdsIn(change: Change): readonly string[] {
+  if (change.verb === "end") return [change.entry];
+  if (change.verb === "open") return change.entries ?? [];
+  return change.verb === "set" ? (change.ranks ?? []) : [];
+}
+
 const nameAccessNotices: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, string>> = {
-  all: "The register has no name to show you for a key that is printed in full. Ask the applicant whose it is.",
+  all: "The register has no name to show you for one of these keys. Ask the applicant whose it is.",
   affected: "You see only the names of those whose rights change.",
   "after-owner":
     "The record's other names are shown once an owner has approved, so that nobody learns them by applying.",
@@ -176,17 +132,13 @@ const nameAccessNotices: Readonly<Record<NonNullable<ApplicationState["nameAcces
   none: "The rules do not show you the names and values that the record has. To see them, add --token-file with a registrar's token, or ask a registrar to compare them.",
 };
 
-/**
- * Explains why some names are not shown to this reader. Empty if all names in the change are shown.
- * @param changes the lines that the reader is shown
- */
+/** Explains why some names are not shown to this reader. Empty if all names in the change are shown. */
 export function describeNameAccess(
   { nameAccess }: Pick<ApplicationState, "nameAccess">,
-  changes: readonly string[],
+  hasUnnamedParty: boolean,
 ): string[] {
   if (nameAccess === undefined) return ["Names are shown only to the application's parties."];
-  const hasBareKey = changes.some((line) => /\b[0-9a-f]{64}\b/.test(line));
-  return hasBareKey || nameAccess === "none" ? [nameAccessNotices[nameAccess]] : [];
+  return hasUnnamedParty || nameAccess === "none" ? [nameAccessNotices[nameAccess]] : [];
 }
 
 export function describeRequest({ text, askedAt, answeredAt }: ApplicationRequest): string {

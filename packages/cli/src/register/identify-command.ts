@@ -9,15 +9,15 @@ import {
   recordStateOf,
   withinRate,
 } from "@attestry/core/client";
+import { describeStep, stepOf } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
   isByName,
   isSameIdentification,
-  parseRules,
   partyOf,
-  type Rules,
-  type Step,
+  type StepRequest,
+  stepHash,
 } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -26,13 +26,15 @@ import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { hashInstruments, submitDraft } from "./apply.ts";
-import { printApproval, signAndApprove } from "./approve.ts";
-import { describeApplication } from "./describe-application.ts";
+import { checkNotWithheld, showApproval, signAndApprove } from "./approve.ts";
+import { type DescribedApplication, describeApplication, fetchRules } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { waitForIndex } from "./find-command.ts";
 import { parseParty } from "./parse-party.ts";
 import { connectParty, loadSigner, type ReadingOptions } from "./party-session.ts";
+import { formatApproveCommand } from "./print-application.ts";
 import { addRegisterOptions, createRoleClient } from "./register-client.ts";
+import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
 
 interface IdentifyOptions extends ReadingOptions {
   readonly to?: string;
@@ -41,7 +43,6 @@ interface IdentifyOptions extends ReadingOptions {
   readonly except?: readonly string[];
   readonly lost?: boolean;
   readonly store?: boolean;
-  readonly dryRun?: boolean;
 }
 
 export function addIdentify(command: Command): void {
@@ -57,21 +58,23 @@ export function addIdentify(command: Command): void {
   identifyCommand.option("--only <record...>", "just these records, also where the name is written differently");
   identifyCommand.option("--except <record...>", "leave out these records, which are a namesake's");
   identifyCommand.option("--lost", "the person has lost their key: replace it in all their records");
-  identifyCommand.option("--dry-run", "change nothing; list the records");
+  addReviewOptions(identifyCommand);
   addExamplesHelp(identifyCommand, {
     "attestry register identify land 'Old Savings Bank' --dry-run": "lists the bank's titles and liens",
-    "attestry register identify land 'Old Savings Bank' --to bank.pem --instrument charter.pdf --key officer.pem":
-      "applies for all of them",
-    "attestry register approve land 17 --all --key bank.pem": "the bank approves them, and so does a senior officer",
+    "attestry register identify land 'Old Savings Bank' --to bank.pem --instrument charter.pdf --key officer.pem --dry-run":
+      "shows the steps, and the command that applies for them",
+    "attestry register approve land 17 --all --key bank.pem --dry-run":
+      "the bank reads and then approves them, and so does a senior officer",
   });
   setAction<IdentifyOptions>(identifyCommand, ({ output }, options, register, name) =>
-    identify(register as string, name as string, options, output),
+    identify(register as string, name as string, options, createReview(identifyCommand, output)),
   );
 }
 
-async function identify(register: string, name: string, options: IdentifyOptions, output: Output): Promise<ExitCode> {
+async function identify(register: string, name: string, options: IdentifyOptions, review: Review): Promise<ExitCode> {
+  const { output } = review;
   const client = createRoleClient(options);
-  const rules = parseRules((await client.rules(register)).text);
+  const rules = await fetchRules(client, register);
   const needs = rules.steps[identifyingStep(rules, options.lost) ?? ""]?.needs.flat();
   if (needs === undefined)
     throw new AttestryError(
@@ -105,22 +108,35 @@ async function identify(register: string, name: string, options: IdentifyOptions
         : "Nobody of that name is without a key. If they have lost theirs, add --lost.",
     );
   const selectedPlans = plans.filter(({ left: skipReason }) => skipReason === undefined);
-  if (options.dryRun === true || selectedPlans.length === 0) {
-    output.printJson({ records: plans, applications: [] });
-    return selectedPlans.length === 0 ? 1 : 0;
+  const listing = { records: plans, applications: [] };
+  if (selectedPlans.length === 0) {
+    output.printJson(listing);
+    return 1;
   }
-  if (options.lost && new Set(selectedPlans.flatMap((plan) => plan.parties.map(({ party }) => party))).size > 1)
-    throw new AttestryError(
-      "USAGE",
-      "These records have different keys, so they may be namesakes'. Choose those of one key with --only.",
-    );
-  if (options.to === undefined || options.instrument === undefined)
-    throw new AttestryError("USAGE", "Give the person's key and proof of identity: --to KEY --instrument FILE.");
-  const applicantInfo = {
-    applicant: parseParty(options.to, "--to"),
-    instruments: await hashInstruments(options.instrument),
-  };
-  const documents = options.store === true ? readDocuments(options.instrument) : [];
+  const { to, instrument } = options;
+  const hasSeveralKeys =
+    options.lost && new Set(selectedPlans.flatMap((plan) => plan.parties.map(({ party }) => party))).size > 1;
+  if (hasSeveralKeys || to === undefined || instrument === undefined) {
+    const advice = hasSeveralKeys
+      ? "These records have different keys, so they may be namesakes'. Choose those of one key with --only."
+      : "Give the person's key and proof of identity: --to KEY --instrument FILE.";
+    if (!review.isDryRun) throw new AttestryError("USAGE", advice);
+    output.line(advice);
+    return review.finish(listing);
+  }
+  const applicantInfo = { applicant: parseParty(to, "--to"), instruments: await hashInstruments(instrument) };
+  const requests: StepRequest[] = [];
+  for (const plan of selectedPlans) {
+    const record = recordStateOf(await client.record(register, plan.record));
+    const recordParties = plan.parties.map(({ party }) => party);
+    requests.push({ rules, record, draft: draftIdentification(rules, record, recordParties, applicantInfo) });
+  }
+  review.bind(combineHashes(requests.map(({ draft }) => stepHash(draft))));
+  if (review.isDryRun) {
+    for (const { draft } of requests) review.show({ action: "apply for", ...describeStep(draft) });
+    return review.finish(listing);
+  }
+  const documents = options.store === true ? readDocuments(instrument) : [];
   const signer = await loadSigner(options, output);
   const signerParty = partyOf(signer.publicKey);
   if (
@@ -129,30 +145,30 @@ async function identify(register: string, name: string, options: IdentifyOptions
   )
     throw new AttestryError("USAGE", "An officer who has checked the identity signs first. Give that officer's --key.");
   const applications: ApplicationState[] = [];
-  for (const plan of selectedPlans) {
-    const record = recordStateOf(await client.record(register, plan.record));
-    const draft = draftIdentification(
-      rules,
-      record,
-      plan.parties.map(({ party }) => party),
-      applicantInfo,
-    );
-    const application = await submitDraft(client, { rules, record, draft }, []);
-    applications.push(
-      application.state === "refused" ? application : await signAndApprove(client, register, application, signer),
-    );
-  }
-  const firstApplication = applications.find(({ state }) => state !== "refused")?.application;
-  if (firstApplication !== undefined) await storeDocuments(client, register, firstApplication, documents);
+  for (const request of requests) applications.push(await lodgeAndSign(client, request, signer, review));
+  const firstApplication = applications.find(({ state }) => state !== "refused");
+  if (firstApplication !== undefined) await storeDocuments(client, register, firstApplication.application, documents);
   output.printJson({ records: plans, applications });
   const exitCode = printStates(applications, output);
   if (firstApplication !== undefined)
     output.line(
-      `The person, and each other officer, approves all with: attestry register approve ${sanitize(register)} ${firstApplication} --all --key KEY.pem`,
+      `The person, and each other officer, approves all with: ${formatApproveCommand(firstApplication)} --all --key KEY.pem --dry-run`,
     );
   if (hasMore === true || (rules.ledger !== undefined && selectedPlans.some(({ parties }) => parties.length > 1)))
     output.line("Some titles or charges are left. Run this command again once these are registered.");
   return exitCode;
+}
+
+async function lodgeAndSign(
+  client: RegisterClient,
+  request: StepRequest,
+  signer: Signer,
+  review: Review,
+): Promise<ApplicationState> {
+  const application = await submitDraft(client, request, []);
+  if (application.state === "refused") return application;
+  review.show({ action: "apply for", ...describeStep(stepOf(application).step) });
+  return signAndApprove(client, application, signer);
 }
 
 /** Selects a record's parties that match the person being identified. `left` is set to a reason to skip the record. */
@@ -182,11 +198,12 @@ export async function approveAll(
   register: string,
   number: number,
   options: ReadingOptions,
-  output: Output,
+  review: Review,
 ): Promise<ExitCode> {
+  const { output } = review;
   const { signer, client } = await connectParty(options, output);
-  const rules = parseRules((await client.rules(register)).text);
-  const { step: firstStep } = await describeApplication(client, register, number);
+  const rules = await fetchRules(client, register);
+  const firstStep = stepOf(await client.application(register, number)).step;
   if (!isSameIdentification(rules, firstStep, firstStep))
     throw new AttestryError("USAGE", `--all is for identifications, and application ${number} is none.`);
   const numbers: number[] = [];
@@ -197,30 +214,25 @@ export async function approveAll(
     cursor = page.next;
   }
   if (numbers.length === 0) throw new AttestryError("NOT_FOUND", `Nothing is pending with application ${number}.`);
+  const related: DescribedApplication[] = [];
+  for (const relatedNumber of numbers.reverse()) {
+    const described = await withinRate(() => describeApplication(client, register, relatedNumber, rules));
+    if (!isSameIdentification(rules, firstStep, described.step))
+      throw new AttestryError(
+        "VERIFY_DIGEST",
+        `Application ${relatedNumber} is not part of this identification. Nothing was signed.`,
+      );
+    checkNotWithheld(described.application);
+    related.push(described);
+  }
+  review.bind(combineHashes(related.map(({ application }) => stepOf(application).hash)));
+  for (const described of related) showApproval(described, review);
+  if (review.isDryRun) return review.finish({ applications: related.map(({ application }) => application) });
   const applications: ApplicationState[] = [];
-  for (const applicationNumber of numbers.reverse())
-    applications.push(
-      await withinRate(() => approveIdentification(client, rules, [firstStep, applicationNumber], signer, output)),
-    );
+  for (const { application } of related)
+    applications.push(await withinRate(() => signAndApprove(client, application, signer)));
   output.printJson({ applications });
   return printStates(applications, output);
-}
-
-async function approveIdentification(
-  client: RegisterClient,
-  rules: Rules,
-  [firstStep, number]: readonly [Step, number],
-  signer: Signer,
-  output: Output,
-): Promise<ApplicationState> {
-  const describedApplication = await describeApplication(client, rules.register, number, rules);
-  if (!isSameIdentification(rules, firstStep, describedApplication.step))
-    throw new AttestryError(
-      "VERIFY_DIGEST",
-      `Application ${number} is not part of this identification. It was not signed.`,
-    );
-  printApproval(describedApplication, output);
-  return signAndApprove(client, rules.register, describedApplication.application, signer);
 }
 
 function printStates(applications: readonly ApplicationState[], output: Output): ExitCode {

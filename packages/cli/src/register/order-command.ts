@@ -1,7 +1,16 @@
 /** `attestry register order`: submits a court order about records, and carries it out at once. */
 
-import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
+import { AttestryError, encodeHex } from "@attestry/core";
 import { type ApplicationState, type CourtOrder, type RegisterClient, recordStateOf } from "@attestry/core/client";
+import {
+  checkAgreement,
+  describeOrder,
+  describeStep,
+  freezeChange,
+  orderOf,
+  quoteText,
+  stepOf,
+} from "@attestry/core/internal/signing";
 import {
   answerHash,
   type Change,
@@ -10,12 +19,11 @@ import {
   matchesRequest,
   type Order,
   orderHash,
-  parseRules,
-  parseStep,
   partyOf,
   type Rules,
   type Step,
   signApproval,
+  stepHash,
 } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -25,16 +33,12 @@ import { checkText } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { signAndApprove } from "./approve.ts";
+import { fetchRules } from "./describe-application.ts";
 import { fetchZoneFor, parseOrderEnd } from "./parse-until.ts";
-import {
-  connectApplicant,
-  connectReader,
-  connectReaderWithPass,
-  loadSigner,
-  type SigningOptions,
-} from "./party-session.ts";
+import { connectApplicant, connectParty, connectReader, type SigningOptions } from "./party-session.ts";
 import { printApplication } from "./print-application.ts";
 import { addRegisterOptions, addSignerOptions } from "./register-client.ts";
+import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
 
 interface Options extends SigningOptions {
   readonly freeze?: readonly string[];
@@ -66,33 +70,32 @@ export function addOrder(command: Command): void {
   orderCommand.option("--end <reason>", "ends the order; it authorizes no further steps");
   orderCommand.option("--until <day>", "the last day of the order, in the agency's time zone");
   orderCommand.option("--instrument <file...>", "the order's text; its thumbprint is logged");
+  addReviewOptions(orderCommand);
   addExamplesHelp(orderCommand, {
     "attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem": "freezes a title",
     "attestry register order land 18/26 --release 4711 --instrument order.pdf --key judge.pem": "releases it",
-    "attestry register order land 17/26 --end 'set aside on appeal' --key judge.pem": "ends the order",
+    "attestry register order land 17/26 --end 'set aside on appeal' --key judge.pem --dry-run":
+      "shows the order, and the command that ends it",
   });
   addNotesHelp(orderCommand, notes);
   setAction<Options>(orderCommand, ({ output }, options, register, number) =>
-    runOrder([register as string, number as string], options, output),
+    runOrder([register as string, number as string], options, createReview(orderCommand, output)),
   );
 }
 
 async function runOrder(
   [register, number]: readonly [string, string],
   options: Options,
-  output: Output,
+  review: Review,
 ): Promise<ExitCode> {
+  const { output } = review;
   const { freeze = [], release = [], end } = options;
-  if (end !== undefined)
-    return printOrder(
-      await endOrder(await connectReaderWithPass(options, output), [register, number], end, options, output),
-      output,
-    );
+  if (end !== undefined) return endOrder([register, number], end, options, review);
   if (freeze.length + release.length === 0)
     return printOrder(await (await connectReader(options, output)).readOrder(register, number), output);
   const { client, getSigner } = await connectApplicant(register, options, output);
   const changes = new Map<string, readonly [name: string, change: readonly Change[]]>();
-  for (const record of freeze) changes.set(record, ["freeze", [{ verb: "add", kind: "freeze" }]]);
+  for (const record of freeze) changes.set(record, ["freeze", freezeChange]);
   for (const record of release)
     changes.set(record, ["unfreeze", await buildUnfreezeChanges(client, [register, record], options.of)]);
   const instruments: string[] = [];
@@ -108,18 +111,34 @@ async function runOrder(
     lifts: [],
     ...(options.until !== undefined && { until: parseOrderEnd(options.until, timeZone) }),
   };
-  const rules = parseRules((await client.rules(register)).text);
+  const rules = await fetchRules(client, register);
   const stepFields = { register, rules: rules.hash, version: 0, instruments, applicant: partyOf(signer.publicKey) };
   const drafts = [...changes].map(
     ([record, [name, change]]): Step => ({ ...stepFields, record, name, change, at: { number: 0, time: 0 } }),
   );
+  review.bind(combineHashes([orderHash(order), ...drafts.map(stepHash)]));
+  const description = describeOrder(
+    order,
+    drafts.map(({ change }) => change),
+  );
+  const stepLines = drafts
+    .map((draft) => describeStep(draft))
+    .map(({ title, changes }) => `applies for ${title}: ${changes.join("; ")}`);
+  const documentLines = instruments.map((hash) => `document: SHA-256 ${hash}`);
+  review.show({ ...description, action: "make", details: [...description.details, ...stepLines, ...documentLines] });
+  if (review.isDryRun) return review.finish();
   const steps = drafts.map((draft) => ({ step: encodeStep(draft) }));
   const approvals = [await signApproval(orderHash(order), signer)];
   const result = await client.order(register, { order, approvals, steps });
   const applications: ApplicationState[] = [];
   for (const application of result.applications) {
     const needsSignature = await needsCourtSignature(client, application, rules, drafts);
-    applications.push(needsSignature ? await signAndApprove(client, register, application, signer) : application);
+    if (needsSignature)
+      review.show({
+        action: `approve application ${application.application}`,
+        ...describeStep(stepOf(application).step),
+      });
+    applications.push(needsSignature ? await signAndApprove(client, application, signer) : application);
   }
   return printOrder({ ...result, applications }, output);
 }
@@ -130,11 +149,12 @@ async function runOrder(
  */
 async function needsCourtSignature(
   client: RegisterClient,
-  { step, missing = [] }: ApplicationState,
+  application: ApplicationState,
   rules: Rules,
   drafts: readonly Step[],
 ): Promise<boolean> {
-  const storedStep = parseStep(decodeBase64Url(step));
+  const { missing = [] } = application;
+  const storedStep = stepOf(application).step;
   const requestedStep = drafts.find(({ record }) => record === storedStep.record);
   if (requestedStep === undefined || storedStep.ledger === undefined || !missing.some(({ as }) => as === "order"))
     return false;
@@ -167,17 +187,35 @@ async function buildUnfreezeChanges(
 }
 
 async function endOrder(
-  client: RegisterClient,
   [register, number]: readonly [string, string],
   reason: string,
   options: Options,
-  output: Output,
-): Promise<CourtOrder> {
+  review: Review,
+): Promise<ExitCode> {
   checkText("--end", reason);
-  const { hash } = await client.readOrder(register, number);
-  const hashToSign = answerHash({ kind: "withdrawal", about: hash, reason });
-  const approval = await signApproval(hashToSign, await loadSigner(options, output));
-  return client.endOrder(register, number, { reason, approval });
+  const { client, signer } = await connectParty(options, review.output);
+  const served = await client.readOrder(register, number);
+  const order = orderOf(served, register);
+  if (order === undefined)
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      `The notary has not sent the signed text of order ${number}, so nothing was signed. It sends that only to a --key in the office "court". A notary of version 0.5.0 or earlier must be upgraded first.`,
+    );
+  const hash = answerHash({ kind: "withdrawal", about: orderHash(order), reason });
+  const description = describeOrder(order);
+  review.bind(hash);
+  review.show({
+    ...description,
+    action: "end",
+    details: [...description.details, `your reason: ${quoteText(reason)}`],
+  });
+  if (review.isDryRun) return review.finish(served);
+  const ended = await client.endOrder(register, number, { reason, approval: await signApproval(hash, signer) });
+  checkAgreement(`your signature on order ${number}`, {
+    hash: ended.hash === served.hash,
+    state: ended.state === "ended",
+  });
+  return printOrder(ended, review.output);
 }
 
 function printOrder(order: CourtOrder, output: Output): ExitCode {

@@ -9,7 +9,8 @@ import { namesAdminToken, readTokenFile } from "../settings/administrator-token.
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { type IdentityOptions, issuerKeyPath, loadIdentity } from "../settings/identity.ts";
-import type { Output } from "../terminal/output.ts";
+import { type Output, sanitize } from "../terminal/output.ts";
+import { warnOfNewAddress } from "./pass-address.ts";
 import { createReaderClient, type RegisterOptions } from "./register-client.ts";
 
 export interface SigningOptions extends IdentityOptions {
@@ -71,9 +72,21 @@ export async function connectParty(
   options: ReadingOptions,
   output: Output,
 ): Promise<{ readonly signer: Signer; readonly client: RegisterClient }> {
-  const { signer, origin } = await loadKeyAndOrigin(options, output);
-  if (options.key === undefined) await checkPassStaysAtHome(options, origin);
+  const { signer, origin } = await loadPassKey(options, output);
   return { signer, client: createReaderClient(options, () => signPass(signer, origin)) };
+}
+
+/** The key, and the log for which it signs passes. It warns of a new address on standard error, even with `--json`. */
+export async function loadPassKey(
+  options: ReadingOptions,
+  output: Output,
+): Promise<{ signer: Signer; origin: string }> {
+  const key = await loadKeyAndOrigin(options, output);
+  if (options.key === undefined) await checkPassStaysAtHome(options, key.origin);
+  await warnOfNewAddress(dataFolder(options.data), serverUrl(options.server), key.origin, (warning) =>
+    process.stderr.write(`attestry: WARNING: ${sanitize(warning)}\n`),
+  );
+  return key;
 }
 
 /** Whoever gets a pass can present it at its log's notary, where the folder's key may hold an office. @throws POLICY_UNAUTHORISED */
@@ -89,7 +102,7 @@ async function checkPassStaysAtHome(options: ReadingOptions, origin: string): Pr
 
 /** The headers by which a notary knows the user of `--key` or `--token-file`. No other token is sent unasked. */
 export async function createViewerHeaders(options: ReadingOptions, output: Output): Promise<Record<string, string>> {
-  const key = options.key === undefined ? undefined : await loadKeyAndOrigin(options, output);
+  const key = options.key === undefined ? undefined : await loadPassKey(options, output);
   return {
     ...(key && { "x-attestry-pass": await signPass(key.signer, key.origin) }),
     ...(options.tokenFile && { authorization: `Bearer ${readTokenFile(options.tokenFile, "a registrar's token")}` }),

@@ -1,8 +1,7 @@
-/** Prints an application's status, and who must do what next. */
-import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
+import { stepOf } from "@attestry/core/internal/signing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
-import { parseStep } from "@attestry/core/register";
+import { quoteWord } from "@attestry/files/internal/quote";
 import type { ExitCode } from "../command.ts";
 import { warnIfBehind } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -13,7 +12,7 @@ export function printApplication(
   output: Output,
   description: ApplicationDescription = formatApplication([]),
 ): ExitCode {
-  const { application, record, state: status, reason, message, missing = [], until, step } = state;
+  const { application, record, state: status, reason, message, missing = [], until } = state;
   output.printJson(state);
   warnIfBehind(state, output);
   const colourUnlessRefused = status === "registered" ? "green" : "yellow";
@@ -40,15 +39,19 @@ export function printApplication(
   if (status === "registered" && description.nextStep) output.line(`  ${sanitize(description.nextStep)}`);
   if (status !== "waiting" && status !== "received") return status === "refused" ? 1 : 0;
   if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${formatZonedTime(until)}`);
-  const { register } = parseStep(decodeBase64Url(step));
   if (status === "received") output.line("  It is deleted after a day unless it is listed by then.");
   if (missingApprovals.length > 0 || status === "received")
-    output.line(`  each with: attestry register approve ${sanitize(register)} ${application} --key KEY.pem`);
+    output.line(`  each with: ${formatApproveCommand(state)} --key KEY.pem --dry-run`);
   return 0;
 }
 
+/** The start of the command that approves this application. */
+export function formatApproveCommand(application: ApplicationState): string {
+  return `attestry register approve ${quoteWord(stepOf(application).step.register)} ${application.application}`;
+}
+
 export function printWarnings({ warnings = [] }: ApplicationState, output: Output): void {
-  for (const { message } of warnings) output.line(`  ${output.style("yellow", sanitize(message))}`);
+  for (const { message } of warnings) output.line(`  ${output.style("yellow", `Warning: ${sanitize(message)}`)}`);
 }
 
 /** Prints one line for each pending application, below a list of records. */

@@ -1,8 +1,8 @@
 /** `attestry register work`, `object`, `withdraw`: lists pending applications, objects to them and withdraws them. */
 
-import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationQuery, ApplicationSummary, FoundRecord, RegisterClient } from "@attestry/core/client";
 import { humanizeName } from "@attestry/core/internal/register";
+import { describeStep, quoteText, stepOf } from "@attestry/core/internal/signing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { type AnswerKind, answerHash, parseRules, signApproval } from "@attestry/core/register";
 import { type Command, Option } from "commander";
@@ -12,6 +12,7 @@ import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { warnIfBehind } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { checkSameStep } from "./approve.ts";
 import { parseApplicationNumber } from "./documents-commands.ts";
 import { waitForIndex } from "./find-command.ts";
 import { describeAwaitedApprovers, describeNextStep, describeRequest } from "./format-application.ts";
@@ -26,6 +27,7 @@ import {
 import { printApplication } from "./print-application.ts";
 import { findProfile } from "./profile-commands.ts";
 import { addRegisterOptions, addSignerOptions } from "./register-client.ts";
+import { addReviewOptions, createReview, type Review } from "./review.ts";
 
 const states = ["waiting", "received", "registered", "refused"] as const;
 
@@ -68,8 +70,15 @@ export function addWorkCommands(command: Command): void {
     );
     subcommand.description(`${description} It is signed with your key.`);
     subcommand.requiredOption("--reason <text>", "shown to the parties and the officers alone");
+    addReviewOptions(subcommand);
     setAction<AnswerOptions>(subcommand, ({ output }, options, register, application) =>
-      sendAnswer(kind, register as string, parseApplicationNumber(application), options, output),
+      sendAnswer(
+        kind,
+        register as string,
+        parseApplicationNumber(application),
+        options,
+        createReview(subcommand, output),
+      ),
     );
     return subcommand;
   };
@@ -88,26 +97,45 @@ export function addWorkCommands(command: Command): void {
   addNotesHelp(withdraw, withdrawNotes);
 }
 
+const answerActions: Readonly<Record<AnswerKind, string>> = {
+  objection: "object to",
+  refusal: "refuse",
+  withdrawal: "withdraw, or withdraw your objection to,",
+};
+
+const withheldNote = "This is a stand-in. What the application would change is shown only to its parties.";
+
 /** Signs an answer to an application, such as an objection or a withdrawal, and sends it. */
 export async function sendAnswer(
   kind: AnswerKind,
   register: string,
   number: number,
   options: AnswerOptions,
-  output: Output,
+  review: Review,
 ): Promise<ExitCode> {
+  const { output } = review;
   checkText("--reason", options.reason);
   const { reason } = options;
   const { signer, client } = await connectParty(options, output);
-  const { step } = await client.application(register, number);
-  const hash = answerHash({ kind, about: encodeHex(sha256(decodeBase64Url(step))), reason });
+  const application = await client.application(register, number);
+  const { step, hash: about } = stepOf(application);
+  const hash = answerHash({ kind, about, reason });
+  const description = describeStep(step, application.values);
+  review.bind(hash);
+  review.show({
+    ...description,
+    action: `${answerActions[kind]} application ${number}`,
+    details: [...description.details, `your reason: ${quoteText(reason)}`],
+    notes: application.withheld === true ? [withheldNote] : [],
+  });
+  if (review.isDryRun) return review.finish(application);
   const approval = await signApproval(hash, signer);
   const senders = {
     objection: () => client.object(register, number, { reason, approval }),
     withdrawal: () => client.withdraw(register, number, { reason, approval }),
     refusal: () => client.refuse(register, number, reason, approval),
   };
-  printApplication(await senders[kind](), output);
+  printApplication(checkSameStep(application, await senders[kind]()), output);
   return 0;
 }
 

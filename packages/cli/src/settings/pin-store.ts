@@ -29,10 +29,16 @@ import {
 import { writeFileAtomic } from "../files/write-file.ts";
 import { readText } from "./cli-settings.ts";
 
+interface StoredPin extends Pin {
+  /** The other addresses that a pass was sent to, after a warning. */
+  readonly passAddresses?: readonly string[] | undefined;
+}
+
 export interface PinStore extends Pins {
   /** The path of `known-logs.json`. */
   readonly path: string;
-  find(origin: string): Pin | undefined;
+  find(origin: string): StoredPin | undefined;
+  addPassAddress(origin: string, url: string): void;
   /** Whether these are the keys pinned for their origin; undefined when there are none. */
   matches(keys: LogKeys): boolean | undefined;
   /**
@@ -50,7 +56,7 @@ const maxAddresses = 32;
 export function loadPinStore(dataFolder: string): PinStore {
   const path = join(dataFolder, "known-logs.json");
   let pins = readPins(path);
-  const find = (origin: string): Pin | undefined => pins.find((pin) => pin.origin === origin);
+  const find = (origin: string): StoredPin | undefined => pins.find((pin) => pin.origin === origin);
   function save(pin: Pin): void {
     checkKeys(pin);
     pins = [...pins.filter(({ origin }) => origin !== pin.origin), pin];
@@ -58,6 +64,14 @@ export function loadPinStore(dataFolder: string): PinStore {
   }
   const saveNewPin = (keys: LogKeys, source: string): void =>
     save({ ...keysToPin(keys), firstSeen: new Date().toISOString(), source });
+  function addToList(list: "addresses" | "passAddresses", origin: string, url: string): void {
+    // A folder that is read-only or full must not stop a command. The address then counts only for this run.
+    ifValid(() => {
+      pins = readPins(path);
+      const pin = find(origin);
+      if (pin !== undefined) save({ ...pin, [list]: [...(pin[list] ?? []), url].slice(-maxAddresses) });
+    });
+  }
   return {
     path,
     list: () => pins,
@@ -73,14 +87,8 @@ export function loadPinStore(dataFolder: string): PinStore {
       const updatedPin = followPin(existingPin, keys);
       if (updatedPin !== existingPin) save(updatedPin);
     },
-    addAddress(origin, url) {
-      // A folder that is read-only or full must not stop a verdict. The address then counts only for this run.
-      ifValid(() => {
-        pins = readPins(path);
-        const pin = find(origin);
-        if (pin !== undefined) save({ ...pin, addresses: [...(pin.addresses ?? []), url].slice(-maxAddresses) });
-      });
-    },
+    addAddress: (origin, url) => addToList("addresses", origin, url),
+    addPassAddress: (origin, url) => addToList("passAddresses", origin, url),
     replace(keys, source) {
       pins = readPins(path);
       saveNewPin(keys, source);
@@ -121,6 +129,7 @@ const storedPinSchema: Schema<Pin> = v.looseObject({
   earlierKeys: v.optional(v.array(v.looseObject(keyMembers))),
   firstSeen: textSchema,
   addresses: v.optional(v.array(v.string())),
+  passAddresses: v.optional(v.array(v.string())),
 });
 
 const validPinSchema = withParser(storedPinSchema, checkKeys);

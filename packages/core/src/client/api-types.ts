@@ -503,6 +503,8 @@ export interface CourtOrder {
   readonly number: string;
   /** 32 bytes, lower-case hexadecimal */
   readonly hash: string;
+  /** The order's bytes, base64url; for the office court */
+  readonly order?: string;
   readonly state: "in force" | "stayed" | "ended";
   readonly records: readonly string[];
   /** ISO 8601 */

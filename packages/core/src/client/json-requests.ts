@@ -41,3 +41,14 @@ export function readJson<T>(bytes: Uint8Array, members: RequiredMembers): T {
   if (v.is(v.object(entries as v.ObjectEntries), value)) return value as T;
   throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
 }
+
+/**
+ * @param agreements for each part of an answer, whether it is what the request or the signed bytes say
+ * @throws VERIFY_DIGEST
+ */
+export function checkAgreement(subject: string, agreements: Readonly<Record<string, boolean>>): void {
+  const member = Object.keys(agreements).find((name) => !agreements[name]);
+  if (member === undefined) return;
+  const message = `The notary's answer about ${subject} has the wrong ${member}, so it is refused. Check the notary's address, and tell its office.`;
+  throw new AttestryError("VERIFY_DIGEST", message, { data: { member } });
+}

@@ -1,6 +1,7 @@
 /**
  * A client for a notary's registers: records, applications and their signatures, extracts, and imports from older
- * registers. Reading public data and signing applications need no token.
+ * registers. Reading public data and signing applications need no token. An application, order or record that is not the
+ * one asked for, or that differs from its own bytes, is refused with VERIFY_DIGEST.
  */
 import { decodeBase64, encodeBase64Url } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
@@ -33,7 +34,7 @@ import type {
   VersionStatus,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
-import { getJson, getList, postJson, toSearchParams } from "./json-requests.ts";
+import { checkAgreement, getJson, getList, postJson, toSearchParams } from "./json-requests.ts";
 import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
 import type { CertificateDraft, NewCourtOrder, SignedReason } from "./register-resources.ts";
 
@@ -205,6 +206,17 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
   const recordPath = (register: string, number: string): string =>
     registerPath(register, `/records/${encodeURIComponent(number)}`);
   const casework = createCaseworkClient(send);
+  const postToApplication = async (
+    register: string,
+    number: number,
+    rest: string,
+    body: object,
+  ): Promise<ApplicationState> =>
+    (await loadChecks()).checkApplication(
+      await postJson(send, applicationPath(register, number, rest), body),
+      register,
+      number,
+    );
   const createPdfFetcher =
     (path: string): RegisterClient["certificate"] =>
     async (register, number, language = "en", kind) =>
@@ -222,46 +234,62 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     },
     walletOffer: (register, number) => postJson(send, `${recordPath(register, number)}/wallet-offer`, {}),
     registers: () => getList(send, "/v1/registers", "registers"),
-    record: (register, number) => getJson(send, recordPath(register, number), ["number", "holders", "steps"]),
+    async record(register, number) {
+      const record = await getJson<RegisterRecord>(send, recordPath(register, number), ["number", "holders", "steps"]);
+      checkAgreement(`record ${number}`, {
+        number: record.number === String(number),
+        register: record.register === register,
+      });
+      return record;
+    },
     find: (register, filter) => getList(send, registerPath(register, `/records?${toSearchParams(filter)}`), "records"),
     rules: (register) => getJson(send, registerPath(register, "/rules"), ["hash", "text"]),
     search: async (register, text) => (await casework.lookUp(register, text)).records,
     neighbours: (register, number) => getList(send, `${recordPath(register, number)}/map`, "records"),
     importRecords: (register, batch) => postJson(send, registerPath(register, "/import"), batch),
-    apply: (register, step, values, { assign } = {}) =>
-      postJson(send, registerPath(register, "/applications"), {
-        step: encodeBase64Url(step),
-        values,
-        ...(assign && { assign }),
-      }),
-    application: (register, application) =>
-      getJson(send, registerPath(register, `/applications/${application}`), ["application", "state"]),
-    applications: (register, query = {}) =>
-      getJson(send, registerPath(register, `/applications?${toSearchParams(query)}`), ["applications"]),
-    approve: (register, application, approval, answer) =>
-      postJson(send, applicationPath(register, application, "/approvals"), { ...writeApproval(approval), answer }),
-    refuse: (register, application, reason, approval) =>
-      postJson(send, applicationPath(register, application, "/refusal"), {
+    async apply(register, step, values, { assign } = {}) {
+      const { checkApplication } = await loadChecks();
+      const body = { step: encodeBase64Url(step), values, ...(assign && { assign }) };
+      return checkApplication(await postJson(send, registerPath(register, "/applications"), body), register);
+    },
+    async application(register, number) {
+      const answer = await getJson(send, applicationPath(register, number, ""), []);
+      return (await loadChecks()).checkApplication(answer, register, number);
+    },
+    async applications(register, query = {}) {
+      const answer = await getJson(send, registerPath(register, `/applications?${toSearchParams(query)}`), []);
+      return (await loadChecks()).checkApplicationPage(answer);
+    },
+    ask: async (register, number, text) =>
+      (await loadChecks()).checkApplication(await casework.ask(register, number, text), register, number),
+    approve: (register, number, approval, answer) =>
+      postToApplication(register, number, "/approvals", { ...writeApproval(approval), answer }),
+    refuse: (register, number, reason, approval) =>
+      postToApplication(register, number, "/refusal", {
         reason,
         ...(approval !== undefined && writeApproval(approval)),
       }),
-    object: (register, application, objection) =>
-      postJson(send, applicationPath(register, application, "/objections"), encodeSignedReason(objection)),
-    setAside: (register, application, party, reason) =>
-      postJson(send, applicationPath(register, application, `/objections/${party}/dismissal`), { reason }),
-    withdraw: (register, application, withdrawal) =>
-      postJson(send, applicationPath(register, application, "/withdrawal"), encodeSignedReason(withdrawal)),
+    object: (register, number, objection) =>
+      postToApplication(register, number, "/objections", encodeSignedReason(objection)),
+    setAside: (register, number, party, reason) =>
+      postToApplication(register, number, `/objections/${party}/dismissal`, { reason }),
+    withdraw: (register, number, withdrawal) =>
+      postToApplication(register, number, "/withdrawal", encodeSignedReason(withdrawal)),
     async order(register, { order, approvals, steps }) {
       const { encodeOrder } = await import("../register/court-order.ts"); // only courts need it
-      return postJson(send, registerPath(register, "/orders"), {
+      const answer = await postJson(send, registerPath(register, "/orders"), {
         order: encodeBase64Url(encodeOrder(order)),
         approvals: approvals.map(writeApproval),
         applications: steps.map(({ step, values = [] }) => ({ step: encodeBase64Url(step), values })),
       });
+      return (await loadChecks()).checkOrder(answer, register, order.number, order);
     },
-    readOrder: (register, number) => getJson(send, orderPath(register, number), ["number", "state"]),
-    endOrder: (register, number, withdrawal) =>
-      postJson(send, `${orderPath(register, number)}/withdrawal`, encodeSignedReason(withdrawal)),
+    readOrder: async (register, number) =>
+      (await loadChecks()).checkOrder(await getJson(send, orderPath(register, number), []), register, number),
+    async endOrder(register, number, withdrawal) {
+      const answer = await postJson(send, `${orderPath(register, number)}/withdrawal`, encodeSignedReason(withdrawal));
+      return (await loadChecks()).checkOrder(answer, register, number);
+    },
     proposals: (register) => getList(send, registerPath(register, "/rules/proposals"), "proposals"),
     proposeRules: (register, text, profile) =>
       postJson(send, registerPath(register, "/rules/proposals"), { text, profile }),
@@ -284,10 +312,10 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       });
       if (response.proposal === undefined) return response.registers;
       const offices = response.proposal.missing.map(({ as }) => as).join(", ");
-      const command = `attestry register rules ${register} --approve ${response.proposal.id.slice(0, 8)} --key KEY.pem`;
+      const command = `attestry register rules ${register} --approve ${response.proposal.id.slice(0, 32)} --dry-run`;
       const message =
         response.proposal.ledgerWait?.message ??
-        `The appointment waits for the approval of ${offices}. Each approves it with: ${command}`;
+        `The appointment waits for the approval of ${offices}. Each reads it with: ${command}`;
       throw new AttestryError("POLICY_FORBIDDEN", message, { data: { proposal: response.proposal.id } });
     },
     news: (register, query = {}) => getList(send, registerPath(register, `/news?${toSearchParams(query)}`), "news"),
@@ -321,6 +349,11 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       return { pdf: decodeBase64(response.pdf), proof: decodeBase64(response.proof) };
     },
   };
+}
+
+/** Loaded on demand, since the pages that only verify need no parser of steps. */
+function loadChecks(): Promise<typeof import("./served-steps.ts")> {
+  return import("./served-steps.ts");
 }
 
 function encodeSignedReason({ reason, approval }: SignedReason): WrittenApproval & { readonly reason: string } {

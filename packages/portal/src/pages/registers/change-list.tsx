@@ -1,8 +1,9 @@
-/** Shows a step's changes line by line, including everything that is signed. */
+/** Shows a step's changes in the reader's words. Versions, keys and hashes are left to `SignedData`. */
 
 import type { StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { type Change, isNameField, type RecordState } from "@attestry/core/register";
+import { assertAllShown } from "@attestry/core/internal/signing";
+import { type Change, type Holding, isNameField, type RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./display-context.ts";
@@ -62,72 +63,125 @@ function ChangeLine({ terms, people, recordBefore, replacesKey, change, historyC
       </span>
     );
   };
+  const renderEntries = (label: string, ids: readonly string[]): VNode => (
+    <div>
+      {label}:{" "}
+      {ids.length === 0 ? (
+        labels.noEntries
+      ) : (
+        <ol>
+          {ids.map((id) => (
+            <li key={id}>{renderEntry(id)}</li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+  const renderHolding = ({ party, joint, ...rest }: Holding): VNode => {
+    assertAllShown(rest);
+    return (
+      <>
+        <PartyName {...displayContext} party={party} />
+        {joint !== undefined && ` (${labels.joint(joint)})`}
+      </>
+    );
+  };
+  const renderField = (name: string, digest: string | undefined): VNode => (
+    <div key={name}>
+      {isNameField(name) ? labels.name : formatTerm(terms.fields, name)}:{" "}
+      <strong>{formatFieldValue(terms, people.valueOf(digest)) ?? labels.hidden}</strong>
+      {markUnchecked(digest)}
+    </div>
+  );
+  const markUnchecked = (digest = ""): string =>
+    people.valueOf(digest) === undefined || people.checkedValues.has(digest) ? "" : ` (${labels.unchecked})`;
   switch (change.verb) {
-    case "move":
-      return (
+    case "move": {
+      const { verb, from, to, share, ...rest } = change;
+      assertAllShown(rest);
+      const shareText = labels.share(share.join("/"));
+      return replacesKey ? (
         <>
-          {replacesKey ? (
-            <strong>{labels.rightsOf}</strong>
-          ) : (
-            <>
-              <strong>{labels.share(change.share.join("/"))}</strong> {labels.from}
-            </>
-          )}{" "}
-          <PartyName {...displayContext} party={change.from.party} /> {replacesKey ? labels.newPasskey : labels.to}{" "}
-          <PartyName {...displayContext} party={change.to.party} />
+          <strong>{labels.rightsOf}</strong> {renderHolding(from)} {labels.newPasskey} {renderHolding(to)}
+          {share[0] !== share[1] && ` · ${shareText}`}
+        </>
+      ) : (
+        <>
+          <strong>{shareText}</strong> {labels.from} {renderHolding(from)} {labels.to} {renderHolding(to)}
         </>
       );
-    case "add":
+    }
+    case "add": {
+      const { verb, kind, party, amount, currency, until, digest, ...rest } = change;
+      assertAllShown(rest);
+      const isHidden = digest !== undefined && people.valueOf(digest) === undefined;
       return (
         <>
-          {labels.added}: <EntryLine {...displayContext} entry={change} />
+          {labels.added}: <EntryLine {...displayContext} entry={{ kind, party, amount, currency, until, digest }} />
+          {isHidden ? ` (${labels.hiddenText})` : markUnchecked(digest)}
         </>
       );
-    case "end":
+    }
+    case "end": {
+      const { verb, entry, record, ...rest } = change;
+      assertAllShown(rest);
       return (
         <>
-          {labels.ended}: {renderEntry(change.entry)}
+          {labels.ended}: {renderEntry(entry)}
+          {record !== undefined && ` · ${labels.record(record)}`}
         </>
       );
-    case "set":
-      if (change.ranks !== undefined)
-        return (
-          <>
-            {labels.ranks}:
-            <ol>
-              {change.ranks.map((id) => (
-                <li key={id}>{renderEntry(id)}</li>
-              ))}
-            </ol>
-          </>
-        );
+    }
+    case "set": {
+      const { verb, field, digest, ranks, ...rest } = change;
+      assertAllShown(rest);
       return (
         <>
-          {isNameField(change.field ?? "") ? labels.name : formatTerm(terms.fields, change.field ?? "")}:{" "}
-          <strong>{formatFieldValue(terms, people.valueOf(change.digest)) ?? labels.hidden}</strong>
+          {ranks !== undefined && renderEntries(labels.ranks, ranks)}
+          {field !== undefined && renderField(field, digest)}
         </>
       );
-    case "open":
+    }
+    case "open": {
+      const { verb, record = "", parcels, holders, entries, fields = [], ...rest } = change;
+      assertAllShown(rest);
       return (
         <>
-          {labels.opened(change.record ?? "")}
-          {change.parcels !== undefined && ` · ${labels.parcels(formatParcels(change.parcels, language))}`}
-          {change.holders.length > 0 && <HolderList {...displayContext} state={change} />}
-        </>
-      );
-    case "close":
-      return <>{labels.closed(change.record ?? "")}</>;
-    case "link":
-      return (
-        <>
-          {change.kind === "freeze" ? labels.frozen : labels.linked}:{" "}
-          {change.kind === "death" && change.record !== undefined ? (
-            <DeathLink target={change.record} />
-          ) : (
-            (change.record ?? people.valueOf(change.digest) ?? labels.hidden)
+          {labels.opened(record)}
+          {parcels !== undefined && ` · ${labels.parcels(formatParcels(parcels, language))}`}
+          {holders.length > 0 && <HolderList {...displayContext} state={{ holders }} />}
+          {entries !== undefined && renderEntries(labels.carriedOver, entries)}
+          {fields.map(({ name, digest }) =>
+            name === "outline" || name === "geometry" ? (
+              <div key={name}>{labels.outline}</div>
+            ) : (
+              renderField(name, digest)
+            ),
           )}
         </>
       );
+    }
+    case "close": {
+      const { verb, record = "", version, ...rest } = change;
+      assertAllShown(rest);
+      return <>{labels.closed(record)}</>;
+    }
+    case "link": {
+      const { verb, kind, record, digest, ...rest } = change;
+      assertAllShown(rest);
+      return (
+        <>
+          {kind === "freeze" ? labels.frozen : labels.linked}:{" "}
+          {kind === "death" && record !== undefined ? (
+            <DeathLink target={record} />
+          ) : (
+            (record ?? people.valueOf(digest) ?? labels.hidden)
+          )}
+          {kind !== "freeze" && ` (${kind})`}
+          {markUnchecked(digest)}
+        </>
+      );
+    }
   }
 }
 

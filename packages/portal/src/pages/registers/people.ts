@@ -15,6 +15,8 @@ export interface People {
   nameOf(party: RegisterParty): string | undefined;
   /** The value behind a salted hash of a step or record. */
   valueOf(digest: string | undefined): string | undefined;
+  /** The values that came with their salts, by the hashes computed here. Any other value is the notary's word. */
+  readonly checkedValues: ReadonlyMap<string, RegisterValue>;
   isYou(party: RegisterParty): boolean;
   /**
    * The party's role in the record or step, such as owner or lender. It is shown if the reader may not see the name.
@@ -44,17 +46,18 @@ export interface PeopleSources {
 
 export function createPeople(sources: PeopleSources): People {
   const { record, mergedRecords = [], step, values = [], ownParties = [] } = sources;
-  const valuesByDigest = new Map<string, string>();
+  const checkedValues = new Map<string, RegisterValue>();
   for (const { salt, field, value } of values) {
     try {
-      valuesByDigest.set(hashOfValue(decodeBase64Url(salt), field, value), value);
+      checkedValues.set(hashOfValue(decodeBase64Url(salt), field, value), { salt, field, value });
     } catch {
       // harmless: probe; a value from a truncated link cannot be decoded, and is ignored.
     }
   }
+  const valuesByDigest = new Map([...checkedValues].map(([digest, { value }]) => [digest, value]));
   const records = [...(record === undefined ? [] : [record]), ...mergedRecords];
   for (const { digest, value } of records.flatMap(({ fields }) => fields))
-    if (value !== undefined) valuesByDigest.set(digest, value);
+    if (value !== undefined && !checkedValues.has(digest)) valuesByDigest.set(digest, value);
   const names = new Map<RegisterParty, string>(sources.names?.map(({ party, name }) => [party, name]));
   for (const { party, name } of records.flatMap(({ holders, entries }) => [...holders, ...entries]))
     if (party !== undefined && name !== undefined) names.set(party, name);
@@ -71,8 +74,12 @@ export function createPeople(sources: PeopleSources): People {
   }
   return {
     nameOf: (party) =>
-      names.get(nameFieldOf(party)) ?? names.get(party) ?? valuesByDigest.get(party) ?? sources.rules?.names[party],
+      names.get(nameFieldOf(party)) ??
+      checkedValues.get(party)?.value ??
+      names.get(party) ??
+      sources.rules?.names[party],
     valueOf: (digest) => (digest === undefined ? undefined : valuesByDigest.get(digest)),
+    checkedValues,
     isYou: (party) => ownParties.includes(party),
     roleOf: (party) => findRole(party, records, sources),
   };

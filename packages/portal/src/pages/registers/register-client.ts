@@ -1,6 +1,6 @@
 /** The pages' client for the notary's registers. */
 
-import { AttestryError, decodeBase64Url, isAttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import {
   type ApplicationState,
   createRegisterClient,
@@ -11,11 +11,11 @@ import {
 } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { stepOf } from "@attestry/core/internal/signing";
 import {
   encodeStep,
   matchesRequest,
   parseRules,
-  parseStep,
   type Rules,
   type Step,
   type StepRequest,
@@ -81,7 +81,7 @@ export async function submitApplication(
   const application = await createRegistersClient(session).apply(draft.register, encodeStep(draft), values, {
     assign: true,
   });
-  const step = parseStep(decodeBase64Url(application.step));
+  const { step } = stepOf(application);
   if (application.state !== "refused" && !matchesRequest(step, request, application.buildsOn))
     throw new AttestryError("VERIFY_DIGEST");
   return { application, step };

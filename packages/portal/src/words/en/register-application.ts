@@ -186,6 +186,9 @@ export const words = {
   signedData: {
     heading: "Exactly what is signed",
     text: "Your passkey signs this digital fingerprint. This page computed it on your device, from the data below.",
+    officesWord: "The office supplies this page's wording, and the names and details that are already on record.",
+    signedTerms: (terms: string): string => `What you sign says ${terms}.`,
+    signedTerm: (term: string, label: string): string => `“${term}” for “${label}”`,
   },
   apply: {
     title: "Apply for a change",

@@ -32,7 +32,7 @@ import { importRecords } from "./import/import-records.ts";
 import { confidentialityOf } from "./records/audience/confidential.ts";
 import { mayHideDamage } from "./records/audience/hide-damage.ts";
 import { anonymousViewer, type Viewer, withParties } from "./records/audience/viewer.ts";
-import { isSealedFrom, viewerGrantsOf } from "./records/audience/viewer-grants.ts";
+import { holdsOffice, isSealedFrom, viewerGrantsOf } from "./records/audience/viewer-grants.ts";
 import { eraseValues } from "./records/erase-values.ts";
 import { issueRecordCredential } from "./records/extracts/issue-credential.ts";
 import {
@@ -121,11 +121,14 @@ export function createRegisters(
   async function showOrder(
     register: string,
     viewer: Viewer,
-    order: CourtOrder,
+    { order: bytes, ...order }: CourtOrder,
     outcomes?: ApplicationOutcome[],
   ): Promise<Shown<CourtOrder>> {
+    const view = viewOf(register, viewer);
+    // Only a court signs about an order, and the unsalted hashes in its bytes would let others guess its changes.
+    const getsBytes = bytes !== undefined && holdsOffice(view.rules, viewer, "court");
     return (
-      (await viewOf(register, viewer).showOrder(order, outcomes)) ??
+      (await view.showOrder({ ...order, ...(getsBytes && { order: bytes }) }, outcomes)) ??
       throwError(orderNotFoundError(register, order.number))
     );
   }

@@ -45,7 +45,7 @@ import { type ApplicationData, loadApplication, peopleOf } from "./load-applicat
 import { Objections } from "./objections.tsx";
 import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
 import { RelatedApplications } from "./related-applications.tsx";
-import { SignedData } from "./signed-data.tsx";
+import { SignedData, WordingNote } from "./signed-data.tsx";
 import { findVisibilityBlocker, UnnamedNotice } from "./unnamed-notice.tsx";
 import "../../../style/registers.scss";
 
@@ -113,7 +113,7 @@ function ApplicationHeading({
       ]}
       title={`${formatTerm(words.terms.steps, step.name)}: ${recordTitle}`}
     >
-      {words.application(application.application)}, {words.lodged} <Time at={application.lodgedAt} />
+      {words.application(application.application)}, {words.lodged} <Time at={step.at.time} />
     </RecordHeading>
   );
 }
@@ -249,6 +249,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         history={record?.steps.find((recordStep) => recordStep.application === application.application)?.changes}
       />
       {step.change.length === 0 && <p>{rule?.to === undefined ? words.noChange : words.onlyState}</p>}
+      {isPending && <WordingNote words={words} step={step} people={people} />}
       {stepPreview?.decision === "possible" && (
         <RecordComparison
           {...displayContext}
@@ -310,7 +311,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
           href={location.href}
         />
       )}
-      <SignedData words={words.signedData} step={step} />
+      <SignedData words={words} step={step} people={people} />
       {!offersPass && identifyPrompt}
     </div>
   );

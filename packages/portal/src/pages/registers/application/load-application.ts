@@ -1,7 +1,6 @@
-/** Loads everything that an application's page shows. */
-import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
-import { parseStep, type Rules, type Step } from "@attestry/core/register";
+import { stepOf } from "@attestry/core/internal/signing";
+import type { Rules, Step } from "@attestry/core/register";
 import { readOwnPasskeys } from "../../../passkeys.ts";
 import { withDeclaredValues } from "../declaration.ts";
 import { createPeople, type People } from "../people.ts";
@@ -20,7 +19,7 @@ export interface ApplicationData {
 /** @throws NOT_FOUND, UNAVAILABLE_SERVER */
 export async function loadApplication(register: string, number: number): Promise<ApplicationData> {
   const [application, rules] = await Promise.all([registers.application(register, number), fetchRules(register)]);
-  const step = parseStep(decodeBase64Url(application.step));
+  const { step } = stepOf(application);
   const joinedLookups = step.change.flatMap((change) =>
     change.verb === "close" && change.record !== undefined ? [findRecord(register, change.record)] : [],
   );

@@ -259,6 +259,7 @@ export const applicationSchema: TSchema = defineResource("ApplicationState", "An
 export const orderSchema: TSchema = defineResource("CourtOrder", "A court's order; `hash` is what was signed", {
   number: recordNumberSchema,
   hash: hashSchema,
+  order: Type.Optional(Type.String({ description: "The order's bytes, base64url; for the office court" })),
   state: Type.Union(["in force", "stayed", "ended"].map((state) => Type.Literal(state))),
   records: Type.Array(Type.String()),
   until: Type.Optional(timeSchema),

@@ -3,7 +3,7 @@
  * changes immediately. Until the court ends the order, it replaces the approval of the parties who lose rights.
  */
 
-import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import { AttestryError, encodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { CourtOrder, RegisterValue } from "@attestry/core/client";
 import {
   answerHash,
@@ -164,6 +164,7 @@ async function describeOrder(context: ReadContext, storedOrder: StoredOrder): Pr
   return {
     number,
     hash: encodeHex(sha256(storedOrder.body)),
+    order: encodeBase64Url(storedOrder.body),
     state: await stateOfOrder(context, storedOrder),
     records,
     ...(until !== undefined && { until: new Date(until * 1000).toISOString() }),
