@@ -7,7 +7,6 @@ import { addConnect } from "../ledger/connect.ts";
 import { parseProposalId } from "../ledger/consortium-changes.ts";
 import {
   approveChange,
-  approveRules,
   type ContractOptions,
   deployContract,
   proposeChange,
@@ -35,6 +34,15 @@ const deployNotes: readonly string[] = [
   'A notary refuses a contract with other code. In a clone, "node packages/ledger/src/evm/compile.ts" reproduces the ' +
     "bytecode.",
   "To keep registers on the ledger, a Reth node needs --rpc.eth-proof-window 256.",
+];
+
+const dryRunHelp = "send no vote; show the change, and the command that votes for exactly that";
+
+const approveRulesNotes: readonly string[] = [
+  "It checks the officers' signatures against the rules that the contract has, so name your own node.",
+  "That check fails for a notary up to 0.5.0, which does not show the signatures, and for one that was restored to " +
+    "older rules than the ledger's. Upgrade the notary, or restore a newer backup. If neither is possible, confirm " +
+    "the long id and all office holders with the officers themselves, and add --unchecked.",
 ];
 
 export function configure(command: Command): void {
@@ -114,11 +122,12 @@ export function configure(command: Command): void {
     "<proposal>",
     "its id, from attestry ledger status",
   );
+  approveCommand.option("--dry-run", dryRunHelp);
   addExamplesHelp(approveCommand, {
     "attestry ledger approve --ledger http://node.example:8545 --contract 0x5FbD… 0xPROPOSAL": "your member's vote",
   });
-  setAction<ContractOptions>(approveCommand, (context, options, id) =>
-    approveChange(context, options, parseProposalId(id as string)),
+  setAction<ContractOptions>(approveCommand, ({ output }, _, id) =>
+    approveChange(approveCommand, output, parseProposalId(id as string)),
   );
 
   const rotateCommand = addContractCommand(
@@ -159,12 +168,18 @@ export function configure(command: Command): void {
     "Approves the rules of a register that is on the ledger, for the sender's member.",
   )
     .argument("<register>", "its name: land")
-    .requiredOption("--notary <url>", "the notary that keeps it");
+    .argument("[proposal]", "the id that you were sent (default: the rules that wait for the ledger)")
+    .requiredOption("--notary <url>", "the notary that keeps it")
+    .option("--dry-run", dryRunHelp)
+    .option("--unchecked", "vote without checking the officers' signatures; needs the long id");
   addExamplesHelp(approveRulesCommand, {
-    "attestry ledger approve-rules land --ledger http://node.example:8545 --notary https://records.example.gov":
-      "your member's vote",
+    "attestry ledger approve-rules land 5a0c91 --ledger URL --notary https://records.example.gov --dry-run":
+      "shows the change, and the command for your member's vote",
   });
-  setAction(approveRulesCommand, approveRules);
+  addNotesHelp(approveRulesCommand, approveRulesNotes);
+  setAction<ContractOptions, [string, string | undefined]>(approveRulesCommand, async ({ output }, _, register, id) =>
+    (await import("../ledger/approve-rules.ts")).approveRules(approveRulesCommand, output, register, id),
+  );
 
   const resignCommand = addContractCommand(
     "resign",

@@ -2,9 +2,10 @@
 import { AttestryError, decodeHex, keyThumbprint, type PublicKey, publicKey, thumbprintUri } from "@attestry/core";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { ConsortiumAction, Hex, LogKey, Proposal } from "@attestry/ledger/evm";
-import { parseOptionValue, serverUrl } from "../settings/cli-settings.ts";
+import { parseOptionValue } from "../settings/cli-settings.ts";
 import { readPublicKey } from "../settings/public-key.ts";
-import { sanitize } from "../terminal/output.ts";
+import { type Output, sanitize } from "../terminal/output.ts";
+import { readPinnedLog } from "./pinned-log.ts";
 
 type Evm = typeof import("@attestry/ledger/evm");
 
@@ -13,6 +14,8 @@ export interface LogOptions {
   readonly notary?: string;
   readonly origin?: string;
   readonly logKey?: string;
+  /** The folder with the pinned keys. */
+  readonly data?: string;
 }
 
 export interface LogIdentity {
@@ -36,6 +39,7 @@ export async function parseChange(
   name: string,
   addresses: readonly string[],
   options: LogOptions,
+  output: Output,
 ): Promise<ConsortiumAction> {
   if (!isChange(name))
     throw new AttestryError(
@@ -48,7 +52,7 @@ export async function parseChange(
       expectedArgs.length === 0 ? "no address, but --notary, or --origin and --log-key" : expectedArgs.join(" and ");
     throw new AttestryError("USAGE", `${name} takes ${usage}.`);
   }
-  if (name === "set-log-key") return { kind: name, ...(await readLogKey(evm, options)) };
+  if (name === "set-log-key") return { kind: name, ...(await readLogKey(evm, options, output)) };
   const [firstAddress = "0x", secondAddress = "0x"] = addresses.map((text) => parseAddress(evm, text));
   switch (name) {
     case "add-writer":
@@ -72,25 +76,18 @@ function parseAddress(evm: Evm, text: string): Hex {
   }
 }
 
-async function readLogKey(evm: Evm, options: LogOptions): Promise<{ origin: string; key: LogKey }> {
-  const { origin, publicKey } = await findLog(options);
+async function readLogKey(evm: Evm, options: LogOptions, output: Output): Promise<{ origin: string; key: LogKey }> {
+  const { origin, publicKey } = await findLog(options, output);
   return { origin, key: evm.keyCoordinates({ publicKey }) };
 }
 
-/** @throws USAGE, UNAVAILABLE_SERVER */
-export async function findLog({ notary, origin, logKey }: LogOptions): Promise<LogIdentity> {
-  if (notary !== undefined && origin === undefined && logKey === undefined) return readLog(serverUrl(notary));
+/** @throws USAGE, UNAVAILABLE_SERVER, VERIFY_UNTRUSTED */
+export async function findLog(options: LogOptions, output: Output): Promise<LogIdentity> {
+  const { notary, origin, logKey } = options;
+  if (notary !== undefined && origin === undefined && logKey === undefined) return readPinnedLog(options, output);
   if (notary === undefined && origin !== undefined && logKey !== undefined)
     return { origin, publicKey: parseOptionValue("--log-key", () => readPublicKey(logKey)) };
   throw new AttestryError("USAGE", "Specify the log: --notary URL, or --origin NAME and --log-key KEY.");
-}
-
-/** The log's name and receipt key, from its notary. */
-export async function readLog(notaryUrl: string): Promise<LogIdentity> {
-  const { createNotaryClient } = await import("@attestry/core/client");
-  const client = createNotaryClient({ url: notaryUrl });
-  const [{ origin }, publicKey] = await Promise.all([client.status(), client.receiptKey()]);
-  return { origin, publicKey };
 }
 
 /** A proposal's id. @throws USAGE */

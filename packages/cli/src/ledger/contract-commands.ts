@@ -1,13 +1,15 @@
 /** The operations of `attestry ledger` on the contract on an Ethereum-compatible ledger. */
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import type { ConsortiumAction, ContractRef, Decision, EvmAccount, Hex } from "@attestry/ledger/evm";
+import type { Command } from "commander";
 import type { CommandContext, ExitCode } from "../command.ts";
 import { accountKeyPath, loadAccount } from "../serve/configure-ledgers.ts";
-import { dataFolder, nodeUrl, serverUrl } from "../settings/cli-settings.ts";
+import { dataFolder, nodeUrl } from "../settings/cli-settings.ts";
 import { loadFolderSettings } from "../settings/folder-settings.ts";
 import { parseMaxGasPrice } from "../settings/ledger-fees.ts";
 import { unlockWithPassphrase } from "../settings/passphrase.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { repeatCommand } from "../terminal/repeat-command.ts";
 import {
   describeApprovals,
   describeChange,
@@ -15,8 +17,8 @@ import {
   findLog,
   type LogOptions,
   parseChange,
-  readLog,
 } from "./consortium-changes.ts";
+import { readPinnedLog } from "./pinned-log.ts";
 
 export interface ContractOptions extends LogOptions {
   readonly ledger: string;
@@ -28,6 +30,7 @@ export interface ContractOptions extends LogOptions {
   readonly notary?: string;
   readonly member?: readonly string[];
   readonly writer?: readonly string[];
+  readonly dryRun?: boolean;
   readonly present?: string;
   readonly passphraseFile?: string;
 }
@@ -48,7 +51,7 @@ async function connectContract(
   return { evm, contract, account };
 }
 
-async function loadSender({ key, data, maxGasPrice }: ContractOptions, output: Output): Promise<EvmAccount> {
+export async function loadSender({ key, data, maxGasPrice }: ContractOptions, output: Output): Promise<EvmAccount> {
   const folder = dataFolder(data);
   const gwei = parseMaxGasPrice(
     maxGasPrice ?? (await loadFolderSettings(folder))?.readValue("maxGasPrice")?.toString(),
@@ -74,11 +77,14 @@ export async function deployContract({ output }: CommandContext, options: Contra
   const account = await loadSender(options, output);
   const url = nodeUrl(options.ledger);
   const chainId = await evm.readChainId(url);
+  const log = options.notary === undefined ? undefined : await readPinnedLog(options, output);
+  if (log !== undefined)
+    output.note(sanitize(`The contract registers the log ${log.origin} with ${describeKey(evm.keyCoordinates(log))}.`));
   const deployment = await evm.deployContract({
     url,
     chainId,
     account,
-    ...(options.notary === undefined ? {} : { logs: [await readLog(serverUrl(options.notary))] }),
+    ...(log && { logs: [log] }),
     ...(options.member === undefined ? {} : { members: options.member }),
     ...(options.writer === undefined ? {} : { writers: options.writer.map(parseWriter) }),
     ...(options.replaces === undefined ? {} : { replaces: options.replaces }),
@@ -121,19 +127,32 @@ export async function proposeChange(
   change: string,
   addresses: readonly string[],
 ): Promise<ExitCode> {
-  const proposedAction = await parseChange(await loadEvm(), change, addresses, options);
+  const proposedAction = await parseChange(await loadEvm(), change, addresses, options, output);
   const { evm, contract, account } = await connectContract(options, output);
+  if (options.notary !== undefined) output.note(`You vote for: ${describeChange(proposedAction)}.`);
   return showDecision(proposedAction, await evm.proposeAction(contract, account, proposedAction), output);
 }
 
-export async function approveChange({ output }: CommandContext, options: ContractOptions, id: Hex): Promise<ExitCode> {
+export async function approveChange(command: Command, output: Output, id: Hex): Promise<ExitCode> {
+  const options = command.opts<ContractOptions>();
   const { evm, contract, account } = await connectContract(options, output);
   const proposal = await evm.readProposal(contract, id);
+  if (options.dryRun) {
+    if (proposal === undefined)
+      throw new AttestryError("NOT_FOUND", "No such proposal is open. See attestry ledger status.");
+    const next = repeatCommand(command, [id]);
+    output.printJson({ id, action: proposal.action, command: next });
+    output.line(`You would vote for: ${describeChange(proposal.action)}.`);
+    output.line("No vote was sent. To vote for exactly this, run:");
+    output.line(`  ${next}`);
+    return 0;
+  }
+  if (proposal !== undefined) output.note(`You vote for: ${describeChange(proposal.action)}.`);
   return showDecision(proposal?.action, await evm.approveProposal(contract, account, id), output);
 }
 
 export async function rotateLogKey({ output }: CommandContext, options: ContractOptions): Promise<ExitCode> {
-  const { origin, publicKey: nextKey } = await findLog(options);
+  const { origin, publicKey: nextKey } = await findLog(options, output);
   const { createFileSigner } = await import("@attestry/server");
   const currentSigner = await unlockWithPassphrase(options.passphraseFile, (passphrase) =>
     createFileSigner(options.present ?? "", { passphrase }),
@@ -143,43 +162,6 @@ export async function rotateLogKey({ output }: CommandContext, options: Contract
   const key = evm.keyCoordinates({ publicKey: nextKey });
   output.printJson({ origin, key });
   output.line(sanitize(`${origin} now signs its anchors with ${describeKey(key)}.`));
-  return 0;
-}
-
-export async function approveRules(
-  { output }: CommandContext,
-  options: ContractOptions,
-  register: string,
-): Promise<ExitCode> {
-  const notaryUrl = serverUrl(options.notary);
-  const { createRegisterClient } = await import("@attestry/core/client");
-  const { parseRules, partyOf } = await import("@attestry/core/register");
-  const client = createRegisterClient({ url: notaryUrl });
-  const proposal = (await client.proposals(register)).find(({ missing }) => missing.some(({ as }) => as === "ledger"));
-  const rules = parseRules(proposal?.text ?? (await client.rules(register)).text);
-  if (rules.ledger === undefined)
-    throw new AttestryError("USAGE", `The register "${sanitize(register)}" is not on a ledger.`);
-  const evm = await loadEvm();
-  const account = await loadSender(options, output);
-  const { publicKey } = await readLog(notaryUrl);
-  const connection = { url: nodeUrl(options.ledger), chainId: rules.ledger.chainId, account, finality: 0 };
-  const ledger = await evm.openRegisterLedger(connection, `0x${rules.ledger.contract}`, partyOf(publicKey));
-  const isInForce = await ledger.follow(rules).then(
-    () => true,
-    (error: unknown) => {
-      if (isAttestryError(error) && error.data["reason"] === "rules-unapproved") return false;
-      throw error;
-    },
-  );
-  const missing = isInForce ? undefined : await ledger.readMissingApprovals?.(rules);
-  // Only the notary knows the members' names.
-  const named = missing && (await client.proposals(register)).find(({ id }) => id === proposal?.id)?.ledgerWait;
-  const { members = [], needed = 0 } = named ?? missing ?? {};
-  output.printJson({ register, version: rules.version, isInForce, ...(missing && { members, needed }) });
-  const statusText = isInForce
-    ? "They are in force on the ledger."
-    : `They wait for ${needed} more of these members, who run the same command: ${sanitize(members.join(", "))}.`;
-  output.line(`Version ${rules.version} of the rules of ${sanitize(register)} is approved. ${statusText}`);
   return 0;
 }
 

@@ -181,7 +181,10 @@ describe("ledgers on the command line", () => {
     assert.equal(twice.code, 0, "what cannot be done shows when it is decided");
     const [second = ""] = /0x[0-9a-f]{64}/.exec(twice.stdout) ?? [];
     const impossible = await run(["ledger", "approve", second, ...at, "--key", "b.key"], { home });
-    assert.match(impossible.stderr, new RegExp(`^attestry: This is not possible for ${b}: it already has the role`));
+    assert.match(
+      impossible.stderr,
+      new RegExp(`^attestry: This is not possible for ${b}: it already has the role`, "m"),
+    );
 
     const resign = (role: string, key: string): Promise<CommandResult> =>
       run(["ledger", "resign", role, ...at, "--key", key], { home });

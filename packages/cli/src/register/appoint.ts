@@ -1,6 +1,7 @@
 /** `attestry register appoint`: changes a register's office holders. */
 import { existsSync } from "node:fs";
 import { AttestryError, tidyText } from "@attestry/core";
+import { parseProposal } from "@attestry/core/internal/proposal";
 import { parseRules, type RegisterParty } from "@attestry/core/register";
 import type { Command } from "commander";
 import { setAction } from "../command.ts";
@@ -8,8 +9,9 @@ import { addExamplesHelp } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { sanitize } from "../terminal/output.ts";
 import { parseParty } from "./parse-party.ts";
+import { printProposal, withoutText } from "./print-proposal.ts";
 import { addRegisterOptions, createRoleClient, type RegisterOptions } from "./register-client.ts";
-import { adminTokenDescription, checkAmendable, printProposal, withoutText } from "./rules-command.ts";
+import { adminTokenDescription, checkAmendable } from "./rules-command.ts";
 import { warnOfSoleHolders } from "./sole-holder-warning.ts";
 
 export function addAppoint(command: Command): void {
@@ -36,6 +38,7 @@ export function addAppoint(command: Command): void {
     const currentRules = parseRules((await client.rules(register as string)).text);
     checkAmendable({ amend: currentRules.amend, officials: { ...currentRules.officials, ...officials } }, output);
     const change = await client.proposeOfficials(register as string, officials, names);
+    const proposal = change.proposal && parseProposal(change.proposal, change.inForce.text);
     warnOfSoleHolders(change, output);
     const [firstOffice, ...otherOffices] = Object.entries(officials);
     const name = firstOffice?.[0] ?? "";
@@ -43,9 +46,9 @@ export function addAppoint(command: Command): void {
     output.printJson({
       ...(otherOffices.length === 0 ? { office: name, parties } : { officials }),
       rules: change.inForce.hash,
-      ...(change.proposal && { proposal: withoutText(change.proposal) }),
+      ...(proposal && { proposal: withoutText(proposal) }),
     });
-    if (change.proposal !== undefined) return printProposal(register as string, change.proposal, output);
+    if (proposal !== undefined) return printProposal(register as string, proposal, output);
     for (const [officeName, holders] of Object.entries(officials))
       output.line(
         `In office now as ${sanitize(officeName)}: ${holders.length === 1 ? "1 key" : `${holders.length} keys`}.`,

@@ -1,17 +1,9 @@
 /** `attestry register rules`: shows and changes a register's rules. */
 import { AttestryError } from "@attestry/core";
-import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import { fallbackIf, hasCode, ifValid } from "@attestry/core/internal/fallback";
+import { parseRulesOf } from "@attestry/core/internal/proposal";
 import { needsNewVerifier } from "@attestry/core/internal/register";
-import { formatZonedTime } from "@attestry/core/internal/time-zone";
-import {
-  locksItself,
-  parseRules,
-  type RegisterParty,
-  type Rules,
-  signApproval,
-  withAdditions,
-} from "@attestry/core/register";
+import { locksItself, parseRules, type RegisterParty, type Rules, withAdditions } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
@@ -20,7 +12,9 @@ import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { readText } from "../settings/cli-settings.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { loadSigner, type SigningOptions } from "./party-session.ts";
+import { approveProposal, readProposals } from "./approve-proposal.ts";
+import type { SigningOptions } from "./party-session.ts";
+import { printChange, printProposal, withoutText } from "./print-proposal.ts";
 import { addRegisterOptions, createReaderClient, createRoleClient, type RegisterOptions } from "./register-client.ts";
 import { formatNeeds } from "./steps-command.ts";
 
@@ -29,6 +23,7 @@ interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | 
   readonly propose?: string;
   readonly update?: boolean;
   readonly approve?: string;
+  readonly dryRun?: boolean;
 }
 
 export const adminTokenDescription = "the administrator's token";
@@ -38,22 +33,25 @@ export function addRules(command: Command): void {
   rules.description(
     "Shows the rules in force, the office holders, and changes awaiting approval. A rule file for a new register creates that register.",
   );
-  rules.option("--out <file>", "write the rule file there, for editing");
+  rules.option("--out <file>", "write the rule file there, for editing; with --dry-run, the proposed one");
   rules.option("--propose <file>", "propose this rule file as the next version; requires an administrator");
   rules.option(
     "--update",
     "propose what this version of Attestry adds to the shipped rules; requires an administrator",
   );
   rules.option("--approve <id>", "approve a change with your key, as an office holder");
+  rules.option("--dry-run", "with --approve: sign nothing; show the change, and the command that signs exactly that");
   addExamplesHelp(rules, {
     "attestry register rules land": "the rules in force, and pending changes",
     "attestry register rules land --out land.json": "the rule file, for editing",
     "attestry register rules land --propose land.json": "asks the office holders to approve the next version",
     "attestry register rules land --update": "asks them to approve the newer steps, offices and checks",
-    "attestry register rules land --approve 5a0c91 --key ana.pem": "approves it",
+    "attestry register rules land --approve 5a0c91 --key ana.pem --dry-run": "shows a change, and how to approve it",
     "attestry register rules vehicles --propose vehicles.json": "creates a register of vehicles",
   });
-  setAction<RulesOptions>(rules, ({ output }, options, register) => changeRules(register as string, options, output));
+  setAction<RulesOptions>(rules, ({ output }, options, register) =>
+    changeRules(rules, register as string, options, output),
+  );
 }
 
 /** Stops a person at a terminal from making rules that nobody could amend. A script gets a warning. @throws USAGE */
@@ -74,7 +72,14 @@ export function warnIfVerifiersNeedUpgrade(rules: string, currentRules: string |
   );
 }
 
-async function changeRules(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
+async function changeRules(
+  command: Command,
+  register: string,
+  options: RulesOptions,
+  output: Output,
+): Promise<ExitCode> {
+  if (options.dryRun && (options.approve === undefined || options.propose !== undefined || options.update))
+    throw new AttestryError("USAGE", "--dry-run goes with --approve ID, and not with --propose or --update.");
   if (options.propose !== undefined) {
     const text = readText(options.propose);
     checkAmendable(parseRules(text), output);
@@ -89,26 +94,14 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     );
   }
   if (options.update === true) return proposeUpdate(register, options, output);
+  if (options.approve !== undefined) return approveProposal(command, output, register, options.approve);
   const client = createReaderClient(options);
-  if (options.approve !== undefined) {
-    const proposal = findProposal(await client.proposals(register), options.approve);
-    output.line(`You approve version ${proposal.version} of the rules of ${sanitize(register)}:`);
-    for (const line of proposal.changes) output.line(`  ${sanitize(line)}`);
-    // The hash to sign is computed here from the proposal's text, not taken from the notary.
-    const { draft } = parseRules(proposal.text);
-    const approval = await signApproval(draft, await loadSigner(options, output));
-    const change = await client.approveRules(register, draft, approval);
-    const code = printChange(register, change, output);
-    // Other proposed appointments stay pending, now as changes to the new version.
-    if (change.proposal === undefined && !output.json)
-      for (const pendingProposal of await client.proposals(register)) printProposal(register, pendingProposal, output);
-    return code;
-  }
-  const [{ text, hash }, proposals] = await Promise.all([client.rules(register), client.proposals(register)]);
+  const { text } = await client.rules(register);
+  const rules = parseRulesOf(register, text);
+  const proposals = await readProposals(client, register, text);
   if (options.out !== undefined)
     writeFileAtomic(options.out, new TextEncoder().encode(withCertificates(withVisibility(text))));
-  const rules = parseRules(text);
-  const { version, title, officials, amend } = rules;
+  const { version, hash, title, officials, amend } = rules;
   output.printJson({
     register,
     version,
@@ -154,43 +147,6 @@ async function proposeRemovedRules(register: string, options: RulesOptions, outp
   warnIfVerifiersNeedUpgrade(text, inForce.text, output);
   if (!hasAdditions) output.line("The rules have all that this version of Attestry ships.");
   return printChange(register, hasAdditions ? await client.proposeRules(register, text) : { inForce }, output);
-}
-
-function findProposal(proposals: readonly RulesProposal[], id: string): RulesProposal {
-  const [match, secondMatch] = proposals.filter((proposal) => proposal.id.startsWith(id.toLowerCase()));
-  if (match !== undefined && secondMatch === undefined) return match;
-  const pendingIds = proposals.map((proposal) => proposal.id.slice(0, 8)).join(", ");
-  const message = match === undefined ? `No change with the id ${id} is pending` : `Several changes begin with ${id}`;
-  throw new AttestryError(
-    "USAGE",
-    `${message}. ${pendingIds === "" ? "Nothing is pending." : `Pending: ${pendingIds}.`}`,
-  );
-}
-
-export function withoutText({ text: _, ...proposal }: RulesProposal): Omit<RulesProposal, "text"> {
-  return proposal;
-}
-
-function printChange(register: string, { inForce, proposal }: RulesChange, output: Output): ExitCode {
-  const { version, hash } = inForce;
-  output.printJson({ register, version, hash, ...(proposal && { proposal: withoutText(proposal) }) });
-  if (proposal !== undefined) return printProposal(register, proposal, output);
-  output.line(`Version ${version} of the rules of ${sanitize(register)} is in force.`);
-  return 0;
-}
-
-export function printProposal(register: string, proposal: RulesProposal, output: Output): ExitCode {
-  const { id, version, changes, missing, until, ledgerWait } = proposal;
-  output.line(`${output.style("yellow", "Pending")}: version ${version} of the rules, until ${formatZonedTime(until)}`);
-  for (const line of changes) output.line(`  ${sanitize(line)}`);
-  if (missing.some(({ as }) => as === "ledger")) {
-    const ledgerText = ledgerWait?.message ?? "It is in force once the register's ledger has it.";
-    output.line(`  It needs no further approval here. ${sanitize(ledgerText)}`);
-    return 0;
-  }
-  output.line(`  still to approve: ${missing.map(({ as }) => sanitize(as)).join(", ")}`);
-  output.line(`  attestry register rules ${sanitize(register)} --approve ${id.slice(0, 8)} --key KEY.pem`);
-  return 0;
 }
 
 /** Adds the default `visibility` to a rule file that has none, so that it can be read and edited. */

@@ -2054,6 +2054,13 @@ export interface RulesProposal {
   readonly text: string;
   readonly changes: readonly string[];
   readonly approvedBy: readonly string[];
+  /** The officers' signatures, once only the ledger's members have yet to approve */
+  readonly approvals?: readonly {
+    readonly key: string;
+    readonly signature: string;
+    readonly authenticator?: string;
+    readonly client?: string;
+  }[];
   readonly missing: readonly {
     readonly as: string;
   }[];

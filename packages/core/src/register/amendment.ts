@@ -11,6 +11,11 @@ import { parseRules } from "./rule-file.ts";
 import { refuseRules } from "./rule-schemas.ts";
 import { readApproval, type WrittenApproval } from "./written-approval.ts";
 
+/** Whether the next version needs approvals. While one of the offices is vacant, nobody could give them. */
+export function needsOfficers({ amend, officials }: Rules): boolean {
+  return amend.length > 0 && amend.every((offices) => offices.some((office) => officials[office]?.length));
+}
+
 /**
  * The approvals that are still missing before `next` may follow `before`. No approval is needed to change only the
  * notary's own settings: its key, its address, and its first ledger.
@@ -21,11 +26,10 @@ export function missingForAmendment(
   next: Rules,
   signers: readonly RegisterParty[],
 ): Missing[] {
-  if (before === undefined || changesOnlyNotarySettings(before, next)) return [];
+  if (before === undefined || !needsOfficers(before) || changesOnlyNotarySettings(before, next)) return [];
   const { amend, officials } = before;
   const officialsIn = (offices: readonly string[]): RegisterParty[] =>
     offices.flatMap((office) => officials[office] ?? []);
-  if (amend.some((offices) => officialsIn(offices).length === 0)) return []; // an office is still empty, so nobody could approve
   const seats = amend.map((offices) => officialsIn(offices).filter((party) => signers.includes(party)));
   const filledSeats = new Set(matchPartiesToSlots(seats).values());
   return amend.flatMap((offices, index) => (filledSeats.has(index) ? [] : offices.map((as) => ({ as }))));
@@ -167,7 +171,7 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
   ];
 }
 
-/** The differences between two versions of the rules, one line each, for those who must approve the new version. */
+/** The differences between two versions of the rules, one line each, without their values. */
 export function describeAmendment(before: Rules, next: Rules): string[] {
   return compareRules(before, next).map((difference) => {
     if (difference.about === "office")

@@ -5,7 +5,7 @@
  */
 import { type Grants, hasPublicCopies, type Visibility } from "./visibility.ts";
 
-const proofsMark = "field with file";
+export const proofsMark = "field with file";
 const prefix = `${proofsMark} `;
 
 interface WithVisibility {
@@ -23,6 +23,10 @@ export function publishableGrantsOf({ visibility }: WithVisibility): Grants {
   const grants = visibility.public.filter((grant) => grant !== proofsMark);
   return [...new Set(grants.map((grant) => (grant.startsWith(prefix) ? grant.slice(prefix.length) : grant)))];
 }
+
+/** The grant that this one sets aside; undefined for an ordinary grant. */
+export const setAsideGrantOf = (grant: string): string | undefined =>
+  grant.startsWith(prefix) ? grant.slice(prefix.length) : undefined;
 
 export function withProofsOnly<T extends WithVisibility>(rules: T): T {
   const grants = [proofsMark, ...publishableGrantsOf(rules).map((grant) => prefix + grant)];

@@ -31,6 +31,7 @@ export { createEvmLedger, type EvmLedgerOptions } from "./evm-ledger.ts";
 export { withMaxGasPrice } from "./fee-ceiling.ts";
 export type { Finality } from "./finality.ts";
 export { contractInFirstBlock } from "./genesis-contract.ts";
+export { type ContractRules, readContractRules } from "./register/contract-rules.ts";
 export { deployRegister, type EvmRegisterOptions, openRegisterLedger } from "./register/evm-register.ts";
 export { createTrialCall } from "./trial-call.ts";
 export { findValidators, readValidatorSets } from "./validators.ts";

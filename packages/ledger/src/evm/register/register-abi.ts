@@ -22,6 +22,7 @@ const signatures = [
   "function rulesVersion() view returns (uint256)",
   "function consortium() view returns (address)",
   "event Taken(bytes32 indexed name, uint256 version, bytes32 step, bytes32 head)",
+  "event RulesInForce(uint256 version, Rules rules)",
   "error Refused(bytes32 reason)",
   "error NotAMember(address account)",
   "error RulesNotNewer(uint256 version)",

@@ -47,8 +47,16 @@ export const registers: RegisterClient = {
 };
 
 /** The rule file in force, parsed strictly. @throws MALFORMED_RULES, NOT_FOUND, UNAVAILABLE_SERVER */
-export function fetchRules(register: string): Promise<Rules> {
-  return dedupeRequest(`rules of ${register}`, async () => parseRules((await registers.rules(register)).text));
+export async function fetchRules(register: string): Promise<Rules> {
+  return (await fetchRuleFile(register)).rules;
+}
+
+/** As `fetchRules`, with the text, which a proposal is compared with. */
+export function fetchRuleFile(register: string): Promise<{ readonly rules: Rules; readonly rulesText: string }> {
+  return dedupeRequest(`rules of ${register}`, async () => {
+    const { text } = await registers.rules(register);
+    return { rules: parseRules(text), rulesText: text };
+  });
 }
 
 /** Whether a restore has lost that number, so that a paper with it may be genuine. */

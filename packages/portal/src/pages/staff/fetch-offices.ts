@@ -3,7 +3,7 @@ import type { RulesProposal } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Rules } from "@attestry/core/register";
 import { loadProfiles } from "../../profiles.ts";
-import { fetchRules, registers } from "../registers/register-client.ts";
+import { fetchRuleFile, registers } from "../registers/register-client.ts";
 import { registerTitleOf, type Terms, withRegisterTerms } from "../registers/terms.ts";
 
 export interface RegisterOffices {
@@ -11,6 +11,7 @@ export interface RegisterOffices {
   /** With the words of its profile. */
   readonly terms: Terms;
   readonly rules: Rules;
+  readonly rulesText: string;
   readonly proposals: readonly RulesProposal[];
 }
 
@@ -20,11 +21,11 @@ export async function fetchOffices(terms: Terms): Promise<RegisterOffices[]> {
   await loadProfiles(summaries.map(({ name }) => name));
   return Promise.all(
     summaries.map(async (summary) => {
-      const [rules, proposals] = await Promise.all([fetchRules(summary.name), registers.proposals(summary.name)]);
+      const [ruleFile, proposals] = await Promise.all([fetchRuleFile(summary.name), registers.proposals(summary.name)]);
       return {
         title: registerTitleOf(summary),
         terms: withRegisterTerms({ terms }, summary.name).terms,
-        rules,
+        ...ruleFile,
         proposals,
       };
     }),

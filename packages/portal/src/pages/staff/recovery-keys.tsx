@@ -1,6 +1,7 @@
 /** Making, seconding and using a register's recovery key. Its code never leaves this page, except on paper. */
 import type { RegisterRecovery, RulesProposal } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { describeRuleChanges } from "@attestry/core/internal/proposal";
 import { createRecoveryClient, type RecoveryStatement } from "@attestry/core/internal/recovery";
 import { createRecoveryCode, recoverySignerOf } from "@attestry/core/internal/recovery-key";
 import { parseRules, partyOf, type RegisterParty, signApproval, writeApproval } from "@attestry/core/register";
@@ -15,7 +16,7 @@ import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useReloadable } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { withRegisterTerms } from "../registers/terms.ts";
-import { Differences } from "../registers/work/proposals.tsx";
+import { RuleChanges, wordingOf } from "../registers/work/rule-changes.tsx";
 import type { RegisterOffices } from "./fetch-offices.ts";
 import "../../style/recovery.scss";
 
@@ -160,6 +161,7 @@ function KeyApproval(props: RegisterKeyProps & { readonly proposal: RulesProposa
   const words = props.words.recovery;
   const [code, setCode] = useState("");
   const [state, setState] = useState<"new" | "wrong" | "approved">("new");
+  const work = withRegisterTerms(props.words.work, props.office.rules.register);
   const proposedRules = parseRules(props.proposal.text); // the id is computed here, not taken from the notary
   const validate = (): boolean => {
     setState(partyOfCode(code) === key?.party ? "new" : "wrong");
@@ -179,10 +181,9 @@ function KeyApproval(props: RegisterKeyProps & { readonly proposal: RulesProposa
       action={approve}
       onDone={() => setState("approved")}
     >
-      <Differences
-        words={withRegisterTerms(props.words.work, register)}
-        currentRules={props.office.rules}
-        proposedRules={proposedRules}
+      <RuleChanges
+        words={work}
+        changes={describeRuleChanges(props.office.rulesText, props.proposal.text, wordingOf(work))}
       />
       <TextField
         id={`key-${proposedRules.draft}`}

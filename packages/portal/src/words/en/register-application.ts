@@ -185,7 +185,7 @@ export const words = {
   },
   signedData: {
     heading: "Exactly what is signed",
-    text: "Your passkey signs this digital fingerprint. This page computed it on your device, from the data below.",
+    text: "Your passkey signs this digital fingerprint. This page computed it on your device, from the data below. A passkey cannot show what it signs, so you rely on this office’s page for that.",
     officesWord: "The office supplies this page's wording, and the names and details that are already on record.",
     signedTerms: (terms: string): string => `What you sign says ${terms}.`,
     signedTerm: (term: string, label: string): string => `“${term}” for “${label}”`,

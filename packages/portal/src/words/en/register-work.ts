@@ -1,5 +1,6 @@
 /** English words of the registrars' work queue. */
 
+import { type RuleWords, ruleWords } from "@attestry/core/internal/rule-words";
 import { additions } from "./register-additions.ts";
 import { publication } from "./register-publication.ts";
 import { terms } from "./register-terms.ts";
@@ -36,34 +37,16 @@ export const words = {
   stillToApprove: "Still to approve",
   proposalTexts: {
     forMembers: "For those agencies’ technical staff",
-    memberCommand: "Each runs this, with its own node and account:",
+    memberCommand: "Each runs this, with its own node and account, first with --dry-run to read the change:",
     heading: "Changes to rules or office holders",
     version: (version: number): string => `Version ${version} of the rules`,
     expiresOn: "It expires on",
     code: "The code of their key:",
-    displayName: "Name on certificates",
+    unreadable: "This change did not arrive intact, so it cannot be approved. Tell your administrator.",
     joins: "this person is appointed",
     leaves: "this person leaves office",
     additions: additions as typeof additions,
-    changeKinds: { new: "new", "taken out": "no longer possible", changed: "changed rules" },
-    members: {
-      fields: "Types and checks of particulars",
-      numbers: "Form of new numbers",
-      visibility: "Who sees what",
-      title: "Name of the register",
-      page: "Address where passkeys approve",
-      ledger: "Ledger that decides as well",
-      states: "States of a record",
-      held: "States with owners",
-      revoked: "States that read “revoked”",
-      days: "Days to collect approvals",
-      holidays: "Holidays",
-      apart: "Offices that one person may not combine",
-      amend: "Who must approve rule changes",
-      certificates: "What certificates show",
-      valid: "States in force",
-      expires: "Last day in force",
-    },
+    rules: ruleWords as RuleWords,
     update: {
       heading: (register: string): string => `${register}: new rules are available`,
       intro:

@@ -191,7 +191,7 @@ export const words: typeof en = {
   },
   signedData: {
     heading: "Qué se firma exactamente",
-    text: "Su llave de acceso firma esta huella. Esta página la calculó en su dispositivo a partir de los datos de abajo.",
+    text: "Su llave de acceso firma esta huella. Esta página la calculó en su dispositivo a partir de los datos de abajo. Una llave de acceso no puede mostrar lo que firma, así que para eso usted confía en la página de esta oficina.",
     officesWord: "La oficina aporta los textos de esta página, y los nombres y datos que ya están inscritos.",
     signedTerms: (terms) => `Lo que usted firma dice ${terms}.`,
     signedTerm: (term, label) => `“${term}” por “${label}”`,

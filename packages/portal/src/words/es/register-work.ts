@@ -3,6 +3,7 @@
 import type { words as en } from "../en/register-work.ts";
 import { additions } from "./register-additions.ts";
 import { publication } from "./register-publication.ts";
+import { ruleWords } from "./register-rule-changes.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
@@ -39,34 +40,17 @@ export const words: typeof en = {
   stillToApprove: "Falta que apruebe",
   proposalTexts: {
     forMembers: "Para el personal técnico de esas agencias",
-    memberCommand: "Cada una ejecuta esto, con su propio nodo y su propia cuenta:",
+    memberCommand:
+      "Cada una ejecuta esto, con su propio nodo y su propia cuenta, primero con --dry-run para leer el cambio:",
     heading: "Otras reglas u otras personas en los cargos",
     version: (version) => `Versión ${version} de las reglas`,
     expiresOn: "Vence el",
     code: "El código de su clave:",
-    displayName: "Nombre en los certificados",
+    unreadable: "Este cambio no llegó íntegro, así que no se puede aprobar. Avise a su administrador.",
     joins: "esta persona entra en el cargo",
     leaves: "esta persona deja el cargo",
     additions,
-    changeKinds: { new: "nuevo", "taken out": "ya no es posible", changed: "otras reglas" },
-    members: {
-      fields: "Tipos y comprobaciones de los datos",
-      numbers: "Forma de los números nuevos",
-      visibility: "Quién ve qué",
-      title: "Nombre del registro",
-      page: "Dirección donde aprueban las llaves de acceso",
-      ledger: "Cadena de bloques que también decide",
-      states: "Estados de una inscripción",
-      held: "Estados con titulares",
-      revoked: "Estados que dicen “revocada”",
-      days: "Días para reunir las aprobaciones",
-      holidays: "Días festivos",
-      apart: "Cargos que una persona no puede tener a la vez",
-      amend: "Quién debe aprobar otras reglas",
-      certificates: "Qué muestran los certificados",
-      valid: "Estados en vigor",
-      expires: "Último día en vigor",
-    },
+    rules: ruleWords,
     update: {
       heading: (register) => `${register}: hay reglas nuevas`,
       intro:

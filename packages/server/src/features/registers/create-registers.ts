@@ -31,7 +31,7 @@ import { exportRecords } from "./import/export-records.ts";
 import { importRecords } from "./import/import-records.ts";
 import { confidentialityOf } from "./records/audience/confidential.ts";
 import { mayHideDamage } from "./records/audience/hide-damage.ts";
-import { anonymousViewer, type Viewer, withParties } from "./records/audience/viewer.ts";
+import { anonymousViewer, type Viewer, withParties, withRemovals } from "./records/audience/viewer.ts";
 import { holdsOffice, isSealedFrom, viewerGrantsOf } from "./records/audience/viewer-grants.ts";
 import { eraseValues } from "./records/erase-values.ts";
 import { issueRecordCredential } from "./records/extracts/issue-credential.ts";
@@ -156,11 +156,11 @@ export function createRegisters(
   return {
     ...createOwnRecordService(context, notary),
     listNames: () => ruleBook.registers,
-    async checkPass(register, pass) {
+    async checkPass(register, pass, account) {
       const { page } = ruleBook.current(register).rules;
       const parties = await checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page });
       await checkKeysMayAct(parties);
-      return parties;
+      return withRemovals(context, register, withParties(account, parties));
     },
     findKnownParty: (register, parties) => findKnownParty(context, register, parties),
     strangerLimits: context.strangerQuota.limits,
@@ -271,7 +271,8 @@ export function createRegisters(
       answerHash({ kind: "withdrawal", about: "0".repeat(64), reason });
       const order = await viewOf(register, anonymousViewer).readOrder(number);
       const hash = answerHash({ kind: "withdrawal", about: order.hash, reason });
-      const viewer = await withSigner(ruleBook.current(register).rules, anonymousViewer, hash, signed);
+      const signer = await withSigner(ruleBook.current(register).rules, anonymousViewer, hash, signed);
+      const viewer = await withRemovals(context, register, signer);
       await showOrder(register, viewer, order);
       return showOrder(register, viewer, await endOrder(context, register, number, withdrawal));
     },
@@ -325,8 +326,11 @@ export function createRegisters(
     importRecords: (register, options) => importRecords(context, protectedNames, register, options),
     erase: (register, number, request) => eraseValues(context, register, number, request),
 
-    getRules(register) {
-      const { rules, text } = ruleBook.current(register);
+    getRules(register, beforeVersion = Number.POSITIVE_INFINITY) {
+      const files = [...ruleBook.history(register), ruleBook.current(register)];
+      const { rules, text } =
+        files.findLast((file) => file.rules.version < beforeVersion) ??
+        throwError(new AttestryError("NOT_FOUND", `"${register}" has no rules before version ${beforeVersion}.`));
       return { register, version: rules.version, hash: rules.hash, text };
     },
     listProposals: (register) => listProposals(context, register),

@@ -90,10 +90,10 @@ export type ApplicationResponder = (
  */
 export interface Registers extends OwnRecordService {
   /**
-   * The keys that a pass proves to be the caller's.
+   * The account's viewer, with the keys that a pass proves to be the caller's.
    * @throws POLICY_UNAUTHORISED
    */
-  checkPass(register: string, pass: string): Promise<RegisterParty[]>;
+  checkPass(register: string, pass: string, account: Viewer): Promise<Viewer>;
   /** The first of these parties that holds an office in the register, or a right in one of its records. */
   findKnownParty(register: string, parties: readonly RegisterParty[]): Promise<RegisterParty | undefined>;
   readonly strangerLimits: StrangerLimits;
@@ -260,8 +260,8 @@ export interface Registers extends OwnRecordService {
   /** Resolves once the papers of records that expired before today are revoked. */
   revokeExpired(): Promise<void>;
 
-  /** The rule file in force. Rules and proposals are public. */
-  getRules(register: string): RegisterRules;
+  /** The rule file in force, or the last one before that version. Rules and proposals are public. @throws NOT_FOUND */
+  getRules(register: string, beforeVersion?: number): RegisterRules;
   /** Rule changes that await approval. */
   listProposals(register: string): Promise<RulesProposal[]>;
   /** @param profile is checked against the proposed rules, and used at once @throws MALFORMED_RULES, POLICY_TOO_LARGE */

@@ -84,7 +84,8 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await goTo(recorder, "/staff");
     await shows(recorder, "Column 11 has “C”");
     await shows(recorder, "“FJ” = Lien");
-    assert.equal(await recorder.locator(".changes__one").count(), 0, "no step of the rules is listed");
+    await shows(recorder, "No owner or officer signs them.");
+    assert.doesNotMatch(await recorder.locator(".rule-changes").innerText(), /feed-|[0-9a-f]{64}/);
     await shows(recorder, "What the public gets if you approve: The index and the images.");
     await look(recorder, "feed-approval");
     await press(recorder, "Approve with your passkey");

@@ -30,7 +30,8 @@ export async function reloadProfile(register: string): Promise<void> {
 
 /** What the new rules change, in plain words. */
 export function UpdateSummary({ words, update }: { readonly words: Words; readonly update: RulesUpdate }): VNode {
-  const { update: texts, members } = words.proposalTexts;
+  const texts = words.proposalTexts.update;
+  const { members } = words.proposalTexts.rules;
   const labelOf = ([member = "", name = ""]: readonly string[]): string =>
     member === "steps" || member === "entries" ? formatTerm(words.terms[member], name) : formatTerm(members, member);
   const keptLabels = [...new Set(update.kept.map(labelOf))];

@@ -6,7 +6,7 @@ import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/regi
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
-import { anonymousViewer, withParties } from "../records/audience/viewer.ts";
+import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
 import { isRecordParty, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
@@ -34,7 +34,8 @@ export async function findAlert(
 ): Promise<Alert | undefined> {
   if (await hasEndedKey(context, mailbox)) return undefined;
   const { register, step } = application;
-  const view = createRegisterView(context, register, withParties(anonymousViewer, mailbox.parties));
+  const viewer = await withRemovals(context, register, withParties(anonymousViewer, mailbox.parties));
+  const view = createRegisterView(context, register, viewer);
   const profile = await readProfile(context, register);
   const { states } = profile;
   const awaitsOffice = (state = ""): boolean => states[state]?.next !== undefined;

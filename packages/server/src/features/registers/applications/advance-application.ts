@@ -34,6 +34,7 @@ import { awaitingClockStatus, decideOnConfirmedTime } from "./confirmed-time.ts"
 import { applyCourtStep } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { findSupportingOrders } from "./orders-in-force.ts";
+import { withoutRemovedSigners } from "./removed-signers.ts";
 import { holdIfUnlisted } from "./stranger-applications.ts";
 
 /** An application after an operation on it. */
@@ -138,9 +139,9 @@ export async function advanceInIsolation(tx: WriteLock, application: RegisterApp
     const message = describeComparisons(refusals).en;
     return { application: await tx.putApplication(application, { state: "refused", code: "DATES", message }) };
   }
-  const approved = { ...application, approvals };
+  const approved = { ...application, approvals: await withoutRemovedSigners(tx, step, approvals) };
   if (step.ledger === undefined)
-    return registerStep(tx, rules, approved, { decision, approvals: approvals.map(readApproval), enteredAt });
+    return registerStep(tx, rules, approved, { decision, approvals: approved.approvals.map(readApproval), enteredAt });
   const submitted = await tx.putApplication(approved, {
     state: "submitted",
     code: "ALLOWED",

@@ -58,6 +58,7 @@ import { checkDates } from "./compare-dates.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { withAnswer } from "./questions.ts";
+import { checkNotRemoved } from "./removed-signers.ts";
 import { evictUnlisted, withSignature } from "./stranger-applications.ts";
 
 /** How long the last signer waits for the ledger; after that the application is reported as in progress. */
@@ -213,6 +214,7 @@ export async function approveApplication(
   await checkNoLedgerMismatch(context, step);
   await evictUnlisted(context);
   const outcome = await context.transact(async (tx) => {
+    await checkNotRemoved(tx, step, partyOf(approval.key));
     const application = await withAnswer(
       tx,
       await requireUndecided(tx, register, number),

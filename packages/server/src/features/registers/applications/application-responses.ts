@@ -19,6 +19,7 @@ import {
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
 import type { Objection, StoredApproval } from "../store/register-store.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import { type RegisterApplication, stepHashOf } from "../store/state/application-state.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import { type ApplicationOutcome, advanceApplication } from "./advance-application.ts";
@@ -94,7 +95,7 @@ export function refuseAsParty(
     const party = await checkResponse(tx, application, "refusal", response);
     const { rules } = tx.ruleBook.current(register);
     const decision = await createEvaluator(tx, rules).evaluate(application.step, signersOf(application.approvals));
-    if (decision.decision !== "wait" || !canApprove(party, decision.missing, rules))
+    if (decision.decision !== "wait" || !canApprove(party, decision.missing, await withoutRemovedOfficials(tx, rules)))
       throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
     const reason = (await shouldStoreText(tx, application, party)) ? response.reason : "A party has refused it.";
     return endApplication(tx, application, "REFUSED_BY_PARTY", reason);

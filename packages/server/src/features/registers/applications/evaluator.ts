@@ -6,6 +6,7 @@ import {
   deadline,
   decide,
   decideUnexamined,
+  type Hash,
   listMissing,
   type Missing,
   objectionMessage,
@@ -23,6 +24,7 @@ import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
 import { dependsOnOneOfficial } from "../records/audience/single-official-rights.ts";
 import { hasKnownSigner, mayCheckAgainstRecords } from "../records/audience/viewer-grants.ts";
 import { parcelsOpenedBy } from "../store/register-store.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { type ApprovalInput, signersOf } from "./approvals.ts";
@@ -39,7 +41,7 @@ export interface Evaluator {
   /**
    * Builds the engine's input for a step.
    * @param signed parties, or the result of `toApprovalInput` for their approvals
-   * @param wasAllowed the step is already being sent to the ledger, so later arrivals cannot block it
+   * @param wasAllowed the step is already being sent to the ledger, so later arrivals and removals cannot block it
    */
   buildDecisionInput(
     step: Step,
@@ -100,9 +102,9 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   /**
    * Only the signature of an official, or of the records' holders, gives priority: a buyer alone cannot block others.
    */
-  function hasPriority({ step, approvals }: RegisterApplication): boolean {
+  function hasPriority(rules: Rules, { step, approvals }: RegisterApplication): boolean {
     const stepRecords = recordsOf(step).flatMap((number) => records.get(number) ?? []);
-    return hasKnownSigner(currentRules, signersOf(approvals), step, stepRecords);
+    return hasKnownSigner(rules, signersOf(approvals), step, stepRecords);
   }
 
   /** Earlier applications that have priority over the step. */
@@ -113,7 +115,8 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     const applications = new Set(recordNumbers.flatMap((number) => waitingByRecord.get(number) ?? []));
     const earlier = [...applications].filter(({ number }) => number < step.at.number);
     await loadRecords(earlier.flatMap((application) => recordsOf(application.step)));
-    return earlier.filter(hasPriority).map((application) => application.step);
+    const rules = await actingRulesOf(currentRules);
+    return earlier.filter((application) => hasPriority(rules, application)).map((application) => application.step);
   }
 
   async function listObjectors({ at }: Step): Promise<RegisterParty[]> {
@@ -123,6 +126,13 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   }
 
   const rulesOf = (step: Step): Rules => (step.rules === hash ? currentRules : ruleBook.rulesOf(register, step.rules));
+
+  const actingRules = new Map<Hash, Rules>();
+  async function actingRulesOf(rules: Rules): Promise<Rules> {
+    const acting = actingRules.get(rules.hash) ?? (await withoutRemovedOfficials(context, rules));
+    actingRules.set(rules.hash, acting);
+    return acting;
+  }
 
   const buildInput: Evaluator["buildDecisionInput"] = async (step, signed, wasAllowed = false) => {
     const parcels = parcelsOpenedBy(step);
@@ -140,7 +150,12 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     const input = { rules: rulesOf(step), record, others, step, ...approvalInput, now: now(), orders };
     return wasAllowed
       ? input
-      : { ...input, earlier: await findEarlierSteps(step), objections: await listObjectors(step) };
+      : {
+          ...input,
+          rules: await actingRulesOf(input.rules),
+          earlier: await findEarlierSteps(step),
+          objections: await listObjectors(step),
+        };
   };
   /**
    * Finds another application that is being sent to the ledger and opens a title for the same land. Until the ledger
@@ -155,9 +170,11 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   const evaluate: Evaluator["evaluate"] = async (step, signed) => {
     const { approvals } = "approvals" in signed ? signed : { approvals: signed };
     const accessRecords = await readRecordsForAccessCheck({ reader }, currentRules, step);
-    if (mayCheckAgainstRecords(currentRules, { roles: [], parties: approvals }, step, accessRecords))
+    if (
+      mayCheckAgainstRecords(await actingRulesOf(currentRules), { roles: [], parties: approvals }, step, accessRecords)
+    )
       return decideInput(await buildInput(step, signed));
-    return decideUnexamined({ rules: rulesOf(step), step, approvals, now: now() });
+    return decideUnexamined({ rules: await actingRulesOf(rulesOf(step)), step, approvals, now: now() });
   };
 
   const decideInput = async (input: DecisionInput): Promise<Decision> => {

@@ -20,6 +20,7 @@ import {
 import { hasApplicantText, knownPartiesOf } from "../records/audience/applicant-text.ts";
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { hasKnownSigner, isOfficial } from "../records/audience/viewer-grants.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import { type ApplicationStatus, type RegisterApplication, transition } from "../store/state/application-state.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import { signersOf } from "./approvals.ts";
@@ -40,7 +41,8 @@ export async function findKnownParty(
   parties: readonly RegisterParty[],
 ): Promise<RegisterParty | undefined> {
   for (const party of parties) {
-    if (isOfficial(ruleBook.current(register).rules, { parties: [party] })) return party;
+    const rules = await withoutRemovedOfficials({ ruleBook, reader }, ruleBook.current(register).rules);
+    if (isOfficial(rules, { parties: [party] })) return party;
     if ((await reader.findRecords(register, [`party:${party}`], 1)).knownItems.length > 0) return party;
   }
   return undefined;

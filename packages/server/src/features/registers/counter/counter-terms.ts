@@ -5,6 +5,7 @@ import { checkCounterTerms, hasCounter, parseProfile } from "@attestry/core/inte
 import type { RegisterParty } from "@attestry/core/register";
 import { can, type Principal } from "../../../access/roles.ts";
 import { holdsOffice } from "../records/audience/viewer-grants.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 export interface TermsEditor {
@@ -19,12 +20,12 @@ export interface TermsEditor {
  * @throws POLICY_FORBIDDEN, NOT_FOUND, MALFORMED_RULES; CONFLICT_EXISTS if the profile has changed meanwhile
  */
 export async function changeCounterTerms(
-  { ruleBook, profiles }: ReadContext,
+  { ruleBook, reader, profiles }: ReadContext,
   register: string,
   { version, fees, access }: CounterTerms,
   { principal, party }: TermsEditor,
 ): Promise<RegisterProfile> {
-  const { rules } = ruleBook.current(register);
+  const rules = await withoutRemovedOfficials({ ruleBook, reader }, ruleBook.current(register).rules);
   const parties = party === undefined ? [] : [party];
   if (
     !can(principal, "register:appoint") &&

@@ -1,6 +1,7 @@
 /** Which of a ledger's members have yet to approve a register's rules, and what they must run. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { LedgerWait } from "@attestry/core/client";
+import { formatProposalId } from "@attestry/core/internal/proposal";
 import type { Rules } from "@attestry/core/register";
 import type { MissingApprovals, RegisterLedger } from "@attestry/ledger";
 
@@ -73,8 +74,8 @@ export function createLedgerWaits(): LedgerWaits {
   };
 }
 
-function describeWait({ register, version, page }: Rules, { members, needed }: MissingApprovals): LedgerWait {
-  const command = `attestry ledger approve-rules ${register} --notary ${page ?? "NOTARY_URL"} --ledger NODE_URL --key ACCOUNT.key`;
-  const message = `Version ${version} of the rules and officers of "${register}" waits for ${needed} more of the ledger's members: ${members.join(", ")}. Each runs, with its own node and account: ${command}`;
+function describeWait({ register, version, page, draft }: Rules, { members, needed }: MissingApprovals): LedgerWait {
+  const command = `attestry ledger approve-rules ${register} ${formatProposalId(draft)} --notary ${page ?? "NOTARY_URL"} --ledger NODE_URL --key ACCOUNT.key`;
+  const message = `Version ${version} of the rules and officers of "${register}" waits for ${needed} more of the ledger's members: ${members.join(", ")}. Each runs this with its own node and account, first with --dry-run to read the change: ${command}`;
   return { members, needed, command, message };
 }

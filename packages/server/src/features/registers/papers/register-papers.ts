@@ -4,7 +4,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ErasureAnswer } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { hasCounterSteps } from "@attestry/core/internal/register";
-import { isPublicRegister, type RegisterParty } from "@attestry/core/register";
+import { isPublicRegister } from "@attestry/core/register";
 import type { AccessControl } from "../../../access/access-control.ts";
 import { labelOf, type Principal, withRegisterRoles } from "../../../access/roles.ts";
 import { isObjectId } from "../../vault/objects/object-store.ts";
@@ -17,7 +17,7 @@ import type {
   Requester,
 } from "../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../vault/vault.ts";
-import { accountViewerFor, type Viewer, withParties } from "../records/audience/viewer.ts";
+import { accountViewerFor, type Viewer } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { isDamaged } from "../records/erase-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -40,7 +40,7 @@ export interface RegisterPapers extends PaperOwner {
 export interface RegisterPaperDeps {
   readonly vault: Pick<Vault, "papers" | "readObject" | "erasePaper" | "checkPaperErasable" | "readCustodyEvents">;
   readonly actions: Pick<AccessControl["actions"], "record">;
-  checkPass(register: string, pass: string): Promise<readonly RegisterParty[]>;
+  checkPass(register: string, pass: string, account: Viewer): Promise<Viewer>;
 }
 
 const createUpgradeError = () =>
@@ -57,8 +57,8 @@ export function createRegisterPapers(
   const rulesOf = (register: string) => ruleBook.current(register).rules;
 
   async function viewerIn(register: string, requester: Requester): Promise<Viewer> {
-    const parties = requester.pass === undefined ? [] : await checkPass(register, requester.pass);
-    return withParties(accountIn(register, requester), parties);
+    const account = accountIn(register, requester);
+    return requester.pass === undefined ? account : checkPass(register, requester.pass, account);
   }
 
   /** Whether that holds in the registers of these records. Without a record, in all that may have stored the paper. */

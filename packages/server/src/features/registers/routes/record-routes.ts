@@ -17,6 +17,7 @@ import {
   mapResponse,
   recordSchema,
   registerListSchema,
+  rulesQuery,
   rulesSchema,
   type VersionParams,
   type VersionQuery,
@@ -41,15 +42,16 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     },
   });
 
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules", {
+  app.get<{ Params: RegisterParams; Querystring: { readonly before?: number } }>("/v1/registers/:register/rules", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The rule file in force",
       description: "Defines the steps, what each may change, and who must approve it. Forms are generated from it.",
       params: registerParams,
+      querystring: rulesQuery,
       response: { 200: rulesSchema },
     },
-    handler: async ({ params }) => registers.getRules(params.register),
+    handler: async ({ params, query }) => registers.getRules(params.register, query.before),
   });
 
   app.get<{ Params: RegisterParams; Querystring: FindQuery }>("/v1/registers/:register/records", {

@@ -152,6 +152,10 @@ export const registerSummariesSchema: TSchema = Type.Array(
 );
 export const registerListSchema: TSchema = Type.Object({ registers: registerSummariesSchema });
 
+export const rulesQuery: TSchema = Type.Object({
+  before: Type.Optional(Type.Integer({ minimum: 1, description: "Gets the rule file that precedes this version" })),
+});
+
 export const rulesSchema: TSchema = defineResource("RegisterRules", "The rule file in force", {
   register: Type.String(),
   version: positiveIntSchema,

@@ -7,7 +7,7 @@ import type { AccessControl } from "../../../access/access-control.ts";
 import { principalIfAny, principalOf } from "../../../access/access-hook.ts";
 import type { ActionFacts, ActionName } from "../../../access/action-event.ts";
 import { type Principal, withRegisterRoles } from "../../../access/roles.ts";
-import { accountViewerFor, type Viewer, withParties } from "../records/audience/viewer.ts";
+import { accountViewerFor, type Viewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import type { RegisterParams } from "./value-schemas.ts";
 
@@ -41,7 +41,7 @@ export async function viewerOf(
 ): Promise<Viewer> {
   const pass = request.headers["x-attestry-pass"];
   const account = accountViewerOf(request, register);
-  return typeof pass === "string" ? withParties(account, await registers.checkPass(register, pass)) : account;
+  return typeof pass === "string" ? registers.checkPass(register, pass, account) : account;
 }
 
 /**

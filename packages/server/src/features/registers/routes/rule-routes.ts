@@ -66,6 +66,17 @@ const proposalSchema = defineResource(
     text: Type.String(),
     changes: Type.Array(Type.String()),
     approvedBy: Type.Array(hashSchema),
+    approvals: Type.Optional(
+      Type.Array(
+        Type.Object({
+          key: Type.String(),
+          signature: Type.String(),
+          authenticator: Type.Optional(Type.String()),
+          client: Type.Optional(Type.String()),
+        }),
+        { description: "The officers' signatures, once only the ledger's members have yet to approve" },
+      ),
+    ),
     missing: Type.Array(Type.Object({ as: Type.String() })),
     ledgerWait: Type.Optional(ledgerWaitSchema),
     proposedAt: timeSchema,

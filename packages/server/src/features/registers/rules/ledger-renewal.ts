@@ -13,8 +13,9 @@ import { backOff, pause, retry } from "@attestry/core/retry";
 import type { Logger } from "pino";
 import { resolveSubmitted } from "../applications/advance-application.ts";
 import type { StoredProposal } from "../store/register-store.ts";
+import { findAgreedProposal } from "../store/state/agreed-rules.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
-import { findAgreedProposal, proposeRenewal, putInForce } from "./rule-proposals.ts";
+import { proposeRenewal, putInForce } from "./rule-proposals.ts";
 
 export interface RuleRenewals {
   /**

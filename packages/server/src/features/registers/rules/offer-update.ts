@@ -2,10 +2,12 @@
 import { AttestryError } from "@attestry/core";
 import type { RulesChange, RulesUpdate } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { needsOfficers } from "@attestry/core/internal/proposal";
 import { checkContinuity, parseRules } from "@attestry/core/register";
 import { can } from "../../../access/roles.ts";
 import type { TermsEditor } from "../counter/counter-terms.ts";
 import { holdsOffice } from "../records/audience/viewer-grants.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { findTemplateOrigin, withTemplateWords } from "../store/state/template-update.ts";
 import { proposeRules } from "./rule-proposals.ts";
@@ -42,11 +44,11 @@ export async function proposeRulesUpdate(
   if (pendingRules === undefined)
     throw new AttestryError("NOT_FOUND", `The rules of "${register}" have all that this version of Attestry ships.`);
   const { rules } = context.ruleBook.current(register);
+  const actingRules = await withoutRemovedOfficials(context, rules);
   const parties = party === undefined ? [] : [party];
   const offices = rules.amend.flat();
   // While one of those offices is vacant, a change needs no approval, so it is the administrator's decision.
-  const needsApprovals = rules.amend.every((need) => need.some((office) => rules.officials[office]?.length));
-  const isApprover = needsApprovals && offices.some((office) => holdsOffice(rules, { parties }, office));
+  const isApprover = needsOfficers(rules) && offices.some((office) => holdsOffice(actingRules, { parties }, office));
   if (!can(principal, "register:appoint") && !isApprover)
     throw new AttestryError(
       "POLICY_FORBIDDEN",

@@ -5,12 +5,15 @@
 
 import { AttestryError } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
+import { needsOfficers } from "@attestry/core/internal/proposal";
 import {
   checkApprovals,
   checkContinuity,
   compareRules,
   deadline,
   describeAmendment,
+  isSameAddress,
+  locksItself,
   type Missing,
   newVersion,
   parseRules,
@@ -24,6 +27,12 @@ import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { reevaluatePending } from "../applications/advance-application.ts";
 import { signersOf } from "../applications/approvals.ts";
 import type { StoredApproval, StoredProposal } from "../store/register-store.ts";
+import {
+  findAgreedProposal,
+  listRemovals,
+  listRemovalsBy,
+  withoutRemovedOfficials,
+} from "../store/state/agreed-rules.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import type { RuleFile } from "../store/state/rule-book.ts";
 import { checkLedgerApprovers, missingWithLedgerConsent } from "./ledger-consent.ts";
@@ -120,24 +129,48 @@ export function approveRules(
         "NOT_FOUND",
         `No such rule change is pending for "${register}". Check the pending changes.`,
       );
+    // No rule file can hold such an approval, so it would keep an agreed change from ever taking effect.
+    if (approval.lifts !== undefined)
+      throw new AttestryError(
+        "MALFORMED_REQUEST",
+        "An approval of rules lifts no entries. Sign the change's id alone.",
+      );
     const [party] = await checkApprovals(id, [readApproval(approval)], currentRules.page);
-    if (
-      !currentRules.amend
-        .flat()
-        .some((office) => party !== undefined && currentRules.officials[office]?.includes(party))
-    ) {
+    const { officials } = await findApprovingRules(writeLock, currentRules, proposal);
+    if (!currentRules.amend.flat().some((office) => party !== undefined && officials[office]?.includes(party))) {
       const offices = [...new Set(currentRules.amend.flat())].join(", ");
       throw new AttestryError("POLICY_FORBIDDEN", `Only holders of these offices can approve the rules: ${offices}.`);
     }
     if (party !== undefined && !removesOnly(currentRules, parseRules(proposal.text), party))
       await writeLock.checkKeyMayAct(party);
-    const approvals = [...proposal.approvals.filter(({ key }) => key !== approval.key), approval];
+    // An approval that was given before its signer's removal no longer counts.
+    const approvers = currentRules.amend.flat().flatMap((office) => officials[office] ?? []);
+    const isComplete = findMissingApprovals(currentRules, proposal).length === 0;
+    const earlierApprovals = proposal.approvals.filter(
+      (earlier) => isComplete || signersOf([earlier]).every((signer) => approvers.includes(signer)),
+    );
+    const approvals = [...earlierApprovals.filter(({ key }) => key !== approval.key), approval];
     const signedProposal: StoredProposal = { ...proposal, approvals };
     if (findMissingApprovals(currentRules, signedProposal).length === 0)
       return enactProposal(writeLock, signedProposal);
     await writeLock.putProposal(signedProposal);
     return describeChange(writeLock, register, signedProposal);
   });
+}
+
+/**
+ * The rules that say who may approve the proposal. Removed officials may only while it removes them too, and then only
+ * to repeat a request, or if the others could never change the rules without them.
+ */
+async function findApprovingRules(context: ReadContext, rules: Rules, proposal: StoredProposal): Promise<Rules> {
+  const actingRules = await withoutRemovedOfficials(context, rules);
+  if (actingRules === rules) return rules;
+  const agreedProposal = await findAgreedProposal(context, rules.register);
+  if (agreedProposal !== undefined) return agreedProposal.id === proposal.id ? rules : actingRules;
+  const { officials } = parseRules(proposal.text);
+  const removals = await listRemovals(context, rules.register);
+  const keepsRemovals = removals.every(({ office, party }) => !officials[office]?.includes(party));
+  return keepsRemovals && (!needsOfficers(actingRules) || locksItself(actingRules)) ? rules : actingRules;
 }
 
 /** Whether the change only takes that key out of office, which even a passkey that has ended may approve. */
@@ -167,7 +200,12 @@ async function transactChange(
 
 /** Proposals that await approval, oldest first. @throws NOT_FOUND */
 export async function listProposals(context: ReadContext, register: string): Promise<RulesProposal[]> {
-  const proposals = await listPendingProposals(context, register);
+  const pendingProposals = await listPendingProposals(context, register);
+  // The ledger's members must see the agreed version, however long they take.
+  const agreedProposal = registerExists(context, register) ? await findAgreedProposal(context, register) : undefined;
+  const isOpen = (proposal: StoredProposal): boolean =>
+    findMissingApprovals(context.ruleBook.current(register).rules, proposal).length > 0;
+  const proposals = agreedProposal ? [agreedProposal, ...pendingProposals.filter(isOpen)] : pendingProposals;
   return Promise.all(proposals.map((candidate) => withLedgerWait(context, describeProposal(context, candidate))));
 }
 
@@ -215,7 +253,14 @@ async function enactProposal(writeLock: WriteLock, proposal: StoredProposal): Pr
   const agreedProposal = await findAgreedProposal(writeLock, register);
   if (agreedProposal !== undefined && agreedProposal.id !== id) {
     const { version } = parseRules(agreedProposal.text);
-    const message = `Version ${version} of the rules of "${register}" is being sent to the register's ledger. Try again once it is in force.`;
+    const hasRemovals = proposal.approvals.length > 0 && listRemovalsBy(writeLock.ruleBook, proposal).length > 0;
+    // The ledger gets the oldest of the agreed proposals.
+    if (hasRemovals)
+      await writeLock.putProposal({ ...proposal, time: Math.max(proposal.time, agreedProposal.time + 1) });
+    const remedy = hasRemovals
+      ? "This change's removals from office count from now on. Approve it again once that version is in force."
+      : "Try again once it is in force.";
+    const message = `Version ${version} of the rules of "${register}" is being sent to the register's ledger. ${remedy}`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   await writeLock.putProposal(proposal);
@@ -242,18 +287,6 @@ function isOnLedger({ ruleBook }: ReadContext, register: string): boolean {
 }
 
 /**
- * The agreed next version of the rules, to take effect on the register's ledger and then here. It never expires,
- * because the ledger may already have it.
- */
-export async function findAgreedProposal(context: ReadContext, register: string): Promise<StoredProposal | undefined> {
-  if (!isOnLedger(context, register)) return undefined;
-  const { rules } = context.ruleBook.current(register);
-  const isAgreed = (candidate: StoredProposal): boolean =>
-    parseRules(candidate.text).version > rules.version && findMissingApprovals(rules, candidate).length === 0;
-  return (await context.reader.listProposals(register)).find(isAgreed);
-}
-
-/**
  * Puts the proposal in force. The other proposals were made for the previous version: appointments are proposed again,
  * other rule changes are not.
  */
@@ -263,8 +296,14 @@ export async function putInForce(
 ): Promise<RulesChange> {
   const otherProposals = (await listPendingProposals(writeLock, register)).filter((candidate) => candidate.id !== id);
   const currentRules = otherProposals.length === 0 ? undefined : writeLock.ruleBook.current(register).rules;
+  // An agreed removal that this version overtakes stays stored, so that the key remains refused.
+  const { ledger } = parseRules(text);
+  const hasRemovals = (candidate: StoredProposal): boolean =>
+    isSameAddress(parseRules(candidate.text).ledger, ledger) &&
+    listRemovalsBy(writeLock.ruleBook, candidate).length > 0;
+  const removingProposals = ledger ? (await writeLock.reader.listProposals(register)).filter(hasRemovals) : [];
   await writeLock.putRules(register, approvals.length === 0 ? text : withApprovals(text, approvals));
-  await writeLock.dropProposals(register);
+  await writeLock.dropProposals(register, removingProposals.filter(hasRemovals));
   for (const candidate of otherProposals)
     if (currentRules !== undefined) await proposeAgain(writeLock, candidate, currentRules);
   await reevaluatePending(writeLock, register); // refuses the applications that were made under other rules
@@ -336,10 +375,17 @@ function describeProposal({ ruleBook }: ReadContext, proposal: StoredProposal): 
   const missing = findMissingApprovals(currentRules, proposal);
   return {
     id,
-    version: currentRules.version + 1,
+    version: parseRules(text).version,
     text,
     changes: describeAmendment(currentRules, parseRules(text)),
     approvedBy: signersOf(approvals),
+    ...(missing.length === 0 && {
+      approvals: approvals.map(({ key, signature, authenticator, client }) => ({
+        key,
+        signature,
+        ...(authenticator && client && { authenticator, client }),
+      })),
+    }),
     missing: missing.length === 0 ? [{ as: "ledger" }] : missing,
     proposedAt: toIsoTime(time),
     until: toIsoTime(deadline(time, currentRules.days, currentRules.holidays)),

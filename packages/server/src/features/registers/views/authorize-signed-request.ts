@@ -12,7 +12,7 @@ import {
   readApproval,
   type WrittenApproval,
 } from "@attestry/core/register";
-import { type Viewer, withParties } from "../records/audience/viewer.ts";
+import { type Viewer, withParties, withRemovals } from "../records/audience/viewer.ts";
 import { type RegisterApplication, stepHashOf } from "../store/state/application-state.ts";
 import { applicationNotFoundError, type ReadContext } from "../store/state/register-context.ts";
 import { findRelation, toVisibleReason, type ViewerRelation } from "./application-view.ts";
@@ -36,10 +36,11 @@ export interface SignedRequest {
  */
 export async function runIfVisible<T>(
   context: ReadContext,
-  { register, number, viewer, approval, signedHashOf = (hash) => hash }: SignedRequest,
+  { register, number, viewer: sender, approval, signedHashOf = (hash) => hash }: SignedRequest,
   operation: () => Promise<T>,
 ): Promise<[T, Viewer]> {
   const { rules } = context.ruleBook.current(register);
+  const viewer = await withRemovals(context, register, sender);
   const signers = approval === undefined ? [] : [partyOf(readApproval(approval).key)];
   /** The application, if the viewer or a signer with a valid signature may see it. */
   const findVisible = async (): Promise<readonly [RegisterApplication, ViewerRelation] | undefined> => {

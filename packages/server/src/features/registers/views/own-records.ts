@@ -13,7 +13,7 @@ import {
   type Rules,
 } from "@attestry/core/register";
 import { readPublicGrants } from "../records/audience/confidential.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
+import { type Viewer, withRemovals } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, isRecordParty, seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { checkNotWithdrawn } from "../records/audience/withdrawals.ts";
 import { decryptNames } from "../records/describe-record.ts";
@@ -112,7 +112,7 @@ export function createOwnRecordService(
 
   async function describeForWallet(register: string, number: string, party: RegisterParty) {
     await context.checkKeyMayAct(party);
-    const viewer: Viewer = { roles: [], parties: [party] };
+    const viewer = await withRemovals(context, register, { roles: [], parties: [party] });
     const { view, record } = await readVisibleRecord(register, number, viewer);
     await checkNotWithdrawn(context, record, false);
     const certifications = await findCertifications(context, record);

@@ -19,6 +19,7 @@ import {
 } from "@attestry/core/register";
 import { findStorageFault } from "../../fields/field-faults.ts";
 import type { StoredApproval, StoredOrder } from "../../store/register-store.ts";
+import { withoutRemovedOfficials } from "../../store/state/agreed-rules.ts";
 import { type ReadContext, type RegisterContext, recordNotFoundError } from "../../store/state/register-context.ts";
 import { type ApplicationOutcome, reevaluatePending } from "../advance-application.ts";
 import { applyAsNotary } from "../application-actions.ts";
@@ -50,7 +51,7 @@ export function acceptCourtOrder(
       throw new AttestryError("MALFORMED_STEP", `The order is about the register "${order.register}".`);
     const fault = findStorageFault([order.number], []);
     if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The order is refused: ${fault}.`);
-    await checkSignedByCourt(rules, encodeHex(sha256(newOrder.order)), newOrder.approvals);
+    await checkSignedByCourt(tx, rules, encodeHex(sha256(newOrder.order)), newOrder.approvals);
     const drafts = newOrder.applications.map(({ step, values }) => ({ step: parseDraftStep(step, order), values }));
     // Checked before the order is stored, since storing uses up its number.
     for (const { step } of drafts) {
@@ -118,6 +119,7 @@ export function endOrder(
     const storedOrder = await requireOrder(tx, register, number);
     const { rules } = tx.ruleBook.current(register);
     await checkSignedByCourt(
+      tx,
       rules,
       answerHash({ kind: "withdrawal", about: encodeHex(sha256(storedOrder.body)), reason }),
       [signed],
@@ -129,9 +131,15 @@ export function endOrder(
   });
 }
 
-async function checkSignedByCourt(rules: Rules, hash: string, approvals: readonly StoredApproval[]): Promise<void> {
+async function checkSignedByCourt(
+  context: ReadContext,
+  rules: Rules,
+  hash: string,
+  approvals: readonly StoredApproval[],
+): Promise<void> {
   const parties = await checkApprovals(hash, approvals.map(readApproval), rules.page);
-  if (parties.some((party) => rules.officials["court"]?.includes(party))) return;
+  const { officials } = await withoutRemovedOfficials(context, rules);
+  if (parties.some((party) => officials["court"]?.includes(party))) return;
   const message = `Nobody who signed this is in the office "court" of the register "${rules.register}".`;
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }

@@ -134,6 +134,6 @@ function hasOpened(
     const { approvals, entered } = step.registeredStep;
     if (!opensOriginal(rule) || context.now() > deadline(entered, rule?.days ?? 0, rules.holidays)) return false;
     const parties = approvals.map(({ key }) => partyOf(key)).filter((party) => viewer.parties.includes(party));
-    return seesSealed(viewerGrantsOf(rules, { roles: [], parties }));
+    return seesSealed(viewerGrantsOf(rules, { ...viewer, roles: [], parties }));
   });
 }

@@ -13,6 +13,7 @@ import {
   type Rules,
   type Step,
 } from "@attestry/core/register";
+import { listActingHolders } from "../../store/state/agreed-rules.ts";
 import type { Viewer } from "./viewer.ts";
 
 /**
@@ -41,8 +42,8 @@ export function seesAllRecords(rules: Rules, viewer: Viewer): boolean {
   return isPublicRegister(rules) || isGranted(viewerGrantsOf(rules, viewer), "record");
 }
 
-export function holdsOffice({ officials }: Rules, { parties }: Pick<Viewer, "parties">, office: string): boolean {
-  return parties.some((party) => officials[office]?.includes(party));
+export function holdsOffice(rules: Rules, { parties, removals }: Omit<Viewer, "roles">, office: string): boolean {
+  return parties.some((party) => listActingHolders(rules, office, removals).includes(party));
 }
 
 export function isRecordParty({ parties }: Pick<Viewer, "parties">, records: readonly RecordState[]): boolean {
@@ -67,8 +68,8 @@ export function isPartyToAllRecords(
   );
 }
 
-export function isOfficial({ officials }: Rules, { parties }: Pick<Viewer, "parties">): boolean {
-  return Object.values(officials).some((office) => parties.some((party) => office.includes(party)));
+export function isOfficial(rules: Rules, viewer: Omit<Viewer, "roles">): boolean {
+  return Object.keys(rules.officials).some((office) => holdsOffice(rules, viewer, office));
 }
 
 /** Whether the signers include an official, or holders of all of the step's records. Otherwise it is a stranger's step. */

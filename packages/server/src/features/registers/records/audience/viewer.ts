@@ -2,12 +2,16 @@
 
 import type { RegisterParty } from "@attestry/core/register";
 import { can, type Principal } from "../../../../access/roles.ts";
+import { listRemovals, type Removal } from "../../store/state/agreed-rules.ts";
+import type { ReadContext } from "../../store/state/register-context.ts";
 
 export interface Viewer {
   /** The audiences that their account belongs to. */
   readonly roles: readonly ("officers" | "auditors")[];
   /** The keys that they have proved to hold: by a pass, or by a signature in this request. */
   readonly parties: readonly RegisterParty[];
+  /** The offices that are lost already, although the rules in force still list their holders. */
+  readonly removals?: readonly Removal[];
 }
 
 export const anonymousViewer: Viewer = { roles: [], parties: [] };
@@ -27,4 +31,10 @@ export function accountViewerFor(principal: Principal | undefined): Viewer {
 /** @param parties the parties whose signatures were checked */
 export function withParties(viewer: Viewer, parties: readonly RegisterParty[]): Viewer {
   return { ...viewer, parties: [...viewer.parties, ...parties] };
+}
+
+/** For every viewer whose keys may hold an office in the register. */
+export async function withRemovals(context: ReadContext, register: string, viewer: Viewer): Promise<Viewer> {
+  const removals = await listRemovals(context, register);
+  return removals.length === 0 ? viewer : { ...viewer, removals };
 }

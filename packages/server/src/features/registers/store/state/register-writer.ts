@@ -107,7 +107,7 @@ export interface RegisterWriter {
   /** Puts a rule file in force. */
   putRules(register: string, text: string): Promise<RuleFile>;
   putProposal(proposal: StoredProposal): Promise<void>;
-  dropProposals(register: string): Promise<void>;
+  dropProposals(register: string, keptProposals: readonly StoredProposal[]): Promise<void>;
 
   /**
    * Records an extract, so that it is marked as outdated when its record changes. Return the extract only after this.
@@ -314,7 +314,8 @@ export function createRegisterWriter(
       updateItem({ kind: "proposals", register: proposal.register, id: "" }, (proposals = []) =>
         [...proposals.filter(({ id }) => id !== proposal.id), proposal].sort(byTime(({ id }) => id)),
       ),
-    dropProposals: (register) => updateItem({ kind: "proposals", register, id: "" }, () => []),
+    dropProposals: (register, keptProposals) =>
+      updateItem({ kind: "proposals", register, id: "" }, () => keptProposals),
 
     addExtract(extract) {
       const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
