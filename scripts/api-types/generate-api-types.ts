@@ -9,7 +9,7 @@ const packagesFolder = join(import.meta.dirname, "../../packages");
 export const apiTypesFile: string = join(packagesFolder, "core/src/client/api-types.ts");
 
 /** The subset of JSON Schema that the server's schemas use. */
-interface JsonSchema {
+export interface JsonSchema {
   readonly title?: string;
   readonly description?: string;
   readonly type?: string;
@@ -42,12 +42,17 @@ const header = `// biome-ignore-all format: generated
  */
 `;
 
-/** The text of `apiTypesFile`. */
-export async function generateApiTypes(): Promise<string> {
+export async function loadResourceSchemas(): Promise<ReadonlyMap<string, unknown>> {
   for (const file of globSync(join(packagesFolder, "server/src/**/*.ts"), { exclude: ["**/*.test.ts"] }))
     if (/^import .*\/resource\.ts";$/m.test(readFileSync(file, "utf8"))) await import(pathToFileURL(file).href);
-  const interfaces = [...resourceSchemas.keys()].sort().map((name) => {
-    const schema = resourceSchemas.get(name) as JsonSchema;
+  return resourceSchemas;
+}
+
+/** The text of `apiTypesFile`. */
+export async function generateApiTypes(): Promise<string> {
+  const schemas = await loadResourceSchemas();
+  const interfaces = [...schemas.keys()].sort().map((name) => {
+    const schema = schemas.get(name) as JsonSchema;
     return `${formatComment(schema, "")}export interface ${name} ${formatMembers(schema, "", membersAllowingUndefined[name] ?? [])}\n`;
   });
   return [header, ...interfaces].join("\n");

@@ -1,7 +1,14 @@
 /** A recorder's connection to its notary, which may be offline. The signer's name is cached from the last contact. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { AttestryError, isAttestryError, parseProofFile, type QuotedCheckpoint, type Signer } from "@attestry/core";
+import {
+  AttestryError,
+  equalBytes,
+  isAttestryError,
+  parseProofFile,
+  type QuotedCheckpoint,
+  type Signer,
+} from "@attestry/core";
 import type { NotaryClient, NotaryStatus, Registration } from "@attestry/core/client";
 import { cacheName, readCachedName } from "./name-cache.ts";
 import type { NotaryConnection } from "./registrar.ts";
@@ -128,7 +135,8 @@ async function ensureQuotedCheckpoint(
   if (hasQuotedCheckpoint(proof)) return proof;
   try {
     const fullProof = await notary.proofFile(index);
-    return hasQuotedCheckpoint(fullProof) ? fullProof : proof;
+    const isSameEntry = equalBytes(parseProofFile(fullProof).statement.entry, parseProofFile(proof).statement.entry);
+    return isSameEntry && hasQuotedCheckpoint(fullProof) ? fullProof : proof;
   } catch {
     return proof; // harmless: optional; the proof then lacks only the evidence for the earliest time of signing
   }

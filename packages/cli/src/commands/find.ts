@@ -1,14 +1,8 @@
 /** `attestry find`: searches the notary's entries by content, issuer, record or time. */
 
 import { statSync } from "node:fs";
-import { AttestryError, decodeHex, sha256, spellingsOf } from "@attestry/core";
-import {
-  collectEntries,
-  createNotaryClient,
-  type EntryQuery,
-  type EntrySummary,
-  type NotaryClient,
-} from "@attestry/core/client";
+import { AttestryError, decodeHex, encodeHex, sha256, spellingsOf } from "@attestry/core";
+import { collectEntries, createNotaryClient, type EntryQuery, type EntrySummary } from "@attestry/core/client";
 import { v } from "@attestry/core/internal/schema";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -24,6 +18,7 @@ import { parseTime } from "../settings/parse-time.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
+import { checkServedProof, createRefusalError, reachPinnedLog } from "../trust/served-proof.ts";
 
 const flags = {
   "--issuer <name>": "by this issuer",
@@ -58,6 +53,7 @@ export function configure(command: Command): void {
   });
   addExitCodesHelp(command, "0 found · 1 nothing found · 3 the notary cannot be reached");
   addNotesHelp(command, [
+    "--save refuses a proof that the log's pinned keys have not signed, or that is of another file, issuer or record.",
     "--save cannot recover a recording's signed segments or an extract's history. Restore such a proof from a backup.",
   ]);
   setAction(command, find);
@@ -77,7 +73,7 @@ async function find({ output }: CommandContext, options: Options, target: string
   const saveNote =
     options.save === undefined
       ? undefined
-      : await saveProof(notary, chooseEntryToSave(allEntries, isRestoring), options.save);
+      : await saveProof(chooseEntryToSave(allEntries, isRestoring), queries, options, options.save);
   output.printJson({ entries, more: hasMore });
   for (const entry of entries) printEntry(entry, output);
   if (hasMore) output.note(`There are more. Use a --limit above ${formatNumber(limit)} to see them.`);
@@ -108,18 +104,37 @@ function chooseEntryToSave(entries: readonly EntrySummary[], isRestoring: boolea
 
 /** Writes the entry's proof to `path`, and returns a note for the user. Does nothing if there is no entry. */
 async function saveProof(
-  notary: NotaryClient,
   entry: EntrySummary | undefined,
+  queries: readonly EntryQuery[],
+  options: Options,
   path: string,
 ): Promise<string | undefined> {
   if (entry === undefined) return undefined;
-  const proof = await notary.proofFile(entry.index);
+  const proof = await fetchProof(entry, queries, options);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === false)
     throw fileError(createErrnoError(notAFileCode), path, "written");
   const backupPath = saveCopy(path);
   writeFileAtomic(path, proof);
   const note = `Wrote the proof of entry ${entry.index} to ${path}.`;
   return backupPath === undefined ? note : `${note} The earlier file is kept as ${backupPath}.`;
+}
+
+/** @throws VERIFY_DIGEST unless the proof is of the entry as it is listed, and that entry is one that was searched for */
+async function fetchProof(listed: EntrySummary, queries: readonly EntryQuery[], options: Options): Promise<Uint8Array> {
+  const log = await reachPinnedLog(options);
+  const proof = await log.notary.proofFile(listed.index);
+  const { entry, statement } = await checkServedProof(proof, {}, log, `entry ${listed.index}`);
+  const { digest, issuer, subject } = statement;
+  const hash = encodeHex(digest);
+  const isAsListed = entry.index === listed.index && hash === listed.hash && issuer === listed.issuer;
+  const isSearchedFor = queries.some(
+    (query) =>
+      encodeHex(query.digest ?? digest) === hash &&
+      (query.issuer ?? issuer) === issuer &&
+      (query.subject ?? subject) === subject,
+  );
+  if (isAsListed && isSearchedFor) return proof;
+  throw createRefusalError(`Its proof of entry ${listed.index} is not of what you searched for.`);
 }
 
 /** One query for each spelling in which the record number may have been registered. */
@@ -173,7 +188,7 @@ async function resolveDigest(target: string): Promise<Uint8Array> {
 }
 
 function printEntry(entry: EntrySummary, output: Output): void {
-  output.line(output.style("bold", `entry ${entry.index}, registered ${entry.registeredAt}`));
+  output.line(output.style("bold", sanitize(`entry ${entry.index}, registered ${entry.registeredAt}`)));
   const rows: [string, string | undefined][] = [
     ["status", entry.status?.replace("_", " ")],
     ["hash", entry.hash],
@@ -186,5 +201,5 @@ function printEntry(entry: EntrySummary, output: Output): void {
       entry.relation && `entry with leaf hash ${entry.relation.target}: ${entry.relation.reason}`,
     ],
   ];
-  for (const [name, text] of rows) if (text !== undefined) output.line(`  ${name.padEnd(12)}${sanitize(text)}`);
+  for (const [name, text] of rows) if (text !== undefined) output.line(sanitize(`  ${name.padEnd(12)}${text}`));
 }

@@ -36,6 +36,7 @@ import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
 
 interface Options extends ReadingOptions {
   readonly reason: string;
@@ -167,7 +168,10 @@ async function writeExtract(
 ): Promise<ExitCode> {
   if (options.key !== undefined) return writeDocument("ownExtract", [register, number], options, output);
   const { out, lang } = options;
-  const { pdf, proof } = await createRoleClient(options).extract(register, number, lang === "es" ? "es" : "en");
+  const client = createRoleClient(options);
+  const log = await reachPinnedLog(options);
+  const { pdf, proof } = await client.extract(register, number, lang === "es" ? "es" : "en");
+  await checkServedProof(proof, {}, log, "the extract");
   writeWithProof(out, pdf, proof);
   output.printJson({ file: out, proof: `${out}.proof` });
   output.line(`Wrote ${sanitize(out)} and ${sanitize(out)}.proof`);

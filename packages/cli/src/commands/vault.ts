@@ -57,7 +57,12 @@ function configureReading(command: Command): void {
     listRecords(options, ref as string | undefined, output),
   );
   const getCommand = addCommonOptions(
-    command.command("get").description("Exports a record to a file; recorded as an export."),
+    command
+      .command("get")
+      .description(
+        "Exports a record to a file; recorded as an export. The file is saved only if it has the hash that you named. " +
+          "For an id, that hash comes from the custody record, which is checked against the log.",
+      ),
   );
   getCommand
     .argument("<what>", recordHelp)

@@ -189,7 +189,9 @@ async function createVerifyContext(
     : {};
   const notaries = withConnections(choices, (url) => {
     const failFastFetch = createFailFastFetch(() => {
-      if (process.stderr.isTTY) output.note(`\r\x1b[2KWaiting up to ${timeoutSeconds} s for the notary at ${url} …`);
+      if (!process.stderr.isTTY || output.json) return;
+      process.stderr.write("\r\x1b[2K"); // clears the progress line
+      output.note(`Waiting up to ${timeoutSeconds} s for the notary at ${url} …`);
     });
     return contactNotary({ url, timeout: timeoutSeconds * 1000, fetch: failFastFetch, viewer: async () => headers });
   });

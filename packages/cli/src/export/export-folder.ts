@@ -1,4 +1,7 @@
-/** The folder of an export: its files, its inventory, and where an interrupted run continues (docs/format/export.md). */
+/**
+ * The folder of an export: its files, its inventory, and where an interrupted run continues (docs/format/export.md).
+ * A run writes below `unfinished`, since nothing vouches for its files until the notary has signed the summary.
+ */
 import { createHash } from "node:crypto";
 import {
   appendFileSync,
@@ -7,6 +10,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   truncateSync,
@@ -33,24 +37,27 @@ export interface InventoryEntry {
 export interface ExportFolder extends Disposable {
   /** The cursor of an interrupted run, if all that it wrote is still there. */
   findResumePoint(): Promise<string | undefined>;
-  /** Begins with an empty inventory. Files stay until they are written again, or until `sortOutUnlisted`. */
+  /** Begins with an empty inventory. Files stay until they are written again, or until `publish`. */
   restart(): void;
   /** Writes a file beside the inventory, or removes it. */
   setTopFile(name: string, content: string | Uint8Array | undefined): void;
   /** @throws VERIFY_DIGEST */
   write(entry: InventoryEntry, content: Uint8Array): void;
-  /** Lists the file, and says whether the folder has it already. Another file at its path is removed. */
+  /** Lists the file, and says whether the folder has it already. */
   keepIfPresent(entry: InventoryEntry): Promise<boolean>;
   /** @param content begins with the entry's head @throws VERIFY_DIGEST */
   receive(entry: InventoryEntry, content: AsyncIterable<Uint8Array>, onBytes: (count: number) => void): Promise<void>;
   /** Adds a page's lines to the inventory. @param cursor undefined after the last page */
   commit(lines: readonly string[], cursor: string | undefined): void;
-  /** Takes what the inventory does not list out of the export's folders. */
-  sortOutUnlisted(): EarlierFileCounts;
+  /** Of the committed lines, as the summary's `inventory` has it. */
+  getInventoryHash(): string;
+  /** Moves this run's files into the export's folders, and takes out what the inventory does not list. */
+  publish(): EarlierFileCounts;
 }
 
 const stateName = ".attestry-export.json";
 const lockName = ".attestry-export.lock";
+const stagingName = "unfinished";
 const inventoryName = "inventory.jsonl";
 const privateFile = { mode: 0o600 } as const;
 
@@ -76,6 +83,7 @@ export function parseInventoryEntry(line: string): InventoryEntry {
 /** Opens and locks the folder. @throws USAGE_FILE unless it is new, empty or an export of that log; CONFLICT_LOCKED */
 export function openExportFolder(root: string, origin: string): ExportFolder {
   const pathOf = (path: string): string => join(root, path);
+  const stagedPathOf = (path: string): string => join(root, stagingName, path);
   const readState = () =>
     existsSync(pathOf(stateName)) ? tryParseJson(readFileSync(pathOf(stateName)), stateSchema) : undefined;
   const setTopFile: ExportFolder["setTopFile"] = (name, content) =>
@@ -101,68 +109,105 @@ export function openExportFolder(root: string, origin: string): ExportFolder {
     return start;
   }
 
-  async function hasPiece({ path, size, sha256, head = "" }: InventoryEntry, start: number): Promise<boolean> {
-    const stats = statSync(pathOf(path), { throwIfNoEntry: false });
-    if (!stats?.isFile() || (path.startsWith("tables/") ? stats.size < start + size : stats.size !== size))
-      return false;
-    const hash = createHash("sha256").update(head, "base64");
-    if (stats.size <= 1024 * 1024) hash.update(readFileSync(pathOf(path)).subarray(start, start + size));
-    else for await (const chunk of createReadStream(pathOf(path), { start, end: start + size - 1 })) hash.update(chunk);
-    return hash.digest("hex") === sha256;
+  let inventoryHash = "";
+  function hashLine(line: string): void {
+    inventoryHash = createHash("sha256").update(`${inventoryHash}\n${line}\n`).digest("hex");
+  }
+
+  /** An earlier export's files that differ from their lines. They must not stay if their download fails. */
+  const damagedPaths = new Set<string>();
+
+  async function keepIfPresent(entry: InventoryEntry): Promise<boolean> {
+    const { path } = entry;
+    if (await hasPiece(stagedPathOf(path), entry, list(entry))) return true;
+    rmSync(stagedPathOf(path), { force: true });
+    if (path.startsWith("tables/") || !existsSync(pathOf(path))) return false;
+    if (await hasPiece(pathOf(path), entry, 0)) return true;
+    damagedPaths.add(path);
+    return false;
   }
 
   return {
     setTopFile,
+    keepIfPresent,
+    getInventoryHash: () => inventoryHash,
     async findResumePoint() {
       const { cursor, inventorySize = 0 } = readState() ?? {};
-      const size = statSync(pathOf(inventoryName), { throwIfNoEntry: false })?.size ?? -1;
+      const size = statSync(stagedPathOf(inventoryName), { throwIfNoEntry: false })?.size ?? -1;
       if (cursor === undefined || size < inventorySize) return undefined;
-      truncateSync(pathOf(inventoryName), inventorySize);
+      truncateSync(stagedPathOf(inventoryName), inventorySize);
       // Small files are not synced as they are written, so a power cut may have lost any of them.
-      await using inventory = await open(pathOf(inventoryName));
+      await using inventory = await open(stagedPathOf(inventoryName));
       for await (const line of inventory.readLines()) {
         const entry = tryParseJson(line, entrySchema);
-        if (entry === undefined || !(await hasPiece(entry, list(entry)))) return undefined;
+        if (entry === undefined || !(await keepIfPresent(entry))) return undefined;
+        hashLine(line);
       }
       for (const { path, size } of listed.prepare("SELECT path, size FROM files WHERE path LIKE 'tables/%'").all())
-        truncateSync(pathOf(String(path)), Number(size));
+        truncateSync(stagedPathOf(String(path)), Number(size));
       return cursor;
     },
     restart() {
       listed.exec("DELETE FROM files");
+      damagedPaths.clear();
+      inventoryHash = "";
       setTopFile(stateName, JSON.stringify({ origin }));
-      setTopFile(inventoryName, "");
+      mkdirSync(pathOf(stagingName), { recursive: true, mode: 0o700 });
+      setTopFile(join(stagingName, inventoryName), "");
     },
     write(entry, content) {
-      if (createHash("sha256").update(content).digest("hex") !== entry.sha256) throw createDigestError(entry);
-      const path = pathOf(entry.path);
+      if (content.length !== entry.size || createHash("sha256").update(content).digest("hex") !== entry.sha256)
+        throw createDigestError(entry);
+      const path = stagedPathOf(entry.path);
       if (list(entry) > 0) return appendFileSync(path, content);
       mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
       // Writing over the file would follow a link, and would change the copies that share it by a hard link.
       rmSync(path, { force: true });
       writeFileSync(path, content, { ...privateFile, flag: "wx" });
     },
-    async keepIfPresent(entry) {
-      if (await hasPiece(entry, list(entry))) return true;
-      rmSync(pathOf(entry.path), { force: true });
-      return false;
-    },
     receive: (entry, content, onBytes) =>
-      writeAtomically(pathOf(entry.path), withoutHead(entry, content, onBytes), {
+      writeAtomically(stagedPathOf(entry.path), withoutHead(entry, content, onBytes), {
         ...privateFile,
         folderMode: 0o700,
         soleWriter: true,
       }),
     commit(lines, cursor) {
-      appendFileSync(pathOf(inventoryName), lines.map((line) => `${line}\n`).join(""));
-      setTopFile(stateName, JSON.stringify({ origin, cursor, inventorySize: statSync(pathOf(inventoryName)).size }));
+      const path = stagedPathOf(inventoryName);
+      appendFileSync(path, lines.map((line) => `${line}\n`).join(""));
+      lines.forEach(hashLine);
+      setTopFile(stateName, JSON.stringify({ origin, cursor, inventorySize: statSync(path).size }));
     },
-    sortOutUnlisted: () => sortOutEarlierFiles(root, (path) => sizeOf(path) !== undefined),
+    publish() {
+      for (const path of damagedPaths) rmSync(pathOf(path), { force: true });
+      const selectPaths = listed.prepare("SELECT path FROM files");
+      for (const row of selectPaths.iterate()) {
+        const path = String(row["path"]);
+        if (!existsSync(stagedPathOf(path))) continue;
+        mkdirSync(dirname(pathOf(path)), { recursive: true, mode: 0o700 });
+        renameSync(stagedPathOf(path), pathOf(path));
+      }
+      renameSync(stagedPathOf(inventoryName), pathOf(inventoryName));
+      rmSync(pathOf(stagingName), { recursive: true });
+      return sortOutEarlierFiles(root, (path) => sizeOf(path) !== undefined);
+    },
     [Symbol.dispose]() {
       listed.close();
       lock.close();
     },
   };
+}
+
+async function hasPiece(
+  file: string,
+  { path, size, sha256, head = "" }: InventoryEntry,
+  start: number,
+): Promise<boolean> {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (!stats?.isFile() || (path.startsWith("tables/") ? stats.size < start + size : stats.size !== size)) return false;
+  const hash = createHash("sha256").update(head, "base64");
+  if (stats.size <= 1024 * 1024) hash.update(readFileSync(file).subarray(start, start + size));
+  else for await (const chunk of createReadStream(file, { start, end: start + size - 1 })) hash.update(chunk);
+  return hash.digest("hex") === sha256;
 }
 
 /** An export removes files, so it must never take over a folder that holds anything else. */

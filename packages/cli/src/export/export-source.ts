@@ -1,15 +1,17 @@
 /** What an export asks of the notary. Requests are repeated while it is busy or cannot be reached for a moment. */
 import { AttestryError, isAttestryError, parseTrustFile, sha256, verify } from "@attestry/core";
-import { createNotaryClient, createVaultClient } from "@attestry/core/client";
+import { createVaultClient } from "@attestry/core/client";
+import { isInLog } from "@attestry/core/client/judge";
 import { waitFor } from "@attestry/core/internal/every";
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { retry } from "@attestry/core/retry";
 import { computeRetryDelayMs } from "../notarize/register-statements.ts";
-import { loadSigner, type ReadingOptions, signPass } from "../register/party-session.ts";
+import { loadPassKey, type ReadingOptions, signPass } from "../register/party-session.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { serverUrl } from "../settings/cli-settings.ts";
 import type { Output } from "../terminal/output.ts";
+import { checkServedProof, createRefusalError, reachPinnedLog } from "../trust/served-proof.ts";
 
 export interface ExportPart {
   /** Its line in the inventory. */
@@ -36,7 +38,10 @@ export interface ExportSource {
    * @returns why the file cannot be read; undefined if it was saved
    */
   download(id: string, save: (content: AsyncIterable<Uint8Array>) => Promise<void>): Promise<string | undefined>;
-  /** The summary's proof. It waits a while for the witnesses that the trust file asks for. */
+  /**
+   * The summary's proof. It waits a while for the witnesses that the trust file asks for.
+   * @throws VERIFY_DIGEST unless it holds under both the pinned keys and the trust file
+   */
   readProof(summary: NonNullable<ExportPage["summary"]>, trustFile: Uint8Array): Promise<Uint8Array>;
 }
 
@@ -45,6 +50,8 @@ const pageSchema = v.object({
   next: v.optional(v.string()),
   summary: v.optional(v.object({ text: v.string(), entryIndex: v.number() })),
 });
+
+const summaryContentType = "application/vnd.attestry.export+json";
 
 const retryDelaysSeconds = [0.25, 0.75, 2, 4];
 const pageTimeoutMs = 300_000;
@@ -64,19 +71,19 @@ function withRetries<T>(attempt: () => Promise<T>): Promise<T> {
 export async function connectExportSource(options: ReadingOptions, output: Output): Promise<ExportSource> {
   const url = serverUrl(options.server);
   const tokenOptions = requiredTokenOptions(options, "a token with the roles custodian and registrar");
-  const notary = createNotaryClient({ url });
   const send = createSend({ url, ...tokenOptions, timeout: pageTimeoutMs });
-  const { origin } = await withRetries(() => notary.status());
-  const signer = options.key === undefined ? undefined : await loadSigner(options, output);
+  const log = await withRetries(() => reachPinnedLog(options));
+  const { origin, notary } = log;
+  const key = options.key === undefined ? undefined : await loadPassKey(options, output);
   const signHeaders = async (): Promise<Record<string, string>> =>
-    signer === undefined ? {} : { "x-attestry-pass": await signPass(signer, origin) };
+    key === undefined ? {} : { "x-attestry-pass": await signPass(key.signer, key.origin) };
   // A sealed paper is served only with the pass that made the notary list it.
   const fetchWithPass: typeof fetch = async (input, init) =>
     (tokenOptions.fetch ?? fetch)(input, {
       ...init,
       headers: { ...Object.fromEntries(new Headers(init?.headers)), ...(await signHeaders()) },
     });
-  const vault = createVaultClient({ url, ...tokenOptions, ...(signer && { fetch: fetchWithPass }) });
+  const vault = createVaultClient({ url, ...tokenOptions, ...(key && { fetch: fetchWithPass }) });
   return {
     origin,
     readTrustFile: () => withRetries(() => send({ path: "/trust.json" })),
@@ -107,10 +114,14 @@ export async function connectExportSource(options: ReadingOptions, output: Outpu
     },
     async readProof({ text, entryIndex }, trustFile) {
       const trust = parseTrustFile(Buffer.from(trustFile).toString());
+      const digest = sha256(Buffer.from(text));
       let proof: Uint8Array = new Uint8Array();
       const hasWitnesses = async (): Promise<boolean> => {
         proof = await withRetries(() => notary.proofFile(entryIndex));
-        return (await verify({ proof, digest: sha256(Buffer.from(text)), trust })).verdict !== "incomplete";
+        await checkServedProof(proof, { digest, contentType: summaryContentType }, log, "the export's summary");
+        const report = await verify({ proof, digest, trust });
+        if (!isInLog(report)) throw createRefusalError("Its trust file does not have the keys of its log.");
+        return report.verdict !== "incomplete";
       };
       await waitFor(hasWitnesses, witnessTimeoutMs, 1000);
       return proof;

@@ -156,7 +156,7 @@ test("an interrupted export continues, unless something was erased or lost meanw
   for (const folder of [whole, damaged, outdated]) await interrupt(folder);
   assert.equal((await writeExport(whole, source, progress)).isResumed, true);
   assert.equal(rowsOf(whole, "files", "message/rfc822").length, rowsOf(whole, "images", "scan").length);
-  writeFileSync(join(damaged, "tables/records.csv"), "");
+  writeFileSync(join(damaged, "unfinished/tables/records.csv"), "");
   assert.equal((await writeExport(damaged, source, progress)).isResumed, false);
   await data.erase("instruments", number, { holders: ["LATE, LEE"], order: "ab".repeat(32), reason: "order" });
   await writeExport(outdated, source, progress);

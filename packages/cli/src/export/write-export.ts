@@ -1,4 +1,5 @@
-/** Writes an export into its folder, page by page. Until the last step the folder says that it is unfinished. */
+/** Reads an export page by page. It takes the place of an earlier one only once it matches its signed summary. */
+import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -6,6 +7,7 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { fileError } from "../file-errors.ts";
 import type { Progress } from "../terminal/progress.ts";
+import { createRefusalError } from "../trust/served-proof.ts";
 import { type ExportFolder, type InventoryEntry, openExportFolder, parseInventoryEntry } from "./export-folder.ts";
 import type { ExportPage, ExportSource } from "./export-source.ts";
 import { type ExportStatus, renderReadme } from "./render-readme.ts";
@@ -23,6 +25,7 @@ const summarySchema = v.object({
   files: v.number(),
   cases: v.number(),
   problems: v.number(),
+  inventory: v.string(),
 });
 
 const maxListedProblems = 50;
@@ -52,13 +55,11 @@ async function writePages(
     cursor === undefined
       ? undefined
       : await source.readPage(cursor, true).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
-  // An earlier export stays as it is until the notary has agreed to a new one.
   let page = resumedPage ?? (await source.readPage(undefined, false));
   const trustFile = await source.readTrustFile();
-  for (const name of ["README.html", "export.json", "export.json.proof"]) folder.setTopFile(name, undefined);
   if (resumedPage === undefined) folder.restart();
-  folder.setTopFile("README.html", renderReadme(source.origin, undefined));
-  folder.setTopFile("trust.json", trustFile);
+  const markUnfinished = (): void => folder.setTopFile("README.html", renderReadme(source.origin, undefined));
+  if (!existsSync(join(root, "export.json"))) markUnfinished();
 
   const failures: string[] = [];
   let failureCount = 0;
@@ -75,11 +76,16 @@ async function writePages(
   const summary = tryParseJson(page.summary.text, summarySchema);
   if (summary === undefined) throw new AttestryError("MALFORMED_REQUEST", "The notary's summary cannot be read.");
   const proof = await source.readProof(page.summary, trustFile);
-  const { removedCount, keptCount } = folder.sortOutUnlisted();
   folder.commit(
     page.parts.map(({ line }) => line),
     undefined,
   );
+  if (folder.getInventoryHash() !== summary.inventory)
+    throw createRefusalError("The files that it sent are not those that its signed summary lists.");
+  markUnfinished();
+  for (const name of ["export.json", "export.json.proof"]) folder.setTopFile(name, undefined);
+  const { removedCount, keptCount } = folder.publish();
+  folder.setTopFile("trust.json", trustFile);
   const problems = [...(await readProblems(root)), ...failures];
   const status = { summary, problems, keptCount, problemCount: summary.problems + failureCount };
   folder.setTopFile("export.json.proof", proof);
@@ -98,7 +104,7 @@ async function writeParts(
   const downloads: (readonly [InventoryEntry, id: string])[] = [];
   for (const { line, content = "", object } of parts) {
     const entry = parseInventoryEntry(line);
-    if (object !== undefined) downloads.push([entry, object]);
+    if (object !== undefined && !entry.path.startsWith("tables/")) downloads.push([entry, object]);
     else {
       folder.write(entry, Buffer.from(content, "base64"));
       progress.addBytes(entry.size);

@@ -1,6 +1,7 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
 import { isAttestryError } from "@attestry/core";
 import { createChangeGrouper } from "@attestry/core/internal/findings";
+import { readRowProof } from "@attestry/core/row";
 import {
   type Change,
   listGuards,
@@ -17,6 +18,7 @@ import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { checkText, dataFolder } from "../settings/cli-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
+import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
 import { formatAlarm, formatChange, formatGroup, formatOption, formatScanSummary } from "./format-scan.ts";
 import {
   addGuardOptions,
@@ -73,11 +75,14 @@ export function configureProve(guard: Command): void {
         columns,
         scan: parseScanNumber(options.scan, "--scan"),
       };
-      const { row, text } = await proveRow(openedGuard, await connectNotary(options), {
+      const log = await reachPinnedLog(options);
+      const { row, text } = await proveRow(openedGuard, log.notary, {
         ...request,
         purpose,
         vault: createVaultGetter(options, "reader"),
       });
+      const { proof, digest } = readRowProof(text);
+      await checkServedProof(proof, { digest }, log, `scan ${row.scan}`);
       writeFileAtomic(out, Buffer.from(text));
       output.printJson({ file: out, ...row });
       const columnNames = Object.keys(row.values).join(", ");

@@ -11,7 +11,7 @@ import { nodeUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { repeatCommand } from "../terminal/repeat-command.ts";
 import { type ContractOptions, loadSender } from "./contract-commands.ts";
-import { type PinnedLog, readPinnedLog } from "./pinned-log.ts";
+import { type LogWithKey, readPinnedLog } from "./pinned-log.ts";
 import { type RulesBallot, readRulesBallot } from "./read-rules-ballot.ts";
 
 export async function approveRules(command: Command, output: Output, register: string, id?: string): Promise<ExitCode> {
@@ -28,7 +28,7 @@ export async function approveRules(command: Command, output: Output, register: s
   for (const line of shown) output.line(sanitize(line));
   const result = { register, version, id: draft, shown };
   if (options.dryRun) {
-    const next = repeatCommand(command, [register, formatProposalId(draft)]);
+    const next = repeatCommand(command, { args: [register, formatProposalId(draft)] });
     output.printJson({ ...result, isInForce: ballot.kind === "in-force", command: next });
     output.line("No vote was sent. To vote for exactly this, run:");
     output.line(`  ${next}`);
@@ -45,7 +45,7 @@ export async function approveRules(command: Command, output: Output, register: s
   );
   const missing = isInForce ? undefined : await ledger.readMissingApprovals?.(rules);
   // Only the notary knows the members' names.
-  const proposals = missing && (await createRegisterClient({ url: log.connection.url }).proposals(register));
+  const proposals = missing && (await createRegisterClient({ url: log.url }).proposals(register));
   const members = proposals?.find((proposal) => proposal.id === draft)?.ledgerWait?.members ?? missing?.members ?? [];
   const needed = missing?.needed ?? 0;
   output.printJson({ ...result, isInForce, ...(missing && { members, needed }) });
@@ -64,7 +64,7 @@ const comparisonTexts: Readonly<Record<RulesBallot["kind"], string>> = {
   unchecked: "WARNING: no signature was checked, and what is shown as the earlier rules is only the notary's word.",
 };
 
-function describeBallot(ballot: RulesBallot, log: PinnedLog): string[] {
+function describeBallot(ballot: RulesBallot, log: LogWithKey): string[] {
   const { kind, text, previousText, address, versions } = ballot;
   const { register, version, draft, officials, names } = parseRules(text);
   const earlierNames = parseRules(previousText ?? text).names;
@@ -84,7 +84,7 @@ function describeBallot(ballot: RulesBallot, log: PinnedLog): string[] {
       lines.push(`  ${office}: ${formatParties(parties, names)}`);
   }
   if (isUnbound || ballot.changesLogKey)
-    lines.push(`From now on, each step needs this key of the log ${log.origin}: ${log.connection.status.receiptKey}`);
+    lines.push(`From now on, each step needs this key of the log ${log.origin}: ${log.status.receiptKey}`);
   for (const { version, basis, signers } of versions) {
     const basisTexts = {
       signed: `Version ${version} is signed by ${formatParties(signers, earlierNames)}.`,

@@ -140,7 +140,7 @@ export async function approveChange(command: Command, output: Output, id: Hex): 
   if (options.dryRun) {
     if (proposal === undefined)
       throw new AttestryError("NOT_FOUND", "No such proposal is open. See attestry ledger status.");
-    const next = repeatCommand(command, [id]);
+    const next = repeatCommand(command, { args: [id] });
     output.printJson({ id, action: proposal.action, command: next });
     output.line(`You would vote for: ${describeChange(proposal.action)}.`);
     output.line("No vote was sent. To vote for exactly this, run:");

@@ -12,14 +12,14 @@ import {
 import { type LedgerAddress, parseRules, partyOf, type Rules, withApprovals } from "@attestry/core/register";
 import { type ContractRules, readContractRules } from "@attestry/ledger/evm";
 import { checkRulesVote, type RulesVote } from "./check-rules-vote.ts";
-import type { PinnedLog } from "./pinned-log.ts";
+import type { LogWithKey } from "./pinned-log.ts";
 
 export interface BallotRequest {
   readonly register: string;
   /** Default: the rules that wait for the ledger, or else those in force. */
   readonly id: string | undefined;
   readonly nodeUrl: string;
-  readonly log: PinnedLog;
+  readonly log: LogWithKey;
   readonly isUnchecked: boolean;
 }
 
@@ -34,7 +34,7 @@ export interface RulesBallot extends RulesVote {
 /** @throws USAGE, VERIFY_*, MALFORMED_RULES, UNAVAILABLE_* */
 export async function readRulesBallot(request: BallotRequest): Promise<RulesBallot> {
   const { register, log } = request;
-  const { url, status } = log.connection;
+  const { url, status } = log;
   const { text, currentText } = await fetchRuleFiles(request);
   const rules = parseRules(text);
   if (rules.ledger === undefined) throw new AttestryError("USAGE", `The register "${register}" is not on a ledger.`);
@@ -59,7 +59,7 @@ export async function readRulesBallot(request: BallotRequest): Promise<RulesBall
 }
 
 async function fetchRuleFiles({ register, id, log }: BallotRequest): Promise<{ text: string; currentText: string }> {
-  const client = createRegisterClient({ url: log.connection.url });
+  const client = createRegisterClient({ url: log.url });
   // In this order, a proposal that takes effect meanwhile is not missed.
   const answers = await client.proposals(register);
   const { text: currentText } = await client.rules(register);
@@ -77,8 +77,8 @@ async function fetchRuleFiles({ register, id, log }: BallotRequest): Promise<{ t
  * The contract's rules also name the log's key, which the officers do not sign. Another key counts if the earlier one has
  * signed the change, or if the members have registered it.
  */
-async function isOnContract(contract: ContractRules, rules: Rules, log: PinnedLog): Promise<boolean> {
-  const { status } = log.connection;
+async function isOnContract(contract: ContractRules, rules: Rules, log: LogWithKey): Promise<boolean> {
+  const { status } = log;
   const generations = [status, ...(status.earlierKeys ?? []).filter(({ stolenSince }) => stolenSince === undefined)];
   const thumbprints = generations.flatMap(({ receiptKey }) => parseThumbprintUri(receiptKey) ?? []);
   if (thumbprints.some((thumbprint) => contract.matches(rules, encodeHex(thumbprint)))) return true;
@@ -92,7 +92,7 @@ async function isOnContract(contract: ContractRules, rules: Rules, log: PinnedLo
 }
 
 /** No officer signs a new key of the notary itself, so the log's key must vouch for it. */
-function checkNewKeepers(previous: Rules, next: Rules, { connection: { operator }, publicKey }: PinnedLog): void {
+function checkNewKeepers(previous: Rules, next: Rules, { operator, publicKey }: LogWithKey): void {
   const vouchedKeys = operator && encodeHex(operator.signer) === partyOf(publicKey) ? operator.keys : [];
   const knownParties = [...(previous.officials["keeper"] ?? []), ...vouchedKeys.map((key) => encodeHex(key))];
   if (next.officials["keeper"]?.some((party) => !knownParties.includes(party)))

@@ -41,7 +41,7 @@ export async function connectIssuer(
   relation: Relation | undefined,
   loadIdentity: (notary: NotaryClient) => Promise<Identity>,
 ): Promise<VaultConnection & { readonly origin: string }> {
-  const { notary, status } = await contactNotary(server, data);
+  const { notary, status, log } = await contactNotary(server, data);
   await checkClock({ url: server });
   const identity = await loadIdentity(notary);
   checkStatement(claims, identity, relation);
@@ -54,6 +54,7 @@ export async function connectIssuer(
     identity,
     ...(checkpoint && { quotedCheckpoint: checkpoint }),
     vault,
+    readLog: async () => log,
     findOtherContent,
     origin: status.origin,
   };

@@ -17,6 +17,8 @@ import { hashFile } from "../files/hash-file.ts";
 import { openPartReader, type PartReader } from "../files/part-reader.ts";
 import { readProof } from "../files/read-proof.ts";
 import type { FoundFile } from "../files/walk-files.ts";
+import type { PinnedLog } from "../settings/contact-notary.ts";
+import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import {
   type FileOutcome,
   type IssuerConnection,
@@ -34,6 +36,7 @@ import type { JournalEntry, UploadJournal } from "./upload-journal.ts";
 
 export interface VaultConnection extends IssuerConnection {
   readonly vault: VaultClient;
+  readLog(): Promise<PinnedLog>;
 }
 
 export interface StoreFilesOptions extends Omit<NotarizeFilesOptions, "connection"> {
@@ -138,6 +141,7 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
     job,
     knownEntry?.stored === undefined ? knownEntry : undefined,
   );
+  if (object.hash !== encodeHex(digest)) throw createRefusalError(`It has stored another file than ${file.path}.`);
   const index = object.entryIndex;
   const { statement: _sent, ...entryFields } = entry;
   const storedEntry = { ...entryFields, stored: encodeHex(digest) };
@@ -146,6 +150,7 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
     return { status: "notarized", proofPath, digest, index, object: entry.id };
   }
   const proof = await withRetries(() => connection.notary.proofFile(index));
+  await checkServedProof(proof, { digest }, await connection.readLog(), file.path);
   const outcome = writeProof(file, out, digest, { index, proof });
   if (outcome.status === "notarized") journal.save(storedEntry);
   return outcome.status === "failed" ? outcome : { ...outcome, object: entry.id };

@@ -28,6 +28,7 @@ import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../file-errors.ts";
 import type { TokenOptions } from "../settings/administrator-token.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { reachPinnedLog } from "../trust/served-proof.ts";
 import { isLiveSource, loadTools, recordSource } from "./record-source.ts";
 import { createRecorderReporter, type RecorderReporter, writeRecordingProof } from "./recorder-reporter.ts";
 import type { RecorderSettings, SourceSettings } from "./recorder-settings.ts";
@@ -256,6 +257,7 @@ function startUploads(
       notary: await connection.connect(),
       identity: connection.identity(),
       vault,
+      readLog: () => reachPinnedLog({ server, data }),
     })),
     sources: activeSources.map(({ name, quotaBytes, device }) => ({
       name,

@@ -52,7 +52,10 @@ export async function approveProposal(
 
   if (options.dryRun || signer === undefined) {
     if (options.out !== undefined) writeFileAtomic(options.out, encodeUtf8(proposal.text));
-    const next = repeatCommand(command, [register, "--approve", formatProposalId(proposal.id)], ["approve", "out"]);
+    const next = repeatCommand(command, {
+      args: [register, "--approve", formatProposalId(proposal.id)],
+      omitted: ["approve", "out"],
+    });
     const { version, hash } = previous;
     output.printJson({ register, version, hash, proposal: withoutText(proposal), shown, command: next });
     output.line("Nothing was signed. To sign exactly this, run:");

@@ -13,6 +13,7 @@ import { type AdministratorOptions, requiredTokenOptions } from "../settings/adm
 import { readBytes, readText, serverUrl } from "../settings/cli-settings.ts";
 import { readPublicKey } from "../settings/public-key.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
 
 export interface CredentialOptions extends AdministratorOptions {
   readonly server?: string;
@@ -31,7 +32,9 @@ export async function makeCredential(
   const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
   const client = createRegisterDataClient({ url: serverUrl(options.server), ...tokenOptions });
   const key = holderKey === undefined ? undefined : encodeBase64Url(encodeCoseKey(readPublicKey(holderKey)));
+  const log = await reachPinnedLog(options);
   const { credential, proof } = await client.credential(register, number, { before, holderKey: key });
+  await checkServedProof(proof, {}, log, "the credential");
   await writeCredential(
     disclose === undefined ? credential : await discloseOnly(credential, disclose),
     proof,

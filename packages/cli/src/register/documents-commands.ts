@@ -1,5 +1,5 @@
 /** `attestry register documents`, `ask`: an application's documents in the vault, and an examiner's request for more. */
-import { mkdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { maxDocumentBytes, type RegisterClient } from "@attestry/core/client";
@@ -101,22 +101,23 @@ async function showDocuments(
   const newDocuments = readDocuments(options.add ?? []);
   const client = await connectReader(options, output);
   await storeDocuments(client, register, number, newDocuments);
-  const documents = [];
-  for (const document of await client.documents(register, number)) {
-    const { sha256, name = "document", state, size, addedAt, signed } = document;
+  const { out } = options;
+  const documents = (await client.documents(register, number)).map((document, _, all) => {
+    const { sha256, name = "document", state } = document;
     // The sender chose the name, so it is sanitized. The hash prefix distinguishes two files of the same name.
-    const safeName = `${sha256.slice(0, 8)}-${name.replace(/[^\p{L}\p{N}. _-]/gu, "_").slice(-60)}`;
-    const file = options.out === undefined || state !== "readable" ? undefined : join(options.out, safeName);
-    if (file !== undefined) {
-      mkdirSync(options.out as string, { recursive: true });
-      writeFileAtomic(file, await client.readDocument(register, number, sha256));
-    }
-    documents.push({ ...document, file });
+    // Eight digits can be matched by trying, and a later file must not take a signed one's place.
+    const isAmbiguous = all.some((other) => other !== document && other.sha256.startsWith(sha256.slice(0, 8)));
+    const safeName = `${isAmbiguous ? sha256 : sha256.slice(0, 8)}-${name.replace(/[^\p{L}\p{N}. _-]/gu, "_").slice(-60)}`;
+    return { ...document, file: out === undefined || state !== "readable" ? undefined : join(out, safeName) };
+  });
+  await saveDocuments(documents, (hash) => client.readDocument(register, number, hash));
+  for (const { file, name = "document", state, size, addedAt, signed, isStepWithheld } of documents) {
     const placeholder = state === "erased" ? "(erased)" : "(not shown to you)";
     const label = state === "readable" ? (file ?? name) : placeholder;
+    const unsignedText = isStepWithheld ? "the step is not shown to you" : "added later";
     output.line(
       sanitize(
-        `${label}  ${size} bytes, ${formatZonedTime(addedAt)}, ${signed ? "signed with the step" : "added later"}`,
+        `${label}  ${size} bytes, ${formatZonedTime(addedAt)}, ${signed ? "signed with the step" : unsignedText}`,
       ),
     );
   }
@@ -124,4 +125,14 @@ async function showDocuments(
   if (documents.length === 0)
     output.line(newDocuments.length > 0 ? "Stored." : "There are no documents that you may see.");
   return 0;
+}
+
+/** Writes no file until all have been read, and so checked. */
+async function saveDocuments(
+  documents: readonly { readonly sha256: string; readonly file: string | undefined }[],
+  read: (hash: string) => Promise<Uint8Array>,
+): Promise<void> {
+  const contents = new Map<string, Uint8Array>();
+  for (const { file, sha256 } of documents) if (file !== undefined) contents.set(file, await read(sha256));
+  for (const [file, content] of contents) writeFileAtomic(file, content);
 }

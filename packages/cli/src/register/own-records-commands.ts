@@ -1,11 +1,12 @@
 /** `attestry register mine`, `certificate`: a person's own records and documents, by their key. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, openSealedPdf } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp } from "../help.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
 import { addReaderKeyOptions, connectReader, connectReaderWithPass, type ReadingOptions } from "./party-session.ts";
 import { printPending } from "./print-application.ts";
 import { addRecordCommand, addRegisterOptions, addSignerOptions } from "./register-client.ts";
@@ -70,7 +71,11 @@ export async function writeDocument(
   const { out, lang } = options;
   if (lang !== "en" && lang !== "es") throw new AttestryError("USAGE", `--lang takes en or es, not "${lang}".`);
   const issueDocument: RegisterClient["certificate"] = (await connectReader(options, output))[kind];
-  writeFileAtomic(out, await issueDocument(register, number, lang, options.kind));
+  const log = await reachPinnedLog(options);
+  const pdf = await issueDocument(register, number, lang, options.kind);
+  // The client has checked that the seal is of these pages and of that record.
+  await checkServedProof(openSealedPdf(pdf)?.proof ?? new Uint8Array(), {}, log, "the document");
+  writeFileAtomic(out, pdf);
   output.printJson({ file: out });
   output.line(`Wrote ${sanitize(out)}`);
   return 0;

@@ -8,7 +8,9 @@ const hash = "a".repeat(64);
 
 /** What a command that would sign `hash` prints. */
 function review(...args: string[]): string[] {
-  const command = addReviewOptions(new Command("object").argument("<register>").option("--reason <text>"));
+  const command = addReviewOptions(
+    new Command("register").command("object").argument("<register>").option("--reason <text>"),
+  );
   const lines: string[] = [];
   const { bind, show, finish } = createReview(command.parse(args, { from: "user" }), {
     ...createOutput(false),

@@ -2,10 +2,10 @@
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { StepDescription } from "@attestry/core/internal/signing";
 import type { Hash } from "@attestry/core/register";
-import { quoteCommandLine } from "@attestry/files/internal/quote";
 import type { Command } from "commander";
 import type { ExitCode } from "../command.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { repeatCommand } from "../terminal/repeat-command.ts";
 
 /** One thing to sign. */
 export interface ReviewItem extends StepDescription {
@@ -48,6 +48,7 @@ export function combineHashes(parts: readonly string[]): Hash {
 export function createReview(command: Command, output: Output): Review {
   const { dryRun: isDryRun = false, expect } = command.opts<{ dryRun?: boolean; expect?: Hash }>();
   const print = (text: string): void => output.line(sanitize(text));
+  const repeatWith = (added: readonly string[]): string => repeatCommand(command, { omitted: ["expect"], added });
   const shown: ReviewItem[] = [];
   let next: { readonly expect: Hash; readonly command: string } | undefined;
   const review: Review = {
@@ -60,9 +61,9 @@ export function createReview(command: Command, output: Output): Review {
       if (expect !== undefined && expect !== hash)
         throw new AttestryError(
           "VERIFY_DIGEST",
-          `This is not what the dry run showed, so nothing was signed. Read it again: ${formatCommand(command, ["--dry-run"])}`,
+          `This is not what the dry run showed, so nothing was signed. Read it again: ${repeatWith(["--dry-run"])}`,
         );
-      if (isDryRun) next = { expect: hash, command: formatCommand(command, ["--expect", hash]) };
+      if (isDryRun) next = { expect: hash, command: repeatWith(["--expect", hash]) };
     },
     show({ action, title, changes, details, notes = [] }) {
       shown.push({ action, title, changes, details, notes });
@@ -81,19 +82,4 @@ export function createReview(command: Command, output: Output): Review {
     },
   };
   return review;
-}
-
-/** The command as it was typed, with `ending` in place of `--dry-run` and `--expect`. No word of it is the notary's. */
-function formatCommand(command: Command, ending: readonly string[]): string {
-  const options = command.options.flatMap((option) => {
-    const name = option.attributeName();
-    if (name === "dryRun" || name === "expect" || command.getOptionValueSource(name) !== "cli") return [];
-    const flag = `--${option.name()}`;
-    const value: unknown = command.getOptionValue(name);
-    return typeof value === "boolean" ? [flag] : [value].flat().flatMap((item) => [flag, String(item)]);
-  });
-  const words = command.args.some((word) => word.startsWith("-"))
-    ? [...options, ...ending, "--", ...command.args]
-    : [...command.args, ...options, ...ending];
-  return quoteCommandLine(["attestry", "register", command.name(), ...words]);
 }

@@ -1,13 +1,20 @@
 /** First contact with a notary: is it reachable, and does its log have the pinned keys? */
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, emptyTrust, isAttestryError, type Trust } from "@attestry/core";
 import { createNotaryClient, type NotaryClient, type NotaryStatus } from "@attestry/core/client";
+import { trustEntriesForPin } from "@attestry/core/client/judge";
 import { notarySource } from "@attestry/core/internal/judge";
 import { changedKeysWarning, loadPinStore, type PinStore } from "./pin-store.ts";
+
+export interface PinnedLog {
+  readonly origin: string;
+  readonly trust: Trust;
+}
 
 export interface NotaryConnection {
   readonly notary: NotaryClient;
   readonly status: NotaryStatus;
   readonly pins: PinStore;
+  readonly log: PinnedLog;
 }
 
 /**
@@ -29,7 +36,9 @@ export async function contactNotary(url: string, dataFolder: string): Promise<No
   };
   const notary = createNotaryClient({ url, checkKeys: checkAndPinKeys });
   const status = await fetchStatus(notary, url);
-  return { notary, status, pins: checkAndPinKeys(status) };
+  const pins = checkAndPinKeys(status);
+  const trust = { ...emptyTrust, logs: pins.list().flatMap(trustEntriesForPin) };
+  return { notary, status, pins, log: { origin: status.origin, trust } };
 }
 
 async function fetchStatus(notary: NotaryClient, url: string): Promise<NotaryStatus> {

@@ -27,11 +27,33 @@ export function createOutput(json: boolean): Output {
   return {
     json,
     capturesValues: json,
-    line: (text = "") => void (json || writeStdout(`${text}\n`)),
-    printJson: (value) => void (json && writeStdout(`${JSON.stringify(value)}\n`)),
-    note: (text) => void (json || process.stderr.write(`${text}\n`)),
-    style: (style, text) => styleText(style, text, { stream: process.stdout }),
+    line: (text = "") => void (json || writeStdout(`${withoutControls(text)}\n`)),
+    printJson: (value) => void (json && writeStdout(`${escapeControls(String(JSON.stringify(value)))}\n`)),
+    note: (text) => void (json || process.stderr.write(`${withoutControls(text)}\n`)),
+    style(style, text) {
+      const apply = (part: string): string => styleText(style, part, { stream: process.stdout });
+      for (const [code] of apply(" ").matchAll(controlOrStylePattern)) ownControls.add(code);
+      return apply(text);
+    },
   };
+}
+
+const controlPattern = /[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
+const controlOrStylePattern = new RegExp(`\x1b\\[\\d+m|${controlPattern.source}`, "gu");
+
+/** The program's layout, and the styles that it has used. */
+const ownControls = new Set(["\n", "\t"]);
+
+/** Protects the terminal where a caller has not used `sanitize`, which also keeps a text on its line. */
+function withoutControls(text: string): string {
+  return text
+    .replaceAll("\r\n", "\n")
+    .replace(controlOrStylePattern, (code) => (ownControls.has(code) ? code : "\ufffd"));
+}
+
+/** `JSON.stringify` escapes only the controls below U+0020. */
+function escapeControls(json: string): string {
+  return json.replace(controlPattern, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 /**
@@ -67,7 +89,7 @@ export function writeStdout(data: string | Uint8Array): void {
  * reverse the reading direction.
  */
 export function sanitize(text: string): string {
-  return stripVTControlCharacters(text).replace(/[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu, "\ufffd");
+  return stripVTControlCharacters(text).replace(controlPattern, "\ufffd");
 }
 
 /** A path quoted for this system's shells, for suggested commands. */

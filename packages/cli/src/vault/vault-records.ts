@@ -1,5 +1,5 @@
 /** Lists, exports and changes the objects in a notary's vault. Messages call them records. */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { AttestryError, decodeHex, isAttestryError, spellingsOf } from "@attestry/core";
 import {
   type Notes,
@@ -14,6 +14,7 @@ import { checkFormat, checkText, parseWholeNumber } from "../settings/cli-settin
 import { resolveObjectRef } from "../settings/object-ref.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { createProgress, formatNumber, formatSize } from "../terminal/progress.ts";
+import { checkObjectHash } from "./check-object-hash.ts";
 import { connectVault, type VaultOptions } from "./vault-options.ts";
 
 /** A change of one object, such as a hold or an erasure. */
@@ -95,7 +96,9 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
       data: { path: out },
     });
   }
-  const object = await vault.object(await resolveObjectRef(ref));
+  const resolvedRef = await resolveObjectRef(ref);
+  const object = await vault.object(resolvedRef);
+  if (object.hash !== resolvedRef) await checkObjectHash(vault, object, options);
   const progress = createProgress("Exporting", !output.json);
   progress.setTotal(1, object.size);
   try {
@@ -103,8 +106,9 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
   } finally {
     progress.finish();
   }
-  output.printJson({ ...object, file: out });
-  output.line(`${output.style("green", "✓")} ${sanitize(out)}, ${formatSize(object.size)}, SHA-256 ${object.hash}`);
+  const { size } = statSync(out);
+  output.printJson({ ...object, size, file: out });
+  output.line(`${output.style("green", "✓")} ${sanitize(out)}, ${formatSize(size)}, SHA-256 ${object.hash}`);
   return 0;
 }
 

@@ -4,7 +4,7 @@ import type { Json } from "../program.ts";
 import type { Office, Scenario } from "./trial.ts";
 
 /** Guards a table, scans it, and then changes a row. */
-async function changed({ home, data, url }: Office, id: string, ...options: string[]): Promise<void> {
+export async function changed({ home, data, url }: Office, id: string, ...options: string[]): Promise<void> {
   const { deeds, sql } = sqliteIn(home, data);
   await guardOf(id, home, ["--server", url, "--data", data]).begin(...deeds(id, 2), ...options);
   sql(`${id}.db`, "UPDATE deeds SET owner = 'another' WHERE id = 1");

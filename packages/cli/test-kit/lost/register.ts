@@ -7,7 +7,7 @@ import { newKey } from "./access.ts";
 import type { Office, Scenario } from "./trial.ts";
 
 /** Appoints the officials. Each key's file is named after its office. */
-function staffed(office: Office): Promise<void> {
+export function staffed(office: Office): Promise<void> {
   return office.once("officials", async () => {
     for (const name of ["officer", "senior", "court", "clerk", "owner"]) await newKey(office, name);
     await office.must("register appoint land officer=officer.pem senior=senior.pem court=court.pem clerk=clerk.pem");
@@ -21,12 +21,13 @@ function staffed(office: Office): Promise<void> {
 const table = (office: Office, id: string): string =>
   office.write(`${id}.csv`, `number,holder,share\n${id},${id},1\n${id}-2,${id},1\n`);
 
-async function imported(office: Office, id: string): Promise<void> {
+export async function imported(office: Office, id: string): Promise<void> {
   await staffed(office);
   await office.must(`register import land ${table(office, id)}`);
 }
 
-const sale = (id: string): string => `land ${id} dealing-on-paper --name Buyer --instrument deed --key clerk.pem`;
+export const sale = (id: string): string =>
+  `land ${id} dealing-on-paper --name Buyer --instrument deed --key clerk.pem`;
 const titleOf = (office: Office, id: string): Promise<Json> => office.get(`/v1/registers/land/records/${id}`);
 const applicationOf = (office: Office, number: number): Promise<Json> =>
   office.get(`/v1/registers/land/applications/${number}`);
@@ -51,17 +52,26 @@ function issuing(extension: string, prepare: (office: Office, id: string) => Pro
   });
 }
 
-async function title(office: Office, id: string): Promise<string> {
+export async function title(office: Office, id: string): Promise<string> {
   await imported(office, id);
   return `land ${id}`;
 }
 
-async function birth(office: Office, id: string): Promise<string> {
+export async function birth(office: Office, id: string): Promise<string> {
   await staffed(office);
   await office.must(
     `register import births ${office.write(`${id}.csv`, `number,name,date-of-birth\n${id},${id},1990-01-31`)}`,
   );
   return `births ${id}`;
+}
+
+export async function certifiedBirth(office: Office, id: string): Promise<string> {
+  const record = await birth(office, id);
+  const { application } = await office.must(
+    `register apply ${record} certify-on-paper --instrument deed --key clerk.pem`,
+  );
+  await office.must(`register approve births ${application} --key officer.pem`);
+  return record;
 }
 
 /** The rule file of a new register. */
@@ -151,14 +161,7 @@ export const registerScenarios: Readonly<Record<string, Scenario>> = {
 
   "register extract": issuing("pdf", title),
   "register credential": issuing("sd-jwt", birth),
-  "register certificate": issuing("pdf", async (office, id) => {
-    const record = await birth(office, id);
-    const { application } = await office.must(
-      `register apply ${record} certify-on-paper --instrument deed --key clerk.pem`,
-    );
-    await office.must(`register approve births ${application} --key officer.pem`);
-    return record;
-  }),
+  "register certificate": issuing("pdf", certifiedBirth),
 
   async "register rules"(office, id) {
     await staffed(office);

@@ -22,7 +22,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
 /** Services that never end with a result, and the command whose work each repeats. */
 export const repeating: Readonly<Record<string, string>> = { "guard run": "guard scan" };
 
-const below = (group: string, names: string): string[] => names.split(" ").map((name) => `${group} ${name}`);
+export const below = (group: string, names: string): string[] => names.split(" ").map((name) => `${group} ${name}`);
 
 /** They only read from a notary, or work on files, a data folder, a database or a ledger. */
 export const sendingNoChange: readonly string[] = [

@@ -3,7 +3,7 @@ import type { Json } from "../program.ts";
 import type { Office, Scenario } from "./trial.ts";
 
 /** Stores a file, and returns its object's id. */
-async function stored(office: Office, id: string): Promise<string> {
+export async function stored(office: Office, id: string): Promise<string> {
   await office.must(`notarize ${office.write(id)} --store --subject ${id}`);
   return (await office.get(`/v1/objects?subject=${id}`)).objects[0].id;
 }

@@ -15,9 +15,19 @@ export async function getJson<T>(send: Send, path: string, members: RequiredMemb
   return readJson<T>(await send({ path }), members);
 }
 
-/** Requests the list that is this member of a JSON object. @throws as `getJson` */
-export async function getList<Item>(send: Send, path: string, member: string): Promise<Item[]> {
-  return (await getJson<Record<string, Item[]>>(send, path, [member]))[member] as Item[];
+/**
+ * Requests the list that is this member of a JSON object.
+ * @param itemMembers those of each item
+ * @throws as `getJson`
+ */
+export async function getList<Item>(
+  send: Send,
+  path: string,
+  member: string,
+  itemMembers?: v.ObjectEntries,
+): Promise<Item[]> {
+  const list = v.array(itemMembers === undefined ? v.unknown() : v.object(itemMembers));
+  return (await getJson<Record<string, Item[]>>(send, path, { [member]: list }))[member] as Item[];
 }
 
 /** Leaves out what is undefined. */
@@ -27,9 +37,9 @@ export function toSearchParams(query: object): URLSearchParams {
 }
 
 /** @throws as `getJson` */
-export async function postJson<T>(send: Send, path: string, body: unknown): Promise<T> {
+export async function postJson<T>(send: Send, path: string, body: unknown, members: RequiredMembers = []): Promise<T> {
   const bytes = encodeUtf8(JSON.stringify(body));
-  return readJson<T>(await send({ path, method: "POST", body: bytes, contentType: "application/json" }), []);
+  return readJson<T>(await send({ path, method: "POST", body: bytes, contentType: "application/json" }), members);
 }
 
 /** The server's own answers are not evidence, so only their shape is checked. */

@@ -9,7 +9,7 @@ import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cos
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf, hasCode } from "../fallback.ts";
-import { integer, v } from "../json/json-schema.ts";
+import { integer, textMatching, v } from "../json/json-schema.ts";
 import type { RecordName } from "../map/status-proof.ts";
 import type { QuotedCheckpoint } from "../note/quoted-checkpoint.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
@@ -223,10 +223,26 @@ function reusesIndex(registration: Registration, { checkpoint }: CheckpointWithN
 const maxEmptyPages = 1000;
 
 async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
+  const [text, optionalText] = [v.string(), v.optional(v.string())];
+  const entries = v.array(
+    v.object({
+      index: integer,
+      leafHash: text,
+      hash: text,
+      issuer: optionalText,
+      subject: optionalText,
+      contentType: optionalText,
+      status: optionalText,
+      relation: v.optional(v.object({ kind: text, target: text })),
+    }),
+  );
   let cursor = query.cursor;
   for (let pages = 0; pages < maxEmptyPages; pages++) {
     const pageQuery = cursor === undefined ? query : { ...query, cursor };
-    const page = await getJson<EntryPage>(send, `/v1/entries?${encodeQuery(pageQuery)}`, ["entries"]);
+    const page = await getJson<EntryPage>(send, `/v1/entries?${encodeQuery(pageQuery)}`, {
+      entries,
+      next: optionalText,
+    });
     if (page.entries.length > 0 || page.next === undefined) return page;
     cursor = page.next;
   }
@@ -235,7 +251,8 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
 
 /** Fetches the issuers. A notary that is behind refuses, and is then asked again with `behind=accepted`. */
 async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
-  const get = (path: string): Promise<EnrolledIssuer[]> => getList(send, path, "issuers");
+  const members = { issuer: v.optional(v.string()), kind: v.string(), thumbprint: v.string() };
+  const get = (path: string): Promise<EnrolledIssuer[]> => getList(send, path, "issuers", members);
   return get("/v1/issuers").catch((error: unknown) => {
     if (isAttestryError(error) && error.code === "UNAVAILABLE_LOG") return get("/v1/issuers?behind=accepted");
     throw error;
@@ -254,7 +271,7 @@ async function fetchLogKeys(send: Send): Promise<StatusWithKeys> {
 
 async function fetchStatus(send: Send): Promise<NotaryStatus> {
   const statusFields = {
-    origin: v.string(),
+    origin: textMatching(/^\P{Cc}+$/u, "a name"),
     verifierKeys: v.array(v.string()),
     receiptKey: v.string(),
     treeSize: integer,

@@ -5,7 +5,9 @@
 import { encodeHex } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
+import { textMatching } from "../json/json-schema.ts";
 import type { Hash, RegisterParty } from "../register/index.ts";
+import { membersOfApplicationDocument, membersOfUnidentifiedParties } from "./api-shapes.ts";
 import type {
   ApplicationDocument,
   ApplicationState,
@@ -26,6 +28,11 @@ import { getJson, getList, postJson, toSearchParams } from "./json-requests.ts";
 
 /** The size limit of one document, in bytes. */
 export const maxDocumentBytes: number = 20 * 1024 * 1024;
+
+interface ListedDocument extends ApplicationDocument {
+  /** The caller may not see the step. Whether it names the document is unknown, and `signed` is false. */
+  readonly isStepWithheld?: true;
+}
 
 export interface CaseworkClient {
   /**
@@ -71,8 +78,11 @@ export interface CaseworkClient {
   holdersNamed(register: string, number: string, name: string): Promise<readonly RegisterParty[]>;
   /** The declared births for whose registration nobody has applied, at most 100. Empty unless the caller is staff. */
   declared(register: string): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
-  /** Lists an application's documents. The list is empty for a caller who is neither a party nor an officer. */
-  documents(register: string, application: number): Promise<readonly ApplicationDocument[]>;
+  /**
+   * Lists an application's documents. The list is empty for a caller who is neither a party nor an officer. `signed` is
+   * computed from the step's bytes.
+   */
+  documents(register: string, application: number): Promise<readonly ListedDocument[]>;
   /**
    * Stores a file in the vault as a document of an application. This is refused while the application is in the state
    * `received` (not listed yet). Sending the file again is safe.
@@ -111,7 +121,7 @@ export function createCaseworkClient(send: Send): CaseworkClient {
       getJson(
         send,
         registerPath(register, `parties?${new URLSearchParams({ name, ...(hasLostKey && { key: "lost" }) })}`),
-        ["parties"],
+        membersOfUnidentifiedParties(),
       ),
     holdersNamed: (register, number, name) =>
       getList(
@@ -120,7 +130,20 @@ export function createCaseworkClient(send: Send): CaseworkClient {
         "parties",
       ),
     declared: (register) => getJson(send, registerPath(register, "declared"), ["records"]),
-    documents: (register, application) => getList(send, documentsPath(register, application), "documents"),
+    async documents(register, number) {
+      const members = { ...membersOfApplicationDocument(), sha256: textMatching(/^[0-9a-f]{64}$/, "a hash") };
+      const documents = await getList<ApplicationDocument>(send, documentsPath(register, number), "documents", members);
+      if (documents.length === 0) return [];
+      const { checkApplication, stepOf } = await import("./served-steps.ts");
+      const answer = await getJson(send, registerPath(register, `applications/${number}`), []);
+      const application = checkApplication(answer, register, number);
+      const { instruments } = stepOf(application).step;
+      return documents.map((document) =>
+        application.withheld === true
+          ? { ...document, signed: false, isStepWithheld: true }
+          : { ...document, signed: instruments.includes(document.sha256) },
+      );
+    },
     async addDocument(register, application, body, name) {
       if (body.length > maxDocumentBytes)
         throw new AttestryError("POLICY_TOO_LARGE", "A document has at most 20 MiB. Scan it smaller, or in parts.");

@@ -5,8 +5,16 @@
  */
 import { decodeBase64, encodeBase64Url } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
+import { v } from "../json/json-schema.ts";
 import type { Approval, Hash, RegisterParty } from "../register/index.ts";
 import { type WrittenApproval, writeApproval } from "../register/written-approval.ts";
+import {
+  membersOfRegisterProfile,
+  membersOfRegisterRecord,
+  membersOfRegisterRules,
+  membersOfRulesChange,
+  membersOfRulesProposal,
+} from "./api-shapes.ts";
 import type {
   ApplicationPage,
   ApplicationQuery,
@@ -218,16 +226,20 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       number,
     );
   const createPdfFetcher =
-    (path: string): RegisterClient["certificate"] =>
-    async (register, number, language = "en", kind) =>
-      decodeBase64(
-        (await postJson<{ pdf: string }>(send, `${recordPath(register, number)}/${path}`, { language, kind })).pdf,
+    (path: string, paper: "extract" | "certificate"): RegisterClient["certificate"] =>
+    async (register, number, language = "en", kind) => {
+      const address = `${recordPath(register, number)}/${path}`;
+      const pdf = decodeBase64(
+        (await postJson<{ pdf: string }>(send, address, { language, kind }, { pdf: v.string() })).pdf,
       );
+      (await import("./served-papers.ts")).checkSealedPaper(pdf, { register, number, kind: paper });
+      return pdf;
+    };
   return {
     ...casework,
     ownRecords: (register) => getJson(send, registerPath(register, "/own-records"), ["records"]),
-    ownExtract: createPdfFetcher("own-extract"),
-    certificate: createPdfFetcher("certificate"),
+    ownExtract: createPdfFetcher("own-extract", "extract"),
+    certificate: createPdfFetcher("certificate", "certificate"),
     async orderCopy(register, number, language = "en", document) {
       const path = `${recordPath(register, number)}/order-copy`;
       return decodeBase64((await postJson<{ pdf: string }>(send, path, { language, document })).pdf);
@@ -235,15 +247,16 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     walletOffer: (register, number) => postJson(send, `${recordPath(register, number)}/wallet-offer`, {}),
     registers: () => getList(send, "/v1/registers", "registers"),
     async record(register, number) {
-      const record = await getJson<RegisterRecord>(send, recordPath(register, number), ["number", "holders", "steps"]);
+      const record = await getJson<RegisterRecord>(send, recordPath(register, number), membersOfRegisterRecord());
       checkAgreement(`record ${number}`, {
         number: record.number === String(number),
         register: record.register === register,
+        share: record.holders.every(({ share }) => /^\d{1,16}\/[1-9]\d{0,15}$/.test(share)),
       });
       return record;
     },
     find: (register, filter) => getList(send, registerPath(register, `/records?${toSearchParams(filter)}`), "records"),
-    rules: (register) => getJson(send, registerPath(register, "/rules"), ["hash", "text"]),
+    rules: (register) => getJson(send, registerPath(register, "/rules"), membersOfRegisterRules()),
     search: async (register, text) => (await casework.lookUp(register, text)).records,
     neighbours: (register, number) => getList(send, `${recordPath(register, number)}/map`, "records"),
     importRecords: (register, batch) => postJson(send, registerPath(register, "/import"), batch),
@@ -290,13 +303,14 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       const answer = await postJson(send, `${orderPath(register, number)}/withdrawal`, encodeSignedReason(withdrawal));
       return (await loadChecks()).checkOrder(answer, register, number);
     },
-    proposals: (register) => getList(send, registerPath(register, "/rules/proposals"), "proposals"),
+    proposals: (register) =>
+      getList(send, registerPath(register, "/rules/proposals"), "proposals", membersOfRulesProposal()),
     proposeRules: (register, text, profile) =>
       postJson(send, registerPath(register, "/rules/proposals"), { text, profile }),
     rulesUpdate: async (register) =>
       (await getJson<{ update?: RulesUpdate }>(send, registerPath(register, "/rules/update"), [])).update,
     proposeRulesUpdate: (register) => postJson(send, registerPath(register, "/rules/update"), {}),
-    profile: (register) => getJson(send, registerPath(register, "/profile"), ["hash", "text"]),
+    profile: (register) => getJson(send, registerPath(register, "/profile"), membersOfRegisterProfile()),
     proposeProfile: (register, text) => postJson(send, registerPath(register, "/profile"), { text }),
     templates: () => getList(send, "/v1/register-templates", "templates"),
     previewCertificate: async (draft) =>
@@ -304,7 +318,12 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     proposeOfficials: (register, officials, names) =>
       postJson(send, registerPath(register, "/offices"), { officials, names }),
     approveRules: (register, id, approval) =>
-      postJson(send, registerPath(register, `/rules/proposals/${id}/approvals`), writeApproval(approval)),
+      postJson(
+        send,
+        registerPath(register, `/rules/proposals/${id}/approvals`),
+        writeApproval(approval),
+        membersOfRulesChange(),
+      ),
     async appoint(register, office, parties) {
       const path = registerPath(register, `/offices/${encodeURIComponent(office)}`);
       const response = await postJson<{ registers: RegisterSummary[]; proposal?: RulesProposal }>(send, path, {
@@ -342,11 +361,12 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       const response = await postJson<{ pdf: string; proof: string }>(
         send,
         `${recordPath(register, number)}/extracts`,
-        {
-          language,
-        },
+        { language },
+        { pdf: v.string(), proof: v.string() },
       );
-      return { pdf: decodeBase64(response.pdf), proof: decodeBase64(response.proof) };
+      const [pdf, proof] = [decodeBase64(response.pdf), decodeBase64(response.proof)];
+      (await import("./served-papers.ts")).checkPaperProof(pdf, proof, { register, number, kind: "extract" });
+      return { pdf, proof };
     },
   };
 }

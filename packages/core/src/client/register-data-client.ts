@@ -3,6 +3,7 @@
  * order.
  */
 import { decodeBase64 } from "../bytes.ts";
+import { v } from "../json/json-schema.ts";
 import type { CredentialRequest, ErasureAnswer, ErasureRequest, ExportPage } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./json-requests.ts";
@@ -43,8 +44,12 @@ export function createRegisterDataClient(options: HttpOptions): RegisterDataClie
         send,
         `${recordPath(register, number)}/credentials`,
         request,
+        { credential: v.string(), proof: v.string() },
       );
-      return { credential: response.credential, proof: decodeBase64(response.proof) };
+      const proof = decodeBase64(response.proof);
+      const { checkServedCredential } = await import("./served-credential.ts");
+      await checkServedCredential(response.credential, proof, { register, number, holderKey: request.holderKey });
+      return { credential: response.credential, proof };
     },
     erase: (register, number, request) => postJson(send, `${recordPath(register, number)}/erasures`, request),
   };

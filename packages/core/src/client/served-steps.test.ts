@@ -60,7 +60,14 @@ test("an application is refused if it differs from the request or from its bytes
 });
 
 test("another record than the requested one is refused", async () => {
-  const client = serving({ register: "land", number: "1", holders: [], steps: [] });
+  const lists = { holders: [], entries: [], parcels: [], fields: [], applications: [], steps: [] };
+  const record = { ...lists, register: "land", number: "1", version: 1, since: 1, state: "", rules: "", decidedBy: "" };
+  await assert.rejects(serving({ ...record, entries: 7 }).record("land", "1"), { code: "UNAVAILABLE_SERVER" });
+  await assert.rejects(
+    serving({ ...record, holders: [{ party: "", share: "1/0" }] }).record("land", "1"),
+    wrong("share"),
+  );
+  const client = serving(record);
   await assert.rejects(client.record("land", "2"), wrong("number"));
   await assert.rejects(client.record("births", "1"), wrong("register"));
 });

@@ -11,6 +11,7 @@ import { freezeChange } from "../register/describe-step.ts";
 import { hashOfValue } from "../register/party-names.ts";
 import type { Hash } from "../register/record-state.ts";
 import { changeHash, parseStep, type Step } from "../register/register-step.ts";
+import { membersOfApplicationPage, membersOfApplicationState, membersOfCourtOrder } from "./api-shapes.ts";
 import type { ApplicationPage, ApplicationState, CourtOrder } from "./api-types.ts";
 import { checkAgreement } from "./json-requests.ts";
 
@@ -20,63 +21,17 @@ export interface ServedStep {
   readonly hash: Hash;
 }
 
-const text = v.string();
-const optionalText = v.optional(text);
-const flag = v.optional(v.boolean());
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const hash = textMatching(/^[0-9a-f]{64}$/, "a hash");
-const listOf = (members: v.ObjectEntries): Schema<unknown> => v.optional(v.array(v.object(members)));
-
-const summaryMembers = {
-  application: count,
-  record: text,
-  name: text,
-  about: v.optional(v.array(text)),
-  state: v.picklist(["received", "waiting", "registered", "refused"]),
-  reason: optionalText,
-  message: text,
-  missing: listOf({ as: text, party: v.optional(hash), entry: optionalText, name: optionalText }),
-  objections: listOf({ party: hash, reason: text, lodgedAt: text }),
-  requests: listOf({ text, askedAt: text, answeredAt: optionalText }),
-  ledgerWait: v.optional(v.object({ members: v.array(text), needed: count, command: text, message: text })),
-  officesTurn: flag,
-  until: optionalText,
-  lodgedAt: text,
-  signedByApplicant: flag,
-  withheld: flag,
-  warnings: listOf({ code: text, message: text, records: v.optional(v.array(text)) }),
-  behind: optionalText,
-};
-
+// What a command does depends on the state, so an unknown one is refused.
 const applicationSchema = v.object({
-  ...summaryMembers,
-  answers: listOf({ question: text, text, party: hash, answeredAt: text }),
-  step: text,
-  names: listOf({ party: hash, name: text }),
-  facts: listOf({ name: text, value: text }),
-  nameAccess: v.optional(v.picklist(["all", "affected", "after-owner", "after-official", "none"])),
-  buildsOn: v.optional(hash),
-  values: listOf({ salt: text, field: text, value: text }),
-} satisfies Record<keyof ApplicationState, unknown>);
-
-const pageSchema = v.object({
-  applications: v.array(v.object(summaryMembers)),
-  next: v.optional(count),
-  behind: optionalText,
+  ...membersOfApplicationState(),
+  state: v.picklist(["received", "waiting", "registered", "refused"]),
 });
-
 const orderSchema = v.object({
-  number: text,
-  hash,
-  order: optionalText,
+  ...membersOfCourtOrder(),
+  hash: textMatching(/^[0-9a-f]{64}$/, "a hash"),
   state: v.picklist(["in force", "stayed", "ended"]),
-  records: v.array(text),
-  until: optionalText,
-  reason: optionalText,
-  resting: v.array(text),
-  applications: v.array(v.unknown()),
-  behind: optionalText,
-} satisfies Record<keyof CourtOrder, unknown>);
+});
+const pageSchema = v.object(membersOfApplicationPage());
 
 /** Members that a later version adds are kept. */
 function checkTypes<T>(answer: unknown, schema: Schema<unknown>): T {

@@ -3,11 +3,13 @@
  * token with the right role; every action is recorded under the token's name.
  */
 import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
+import { createSha256 } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
+import { membersOfCustody, membersOfVaultObject } from "./api-shapes.ts";
 import type { Case, Custody, Notes, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
-import { getJson, getList, postJson, readJson, toSearchParams } from "./json-requests.ts";
+import { checkAgreement, getJson, getList, postJson, readJson, toSearchParams } from "./json-requests.ts";
 import { type RedactionRequest, readRedactionProgress } from "./read-redaction-progress.ts";
 
 export interface UploadState {
@@ -109,8 +111,12 @@ export interface VaultClient {
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
+  /** @throws VERIFY_DIGEST if the notary describes another object */
   object(ref: string): Promise<VaultObject>;
-  /** Streams the content. The caller must check its hash. */
+  /**
+   * Streams the content. If `ref` is a hash, other content ends the stream with VERIFY_DIGEST. For an id, the caller must
+   * check the hash.
+   */
   read(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
   /** Like `read`, but recorded as an export: for content that leaves the agency. */
   export(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
@@ -208,14 +214,21 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const response = await send({ path, method: "POST", body: statement, contentType: "application/cose" });
-      return readJson(response, []);
+      return readJson(response, membersOfVaultObject());
     },
     find: ({ hash, limit = 50, ...filters }) =>
       getJson(send, `/v1/objects?${toSearchParams({ limit, hash: hash && encodeHex(hash), ...filters })}`, ["objects"]),
-    object: (ref) => getJson(send, objectPath(ref), ["id", "hash"]),
+    async object(ref) {
+      const object = await getJson<VaultObject>(send, objectPath(ref), membersOfVaultObject());
+      checkAgreement(`the stored file ${ref}`, { file: [object.id, object.hash].includes(ref.toLowerCase()) });
+      return object;
+    },
     read: async (ref, purpose) =>
-      streamBody(await sendStreaming({ path: objectPath(ref, `/content?${new URLSearchParams({ purpose })}`) })),
-    export: (ref, purpose) => postForStream(objectPath(ref, "/export"), { purpose }),
+      withHashCheck(
+        ref,
+        streamBody(await sendStreaming({ path: objectPath(ref, `/content?${new URLSearchParams({ purpose })}`) })),
+      ),
+    export: async (ref, purpose) => withHashCheck(ref, await postForStream(objectPath(ref, "/export"), { purpose })),
     redact: async (ref, order) =>
       readRedactionProgress(
         await postForStream(objectPath(ref, "/redactions"), { purpose: order.purpose, recipe: order.recipe }),
@@ -227,7 +240,7 @@ export function createVaultClient(options: HttpOptions): VaultClient {
         {},
       ),
     custody: (ref, { forOutsider } = {}) =>
-      getJson(send, objectPath(ref, forOutsider ? "/custody?forOutsider=true" : "/custody"), ["issuer", "events"]),
+      getJson(send, objectPath(ref, forOutsider ? "/custody?forOutsider=true" : "/custody"), membersOfCustody()),
     hold: (ref, order, purpose) => postAction(ref, "hold", { order, purpose }),
     release: (ref, order, purpose) => postAction(ref, "release", { order, purpose }),
     erase: (ref, order, purpose) => postAction(ref, "erase", { order, purpose }),
@@ -254,6 +267,16 @@ function encodeMetadata(pairs: Readonly<Record<string, string | undefined>>): st
   return Object.entries(pairs)
     .flatMap(([key, value]) => (value === undefined ? [] : [`${key} ${encodeBase64(encodeUtf8(value))}`]))
     .join(",");
+}
+
+async function* withHashCheck(ref: string, content: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  if (ref.length !== 64) return yield* content;
+  const hasher = createSha256();
+  for await (const chunk of content) {
+    hasher.update(chunk);
+    yield chunk;
+  }
+  checkAgreement(`the stored file ${ref}`, { content: encodeHex(hasher.digest()) === ref.toLowerCase() });
 }
 
 /** @throws UNAVAILABLE_SERVER when the answer breaks off */

@@ -24,6 +24,11 @@ export function stripKeyBinding(text: string): string {
   return text.slice(0, text.lastIndexOf("~") + 1);
 }
 
+/** The key that the credential was issued to, if any. @throws MALFORMED_CREDENTIAL */
+export function holderJwkOf(text: string): unknown {
+  return (parseJwtPart(text.split(".")[1] ?? "")["cnf"] as { readonly jwk?: unknown } | null | undefined)?.jwk;
+}
+
 /** @throws VERIFY_SIGNATURE, MALFORMED_* for a holder's signature that is there and does not hold */
 export async function checkHolderBinding(
   text: string,
@@ -31,8 +36,7 @@ export async function checkHolderBinding(
 ): Promise<HolderBinding> {
   const presentation = stripKeyBinding(text);
   const token = text.slice(presentation.length).trim();
-  const holderJwk = (parseJwtPart(text.split(".")[1] ?? "")["cnf"] as { readonly jwk?: unknown } | null | undefined)
-    ?.jwk;
+  const holderJwk = holderJwkOf(text);
   if (token === "") return holderJwk === undefined ? "none" : "not_shown";
   if (holderJwk === undefined) throw signatureError("It comes with a holder's signature, but was issued to no key.");
   const key = keyOfJwk(holderJwk);

@@ -104,7 +104,8 @@ export function ApplicationDocuments({
             <StoredDocument
               key={storedDocument.sha256}
               words={words}
-              document={storedDocument}
+              // The step on this page is the one that gets signed, whatever the notary has served since.
+              document={{ ...storedDocument, signed: instruments.includes(storedDocument.sha256) }}
               onRead={() => readDocument(storedDocument)}
             />
           ))}

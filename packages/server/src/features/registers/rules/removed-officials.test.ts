@@ -31,6 +31,7 @@ async function startOnLedger(t: TestContext) {
     name: "memory",
     kind: "ledger",
     everyMs: 3_600_000,
+    everyEntries: 1_000_000,
     registers: Promise.resolve({ openRegister: async () => ledger }),
     open: () => Promise.reject(new AttestryError("UNAVAILABLE_LEDGER")),
   };
