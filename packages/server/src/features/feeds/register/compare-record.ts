@@ -8,6 +8,7 @@ import {
   feedStepNameOf,
   parseWrongReferences,
   referenceLinkKind,
+  removedValue,
   sealKind,
   subtractFractions,
   toFraction,
@@ -17,9 +18,6 @@ import { allows, type Change, type Holding, partyField, type RecordState, type R
 import { parseProtectedNames, toProtectedName } from "../../registers/fields/protected-field.ts";
 import type { RecordNames } from "../../registers/records/describe-record.ts";
 import type { FeedItem } from "../model/feed-target.ts";
-
-/** A field cannot be taken out of a record, so one that has become empty gets a dash. */
-export const blankValue = "—";
 
 /** The kinds of entry that seal a record. They name nobody, so a row's text only says that the record has one. */
 export const sealingKinds: readonly string[] = [sealKind, expungementKind];
@@ -94,10 +92,10 @@ export function compareRecord(
   const differences: FeedDifference[] = [];
   const fields: Record<string, string> = {};
   for (const name of new Set([...mappedFields, ...Object.keys(row.fields ?? {})])) {
-    const before = values[name] === blankValue ? undefined : values[name];
+    const before = values[name] === removedValue ? undefined : values[name];
     const after = row.fields?.[name];
     if (before === after || (before === undefined && !isOpen(after))) continue;
-    fields[name] = after ?? blankValue;
+    fields[name] = after ?? removedValue;
     differences.push({ part: "field", name, ...(before && { before }), ...(after && { after }) });
   }
   const oldEntries = record.entries.flatMap(({ id, kind, party }) => {

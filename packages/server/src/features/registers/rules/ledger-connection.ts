@@ -1,6 +1,7 @@
 /** Puts registers on a ledger. Each register gets a contract, which its rule file names from then on. */
 
 import { AttestryError } from "@attestry/core";
+import { needsOfficers } from "@attestry/core/internal/proposal";
 import { appoint, isSameAddress, type LedgerAddress, parseRules, type RegisterParty } from "@attestry/core/register";
 import { backOff, pause } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -8,7 +9,7 @@ import type { RegisterHost } from "../../../notary/anchoring/ledger-config.ts";
 import { reevaluatePending } from "../applications/advance-application.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { catchUpWithLedger } from "./ledger-catch-up.ts";
-import { awaitsLedgerConsent, hasApprovers } from "./ledger-consent.ts";
+import { awaitsLedgerConsent } from "./ledger-consent.ts";
 import { proposeRenewal, proposeRules } from "./rule-proposals.ts";
 
 export interface LedgerConnectionDeps {
@@ -92,7 +93,7 @@ async function askOfficers(
   for (let askedVersion: number | undefined; ; await pause(consentPollMs, { ref: false })) {
     const { rules, text } = context.ruleBook.current(register);
     if (rules.ledger !== undefined) return;
-    if (rules.version === askedVersion || !hasApprovers(rules)) continue;
+    if (rules.version === askedVersion || !needsOfficers(rules)) continue;
     await proposeRules(context, register, appoint(text, {}, undefined, address), async () => {
       // This runs under the write lock. A text from before another change would propose to undo that change.
       if (context.ruleBook.current(register).text !== text)

@@ -2,7 +2,9 @@
  * A ledger shows the steps of hidden records too, for good. So a register that hides any gets its first ledger only with
  * its officers' approval. This is the notary's policy: an audit still accepts a first ledger without approvals.
  */
+
 import { AttestryError } from "@attestry/core";
+import { needsOfficers } from "@attestry/core/internal/proposal";
 import {
   isPublicRegister,
   type Missing,
@@ -21,13 +23,9 @@ export function missingWithLedgerConsent(current: Rules, next: Rules, signers: r
   return missingForAmendment(current, isExposing ? { ...next, ownRules: "" } : next, signers);
 }
 
-/** Whether every office that approves changes has a holder. */
-export const hasApprovers = ({ amend, officials }: Rules): boolean =>
-  amend.length > 0 && amend.every((offices) => offices.some((office) => officials[office]?.length));
-
 /** Whether the register stays off a ledger until its officers approve. Only one without officers and records does not. */
 export async function awaitsLedgerConsent({ reader }: ReadContext, rules: Rules): Promise<boolean> {
-  return needsLedgerConsent(rules) && (hasApprovers(rules) || (await reader.countRecords(rules.register)) > 0);
+  return needsLedgerConsent(rules) && (needsOfficers(rules) || (await reader.countRecords(rules.register)) > 0);
 }
 
 const describeExposure = ({ register }: Rules): string =>
@@ -37,7 +35,7 @@ const listApprovingOffices = ({ amend }: Rules): string => [...new Set(amend.fla
 
 /** @throws POLICY_LEDGER if the change would put hidden records on a ledger while no officer can be asked */
 export async function checkLedgerApprovers(context: ReadContext, current: Rules, next: Rules): Promise<void> {
-  if (next.ledger === undefined || hasApprovers(current) || !(await awaitsLedgerConsent(context, current))) return;
+  if (next.ledger === undefined || needsOfficers(current) || !(await awaitsLedgerConsent(context, current))) return;
   const message = `${describeExposure(current)} Its officers must approve that, so first appoint: ${listApprovingOffices(current)}.`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "no-approvers" } });
 }
@@ -48,7 +46,7 @@ export function findExposureWarning(rules: Rules): string | undefined {
   const exposure = describeExposure(rules);
   if (rules.ledger !== undefined) return `${exposure} This register has a ledger already.`;
   const command = `attestry register rules ${rules.register}`;
-  return hasApprovers(rules)
+  return needsOfficers(rules)
     ? `${exposure} The register stays off the ledger until its officers approve: ${command}`
     : `${exposure} If the register is empty, it goes onto the ledger now. Otherwise it stays off until you have filled its offices (${listApprovingOffices(rules)}), and they approve: ${command}`;
 }

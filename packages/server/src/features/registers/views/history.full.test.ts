@@ -194,8 +194,9 @@ test("a paper behind a step is verified, with what ended its effect; of a closed
     assert.equal((await verify(server, paper, headers)).verdict, "verified", paper);
   assert.equal((await verify(server, "open order")).verdict, "verified");
   await take(["court-orders", "C-1", "set-aside"], [], "vacating order", judge);
-  const unproven = await verify(server, "vacating order");
-  assert.deepEqual([unproven.verdict, /^Registered on court-orders C-1/.test(unproven.summary)], ["incomplete", true]);
+  const vacating = await verify(server, "vacating order");
+  assert.equal(vacating.verdict, "verified");
+  assert.match(vacating.summary, /This document is not the order itself/);
 });
 
 test("an assigned mortgage keeps its rank and its terms, and a lien needs no owner", async (t) => {
