@@ -52,7 +52,7 @@ const requests: Record<string, [(desk: CounterContext) => Promise<unknown>, call
   ],
   "shielding ends by removing the erased names from the search index": [
     (desk) => shieldNames(desk, "1", { version: 1 }),
-    ["make room", "transact", "forget erased"],
+    ["make room", "transact", "make room", "transact", "forget erased"],
   ],
 };
 for (const [name, [request, expected]] of Object.entries(requests))
