@@ -161,3 +161,33 @@ test("a removal counts behind another waiting version, and its only officer can 
     ({ text }) => !text.includes(officer.party),
   );
 });
+
+test("a removal that other terms overtake is proposed again, even after its deadline", async (t) => {
+  const { server, options, votes } = await startOnLedger(t);
+  const { administrator, anybody, officer, senior, judge } = await fillOffices(server);
+  const sign = async (id: string, who: Person) => anybody.approveRules("land", id, await who.sign(id));
+  const { version, text } = await eventually(
+    () => anybody.rules("land"),
+    (rules) => rules.text.includes(judge.party),
+  );
+  votes.lastVersion = version;
+  const otherTerms = JSON.stringify({ ...JSON.parse(text), days: 41 });
+  const first = (await administrator.proposeRules("land", otherTerms)).proposal ?? assert.fail();
+  for (const who of [officer, senior]) await sign(first.id, who);
+  const removal = (await administrator.proposeOfficials("land", { court: [] })).proposal ?? assert.fail();
+  await sign(removal.id, officer);
+  await assert.rejects(sign(removal.id, senior), /Approve it again/);
+
+  await server.close();
+  votes.lastVersion = Number.POSITIVE_INFINITY;
+  const clock = () => Date.now() + 90 * 86_400_000;
+  const { url } = await startTestServer(t, { ...options, data: server.data, clock });
+  const pending = await eventually(
+    () => createRegisterClient({ url }).proposals("land"),
+    (proposals) => proposals.length > 0 && proposals.every(({ id }) => id !== first.id),
+  );
+  assert.deepEqual(
+    pending.map(({ changes }) => changes),
+    [[`court: ${judge.party} leaves office`]],
+  );
+});

@@ -297,15 +297,23 @@ export async function putInForce(
   const otherProposals = (await listPendingProposals(writeLock, register)).filter((candidate) => candidate.id !== id);
   const currentRules = otherProposals.length === 0 ? undefined : writeLock.ruleBook.current(register).rules;
   // An agreed removal that this version overtakes stays stored, so that the key remains refused.
-  const { ledger } = parseRules(text);
+  const { ledger, terms } = parseRules(text);
   const hasRemovals = (candidate: StoredProposal): boolean =>
     isSameAddress(parseRules(candidate.text).ledger, ledger) &&
     listRemovalsBy(writeLock.ruleBook, candidate).length > 0;
   const removingProposals = ledger ? (await writeLock.reader.listProposals(register)).filter(hasRemovals) : [];
   await writeLock.putRules(register, approvals.length === 0 ? text : withApprovals(text, approvals));
-  await writeLock.dropProposals(register, removingProposals.filter(hasRemovals));
+  const overtakenRemovals = removingProposals.filter(hasRemovals);
+  await writeLock.dropProposals(register, overtakenRemovals);
   for (const candidate of otherProposals)
-    if (currentRules !== undefined) await proposeAgain(writeLock, candidate, currentRules);
+    if (currentRules?.terms === terms && parseRules(candidate.text).terms === terms)
+      await proposeAgain(writeLock, candidate, currentRules);
+  // The contract accepts these keys until a version removes them, so neither other terms nor a deadline drops the change.
+  for (const removal of overtakenRemovals) {
+    const { version } = parseRules(removal.text);
+    const previous = writeLock.ruleBook.history(register).findLast(({ rules }) => rules.version < version);
+    if (previous !== undefined) await proposeAgain(writeLock, { ...removal, time: writeLock.now() }, previous.rules);
+  }
   await reevaluatePending(writeLock, register); // refuses the applications that were made under other rules
   return describeChange(writeLock, register);
 }
@@ -319,12 +327,11 @@ async function proposeAgain(
   const { ruleBook } = writeLock;
   const proposedRules = parseRules(proposedText);
   const { rules, text } = ruleBook.current(register);
-  if (proposedRules.terms !== currentRules.terms || rules.terms !== currentRules.terms) return;
   // Only who joins and who leaves carries over, so that the other change is not undone.
   const changedOffices = Object.entries(proposedRules.officials).flatMap(([office, parties]) => {
     const earlierHolders = currentRules.officials[office] ?? [];
-    const presentHolders = rules.officials[office] ?? [];
-    if (office === "keeper" || parties.join() === earlierHolders.join()) return [];
+    const presentHolders = rules.officials[office];
+    if (office === "keeper" || presentHolders === undefined || parties.join() === earlierHolders.join()) return [];
     const remainingHolders = presentHolders.filter(
       (party) => parties.includes(party) || !earlierHolders.includes(party),
     );
