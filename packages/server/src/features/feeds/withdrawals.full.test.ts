@@ -1,8 +1,18 @@
 // What damaged exports and withdrawals do to other records.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
+import { tidyText } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
-import { type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
+import { createChangeDraft } from "@attestry/core/internal/draft";
+import { type Change, partyField } from "@attestry/core/register";
+import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { mappingWith, type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
+import { clerk as clerkRequest, openCounter } from "../../../test-kit/registers/open-counter.ts";
+import { localPrincipal } from "../../access/roles.ts";
+import { applyAsNotary } from "../registers/applications/application-actions.ts";
+import { isScanPublic } from "../registers/records/record-scans.ts";
 
 test("a truncated export, or one without its images, takes no image away", async (t) => {
   const { send, listPublicImages } = await startRecorder(t);
@@ -53,4 +63,66 @@ test("an imported record's first image is withheld if it names a protected perso
   await clerk.shield("1", { version: 1, names: [usual.name] });
   assert.equal((await send(rows)).added, 3);
   assert.deepEqual(await listPublicImages(), ["3"]);
+});
+
+test("an extract of land is outdated when the public loses sight of a lien", async (t) => {
+  const { server, anybody, setUp, send, decideAll } = await startRecorder(t, { registers: [register, "land"] });
+  const records = [usual.parcel, "77-88-C"].map((number, index) => ({
+    number: String(index + 7),
+    holders: [{ name: "Mona Alder", share: [1, 1] as const }],
+    parcels: [{ number }],
+  }));
+  await createRegisterClient({ url: server.url, token: server.token }).importRecords("land", { records });
+  const readChange = async (number: string) =>
+    (await anybody.standing("land", number)).instrumentsChanged?.entryIndex ?? 0;
+  assert.deepEqual(await send({ 1: {}, 2: {}, 3: { code: "DD214", parcel: "77-88-C" } }), { added: 3 });
+  const recorded = await readChange("7");
+
+  await t.test("by its removal, which tells nothing of a restricted instrument's land", async () => {
+    await send({ 1: {} });
+    await decideAll("accepted");
+    assert.ok((await readChange("7")) > recorded);
+    assert.equal(await readChange("8"), 0);
+  });
+
+  await t.test("by proofs only, which tell nothing of later instruments", async () => {
+    await setUp(register, mappingWith(), "proofs");
+    const closed = await readChange("7");
+    assert.ok(closed > recorded);
+    await setUp(register, mappingWith({ AFF: "other" }), "proofs");
+    await send({ 1: {}, 4: {} });
+    assert.deepEqual([await readChange("7"), await readChange("8")], [closed, closed]);
+  });
+});
+
+test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image until a clerk releases it", async (t) => {
+  const feedsFolder = temporaryFolder(t);
+  const { feeds, registers, counter } = await openCounter(t, { feedsFolder });
+  const { context } = registers.keeper;
+  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping: browardMapping });
+  writeExport(join(feedsFolder, "a", "1"), browardExport([{ number: "1" }]));
+  await feeds.takeNow(register);
+  const readRecord = async () => (await context.reader.readRecord(register, "1")) ?? assert.fail();
+  /** That version's step left the field `copy` alone. */
+  async function correctGrantor(name: string): Promise<void> {
+    const { entries, version } = await readRecord();
+    const draft = createChangeDraft(tidyText);
+    const change: Change[] = [
+      { verb: "end", entry: entries.find(({ kind }) => kind === "grantor")?.id ?? assert.fail() },
+      { verb: "add", kind: "grantor", party: draft.hashValue(partyField, name) },
+    ];
+    await context.transact(async (tx) => {
+      const { rules } = await tx.beginRegister(register);
+      const header = { register, rules: rules.hash, applicant: tx.notaryParty, at: { number: 1, time: 0 } };
+      const step = { ...header, name: "feed-correction", instruments: ["1".repeat(64)], record: "1", version, change };
+      const { application } = await applyAsNotary(tx, step, draft.values, async (received) => received);
+      assert.equal(application.state, "registered");
+    });
+  }
+  await correctGrantor("CEDARS,IDA");
+  assert.equal(await isScanPublic(context, await readRecord()), true);
+  await correctGrantor("CONFIDENTIAL");
+  assert.equal(await isScanPublic(context, await readRecord()), false);
+  await counter.releaseImage(clerkRequest, "1", { version: 3 });
+  assert.equal(await isScanPublic(context, await readRecord()), true);
 });

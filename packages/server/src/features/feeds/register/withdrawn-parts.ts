@@ -12,6 +12,7 @@ import {
 import { isGranted, type Rules } from "@attestry/core/register";
 import { isRespelling } from "../../registers/fields/names/respelling.ts";
 import { findHiddenValues } from "../../registers/records/audience/former-values.ts";
+import { isPlaceholder } from "../../registers/records/audience/withdrawals.ts";
 import { dayField, listMentions } from "../../registers/records/mentions.ts";
 import { readSearchedFields } from "../../registers/records/search-by-words.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
@@ -29,13 +30,10 @@ export function lacksPublicImage(rules: Rules, { record, values }: StoredRecord,
   return isPublic && !item.isRemoved && item.files.length === 0;
 }
 
-const placeholderPattern = /\b(confiden[tc]ial|redacted|withheld|protected|restricted|sealed|exempt)\b|^[x*\s]+$/i;
-
 /** Whether a word such as CONFIDENTIAL replaces a value. The record's image would still show that value. */
 export function masksValue(differences: readonly FeedDifference[]): boolean {
   return differences.some(
-    ({ before, after = "" }) =>
-      before !== undefined && placeholderPattern.test(after) && !placeholderPattern.test(before),
+    ({ before, after = "" }) => before !== undefined && isPlaceholder(after) && !isPlaceholder(before),
   );
 }
 

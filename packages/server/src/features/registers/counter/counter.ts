@@ -27,7 +27,7 @@ import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { DocumentVault } from "../applications/application-documents.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
 import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
-import { checkNotWithdrawn, hasGuessedKind } from "../records/audience/withdrawals.ts";
+import { awaitsRelease, checkNotWithdrawn } from "../records/audience/withdrawals.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { ReadScanHash } from "../views/record-standing-view.ts";
@@ -107,7 +107,7 @@ async function readPaperValues(
 ): Promise<Record<string, string | undefined>> {
   const values = await readFieldValues(context, record);
   if ((await readAccess(context, record)) === "public")
-    return (await hasGuessedKind(context, record)) ? { ...values, copy: "withheld" } : values;
+    return (await awaitsRelease(context, record)) ? { ...values, copy: "withheld" } : values;
   const isClerk = view.viewer.roles.includes("officers") && isGranted(view.grants, "field");
   if (!isClerk) return { ...values, copy: "withheld" };
   if (record.fields.some(({ name }) => name === "protected")) return values;

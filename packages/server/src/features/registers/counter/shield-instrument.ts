@@ -8,7 +8,7 @@ import { removedState } from "@attestry/core/internal/register";
 import { encodeErasure, type Hash, type RecordState } from "@attestry/core/register";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
-import { hasGuessedKind } from "../records/audience/withdrawals.ts";
+import { awaitsRelease } from "../records/audience/withdrawals.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import { changeRecord, checkVersion } from "./change-instrument.ts";
 import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
@@ -43,10 +43,10 @@ function areasMissingFrom(others: readonly HiddenArea[], areas: readonly HiddenA
   return areas.filter((area) => !otherKeys.has(areaKeyOf(area)));
 }
 
-/** The image of a kind that a feed only guessed is withheld, whatever is stored, until a clerk's step sets `copy`. */
+/** A fed image that awaits its release is withheld, whatever is stored, until a clerk's step sets `copy`. */
 async function readShownValues(tx: WriteLock, record: RecordState): Promise<FieldValues> {
   const values = await readFieldValues(tx, record);
-  return (await hasGuessedKind(tx, record)) ? { ...values, copy: "withheld" } : values;
+  return (await awaitsRelease(tx, record)) ? { ...values, copy: "withheld" } : values;
 }
 
 const hasValues = (values: FieldValues, wanted: FieldValues): boolean =>

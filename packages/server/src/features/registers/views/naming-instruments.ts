@@ -3,6 +3,8 @@ import { hasCounterSteps, parcelRole } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import { matchParcel, parcelKeysOf } from "../fields/names/parcel-numbers.ts";
 import { numberWordsOf } from "../fields/search-words.ts";
+import { readAccess } from "../records/audience/restricted-kinds.ts";
+import { isRemovedFrom } from "../records/audience/withdrawals.ts";
 import { findCandidates } from "../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition } from "../store/index/segment-list.ts";
@@ -18,6 +20,13 @@ export interface NamingInstrument {
   readonly grants: Grants;
   /** The parcel's number as the index has it. */
   readonly line: string;
+}
+
+export interface NamingInstruments {
+  readonly instruments: readonly NamingInstrument[];
+  /** Those that the viewer found until the office removed them. They must not be listed. */
+  readonly removed: readonly RecordState[];
+  readonly isComplete: boolean;
 }
 
 /** The parcels that are looked for. */
@@ -77,17 +86,19 @@ export async function findNamingInstruments(
   context: ReadContext,
   view: RegisterView,
   land: Land,
-): Promise<{ readonly instruments: readonly NamingInstrument[]; readonly isComplete: boolean }> {
+): Promise<NamingInstruments> {
   const { register } = view.rules;
   const keys = land.parcels.flatMap(parcelKeysOf).map((key) => exactRange(indexKeyOf(register, "name", key)));
-  if (keys.length === 0 || !seesIndexLines(view)) return { instruments: [], isComplete: false };
+  if (keys.length === 0 || !seesIndexLines(view)) return { instruments: [], removed: [], isComplete: false };
   const candidates = await readCandidates(context, register, [
     keys,
     [exactRange(indexKeyOf(register, "role", parcelRole))],
   ]);
   const verdictsByLine = new Map<string, boolean>();
   async function findLine(record: RecordState, grants: Grants): Promise<NamingInstrument | undefined> {
-    const lines = isGranted(grants, "names") ? await readIndexLines(context, record, grants) : undefined;
+    const wasListed = isRemovedFrom(context, record, grants) && (await readAccess(context, record)) !== "entitled";
+    const lineGrants = wasListed ? view.grants : grants;
+    const lines = isGranted(lineGrants, "names") ? await readIndexLines(context, record, lineGrants) : undefined;
     for (const { name: line } of lines?.filter(({ role }) => role === parcelRole) ?? []) {
       if (!verdictsByLine.has(line)) verdictsByLine.set(line, await namesLand(context, land, line));
       if (verdictsByLine.get(line)) return { record, grants, line };
@@ -95,13 +106,15 @@ export async function findNamingInstruments(
     return undefined;
   }
   const instruments: NamingInstrument[] = [];
+  const removed: RecordState[] = [];
   let { isComplete } = candidates;
   for (const record of candidates.records) {
     const found = await view
       .describeRecords([record], ([grants = []]) => findLine(record, grants))
       .catch(skipMismatch("damaged" as const));
     if (found === "damaged") isComplete = false;
+    else if (found !== undefined && isRemovedFrom(context, record, found.grants)) removed.push(record);
     else if (found !== undefined) instruments.push(found);
   }
-  return { instruments, isComplete };
+  return { instruments, removed, isComplete };
 }

@@ -5,7 +5,9 @@
 import type { ParcelIndex, ParcelInstrument } from "@attestry/core/client";
 import {
   choiceLabel,
+  confirmsFiles,
   feeCorrectionStepName,
+  feedStepKindOf,
   forceOf,
   localize,
   type Profile,
@@ -31,6 +33,9 @@ import {
   seesIndexLines,
 } from "./naming-instruments.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
+
+type IndexChange = NonNullable<ParcelInstrument["lastChange"]>;
+type LandRecord = Pick<RecordState, "register" | "number" | "parcels">;
 
 /** These steps change nothing that the list says. */
 const neutralSteps: readonly string[] = ["shield", rescanStepName, feeCorrectionStepName];
@@ -74,23 +79,47 @@ async function describeInstrument(
   };
 }
 
+async function listRemovalChanges({ reader }: ReadContext, { register, number }: RecordState): Promise<IndexChange[]> {
+  return (await reader.readSteps(register, number))
+    .filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) === "removal")
+    .map(({ entry, registeredStep }) => ({ entryIndex: entry, at: toIsoTime(registeredStep.entered) }));
+}
+
+/** The change of rules by which an index went over to proofs only. Nothing tells since whether an earlier list still holds. */
+async function findClosing({ ruleBook, issuer }: ReadContext, register: string): Promise<IndexChange | undefined> {
+  const files = ruleBook.history(register);
+  const entryIndex = files[files.findLastIndex(({ rules }) => !confirmsFiles(rules)) + 1]?.entryIndex;
+  if (entryIndex === undefined) return undefined;
+  const { issuedAt = 0 } = (await issuer.notaryState.log.readEntry(entryIndex)).statement;
+  return { entryIndex, at: toIsoTime(issuedAt) };
+}
+
 /**
  * One list for each recorder's index of the office, the oldest instrument first. There is none for a record that is not of
  * land. The caller's viewer must be granted the record's parcels.
  */
-export async function listParcelIndexes(
+export async function listParcelIndexes(context: ReadContext, record: LandRecord): Promise<ParcelIndex[]> {
+  return (await readParcelIndexes(context, record)).indexes;
+}
+
+/** As `listParcelIndexes`, with the newest change of what the lists say. An extract from before it is out of date. */
+export async function readParcelIndexes(
   context: ReadContext,
-  record: Pick<RecordState, "register" | "number" | "parcels">,
-): Promise<ParcelIndex[]> {
+  record: LandRecord,
+): Promise<{ readonly indexes: ParcelIndex[]; readonly lastChange?: IndexChange | undefined }> {
   const { searchIndex } = context;
   const registers = listInstrumentRegisters(context);
-  if (registers.length === 0 || !(await isLandRegister(context, record.register))) return [];
+  if (registers.length === 0 || !(await isLandRegister(context, record.register))) return { indexes: [] };
   const isIndexWhole = (await searchIndex.catchUp()) && (await searchIndex.checkComplete().catch(skipMismatch(false)));
-  return Array.fromAsync(registers, async (register): Promise<ParcelIndex> => {
+  const changes: (IndexChange | undefined)[] = [];
+  const indexes = await Array.fromAsync(registers, async (register): Promise<ParcelIndex> => {
     const view = createRegisterView(context, register, anonymousViewer);
     const profile = await readProfile(context, register);
     const title = inBothLanguages((language) => localize(profile.title, language) ?? view.rules.title);
-    if (!seesIndexLines(view)) return { register, title, instruments: [], isClosed: true };
+    if (!seesIndexLines(view)) {
+      changes.push(await findClosing(context, register));
+      return { register, title, instruments: [], isClosed: true };
+    }
     const found = await findNamingInstruments(context, view, {
       register: record.register,
       parcels: parcelNumbersOf(record),
@@ -101,7 +130,12 @@ export async function listParcelIndexes(
     const instruments = described
       .filter((instrument) => instrument !== undefined)
       .sort((a, b) => (a.day ?? "").localeCompare(b.day ?? "") || a.number.localeCompare(b.number));
-    const isComplete = isIndexWhole && found.isComplete && instruments.length === described.length;
+    const removals = await Array.fromAsync(found.removed, (removed) =>
+      listRemovalChanges(context, removed).catch(skipMismatch(undefined)),
+    );
+    changes.push(...removals.flat(), ...instruments.map(({ lastChange }) => lastChange));
+    const isComplete =
+      isIndexWhole && found.isComplete && !removals.includes(undefined) && instruments.length === described.length;
     const hasLostNumbers = (await listLostNumbers(context, register)).length > 0;
     return {
       register,
@@ -111,14 +145,8 @@ export async function listParcelIndexes(
       ...(!isComplete && { incomplete: true }),
     };
   });
-}
-
-/** The newest step that changed what the lists say. An extract from before it is out of date. */
-export function findLastChange(indexes: readonly ParcelIndex[]): ParcelInstrument["lastChange"] {
-  return indexes
-    .flatMap(({ instruments }) => instruments.flatMap(({ lastChange }) => lastChange ?? []))
-    .sort((a, b) => a.entryIndex - b.entryIndex)
-    .at(-1);
+  const [lastChange] = changes.filter((change) => change !== undefined).sort((a, b) => b.entryIndex - a.entryIndex);
+  return { indexes, lastChange };
 }
 
 /** @throws NOT_FOUND, also for a hidden record */

@@ -15,7 +15,7 @@ import { maySeeScanHash } from "../records/scan-hashes.ts";
 import { readVoidingOrder } from "../records/voiding-order.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { findInstrumentEnding } from "./instrument-ending.ts";
-import { findLastChange, listParcelIndexes } from "./parcel-instruments.ts";
+import { readParcelIndexes } from "./parcel-instruments.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
 
 type Answer = Omit<RecordStanding, "record">;
@@ -83,10 +83,10 @@ async function describeVisible(
   const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
   const doubt = !isConfirmed && ({ incomplete: true } as const);
   if (!hasCounterSteps(rules)) {
-    const indexes = isGranted(grants, "parcels") ? await listParcelIndexes(context, record) : [];
-    const instrumentsChanged = findLastChange(indexes);
+    const lists = isGranted(grants, "parcels") ? await readParcelIndexes(context, record) : undefined;
+    const instrumentsChanged = lists?.lastChange;
     // An extract lists the instruments on its land, and one of those, or its release, may be under review.
-    const isIncomplete = indexes.some(
+    const isIncomplete = lists?.indexes.some(
       ({ incomplete, register, instruments }) =>
         incomplete || (wasEverFed(context, register) && instruments.some(({ standing }) => standing === "unknown")),
     );

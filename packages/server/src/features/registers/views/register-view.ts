@@ -37,7 +37,7 @@ import { isConfidentialOrder, readPublicGrants } from "../records/audience/confi
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
-import { hasGuessedKind, isImageWithdrawn, isRemovedFrom, isUnderReview } from "../records/audience/withdrawals.ts";
+import { awaitsRelease, isImageWithdrawn, isRemovedFrom, isUnderReview } from "../records/audience/withdrawals.ts";
 import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { describeDecidedBy } from "../records/ledger-status.ts";
@@ -225,7 +225,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     fields: RegisterRecord["fields"],
   ): Promise<RegisterRecord["fields"]> {
     const copy = hasCounterSteps(rules) && fields.find(({ name, value }) => name === "copy" && value !== undefined);
-    const isWithheld = isGranted(viewerGrants, "field") ? hasGuessedKind : isImageWithdrawn;
+    const isWithheld = isGranted(viewerGrants, "field") ? awaitsRelease : isImageWithdrawn;
     if (!copy || !(await isWithheld(context, record))) return fields;
     return fields.map((field) => (field === copy ? { ...field, value: "withheld" } : field));
   }

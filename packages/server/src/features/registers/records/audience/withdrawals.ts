@@ -5,7 +5,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import { feedStepKindOf, feedStepNameOf, removedState } from "@attestry/core/internal/register";
-import { type Grants, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import { type Grants, hashesIn, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { fieldsSetBy, readValueSetBy } from "../earlier-fields.ts";
 
@@ -72,11 +73,13 @@ export async function checkNotWithdrawn(context: ReadContext, record: RecordStat
  * when a clerk sets the kind or releases the image, or when the mapping lists the code.
  * @throws UNAVAILABLE_MISMATCH
  */
-export async function hasGuessedKind(context: ReadContext, record: RecordState): Promise<boolean> {
-  const { reader, ruleBook, feedFacts } = context;
-  const { register, number, fields } = record;
-  if (!fields.some(({ name }) => name === "counter-scan") || !wasEverFed(context, register)) return false;
-  const history = await reader.readSteps(register, number);
+async function hasGuessedKind(
+  context: ReadContext,
+  record: RecordState,
+  history: readonly HistoryStep[],
+): Promise<boolean> {
+  const { ruleBook, feedFacts } = context;
+  const { register } = record;
   const step = history.findLast((candidate) =>
     fieldsSetBy([candidate]).some(({ name }) => ["kind", "old-kind", "copy"].includes(name)),
   )?.parsedStep;
@@ -91,7 +94,55 @@ export async function hasGuessedKind(context: ReadContext, record: RecordState):
   );
 }
 
+const placeholderPattern = /\b(confiden[tc]ial|redacted|withheld|protected|restricted|sealed|exempt)\b|^[x*\s]+$/i;
+
+/** Whether the text is a word such as CONFIDENTIAL, which stands for a value that the office hides. */
+export const isPlaceholder = (text: string): boolean => placeholderPattern.test(text);
+
+/** Whether a feed has replaced a value by a placeholder and left `copy` as it was, as version 0.5.0 did. */
+async function hasMaskedValue(
+  context: ReadContext,
+  record: RecordState,
+  history: readonly HistoryStep[],
+): Promise<boolean> {
+  const decidedAt = history.findLastIndex((step) => fieldsSetBy([step]).some(({ name }) => name === "copy"));
+  for (const [index, { parsedStep }] of history.entries()) {
+    if (index <= decidedAt || feedStepKindOf(parsedStep.name) === undefined) continue;
+    const earlier = history.slice(0, index);
+    const hashes = [...hashesIn([...earlier.flatMap((step) => step.parsedStep.change), ...parsedStep.change])];
+    const findOpening = await (await context.loadSecrets()).decryptAll(hashes, undefined, [record]);
+    const textOf = (hash: string | undefined): string => (hash && findOpening(hash)?.value) ?? "";
+    const endedIds = parsedStep.change.flatMap((change) => (change.verb === "end" ? change.entry : []));
+    const ended = earlier.flatMap((step) =>
+      step.parsedStep.change.flatMap((change, position) =>
+        change.verb === "add" && endedIds.includes(`${step.number}.${position}`) ? change : [],
+      ),
+    );
+    // A dash stands for an empty field.
+    const masks = (before: string | undefined, after: string | undefined): boolean =>
+      /[\p{L}\p{N}]/u.test(textOf(before)) && !isPlaceholder(textOf(before)) && isPlaceholder(textOf(after));
+    const isMasking = parsedStep.change.some((change) => {
+      if (change.verb === "add")
+        return ended.some(({ kind, party }) => kind === change.kind && masks(party, change.party));
+      return (
+        change.verb === "set" &&
+        fieldsSetBy(earlier).some(({ name, digest }) => name === change.field && masks(digest, change.digest))
+      );
+    });
+    if (isMasking) return true;
+  }
+  return false;
+}
+
+/** Whether a fed image is withheld until a clerk releases it, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
+export async function awaitsRelease(context: ReadContext, record: RecordState): Promise<boolean> {
+  const { register, number, fields } = record;
+  if (!fields.some(({ name }) => name === "counter-scan") || !wasEverFed(context, register)) return false;
+  const history = await context.reader.readSteps(register, number);
+  return (await hasGuessedKind(context, record, history)) || hasMaskedValue(context, record, history);
+}
+
 /** Whether the public gets no image, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
 export async function isImageWithdrawn(context: ReadContext, record: RecordState): Promise<boolean> {
-  return isRemoved(context, record) || (await isUnderReview(context, record)) || hasGuessedKind(context, record);
+  return isRemoved(context, record) || (await isUnderReview(context, record)) || awaitsRelease(context, record);
 }
