@@ -38,7 +38,7 @@ export const words: typeof en = {
   copy: {
     issue: "Expedir una copia certificada",
     issueOf: (day) => `Expedir una copia certificada del documento del ${day}`,
-    issueOfStep: (step: string, day: string): string => `Expedir una copia certificada de «${step}» del ${day}`,
+    issueOfStep: (step: string, day: string): string => `Expedir una copia certificada de “${step}” del ${day}`,
     busy: "Se está preparando la copia certificada…",
     save: "Guardar la copia certificada (PDF)",
     missing: "La oficina no guardó este documento. Solicite primero “Agregar la orden firmada por el juez”.",

@@ -103,7 +103,7 @@ export const words: typeof en = {
     incomplete:
       "Pueden faltar documentos en esta lista: el nombre es muy común o un registro está dañado. Si el aviso sigue después de guardar, informe a su administrador.",
     failed:
-      "No se pudieron listar los otros documentos, así que al guardar solo se protege este. Pulse Buscar para reintentar.",
+      "No se pudieron listar los otros documentos, así que al guardar solo se protege este. Presione Buscar para reintentar.",
     checkSame: "Marcar todos los del mismo nombre",
     uncheckAll: "Desmarcar todos",
     removed: "Retirado",
