@@ -1,11 +1,23 @@
 /** The library's calls for registers. */
 import { AttestryError } from "@attestry/core";
-import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
-import { checkApplication, describeStep, stepOf } from "@attestry/core/internal/signing";
+import {
+  type ApplicationState,
+  createRegisterClient,
+  type RegisterClient,
+  type RegisterRecord,
+} from "@attestry/core/client";
+import {
+  checkApplication,
+  describeRequestedEffect,
+  describeStep,
+  stepOf,
+  withEffect,
+} from "@attestry/core/internal/signing";
 import { partyOf } from "@attestry/core/register";
 import { prepareApplication, submitApplication } from "../register/apply.ts";
 import { checkNotWithheld, signAndApprove } from "../register/approve.ts";
-import { describeApplication } from "../register/describe-application.ts";
+import { describeApplication, fetchRules } from "../register/describe-application.ts";
+import { checkEffectMatches, checkUndecidedOnLedger, findLedgerEffect } from "../register/ledger-effect.ts";
 import { fetchZoneFor } from "../register/parse-until.ts";
 import { signPass } from "../register/party-session.ts";
 import { warnOfNewAddress } from "../register/pass-address.ts";
@@ -27,12 +39,19 @@ export async function readRecord(register: string, record: string, options: Read
 export async function readApplication(register: string, number: number, options: ReadOptions): Promise<Application> {
   const applicationNumber = parseWholeNumber(String(number), "The application's number", 0, Number.MAX_SAFE_INTEGER);
   checkOptions(options, readOptionKinds);
-  const { application, shown } = await describeApplication(
+  const { application, shown, ledgerEffect } = await describeApplication(
     await connect(register, options),
     register,
     applicationNumber,
   );
-  return { ...application, register, changes: shown.changes, details: shown.details, notes: shown.notes };
+  return {
+    ...application,
+    register,
+    changes: shown.changes,
+    details: shown.details,
+    notes: shown.notes,
+    ...(ledgerEffect && { ledgerEffect }),
+  };
 }
 
 export async function applyForStep(
@@ -83,8 +102,20 @@ export async function applyForStep(
     async () => key,
   );
   const { state, description } = await submitApplication(client, prepared, change);
-  const { changes, details } = describeStep(stepOf(state).step, prepared.values);
-  return { ...state, register, changes, details, notes: description?.notes ?? [] };
+  const lodged = stepOf(state).step;
+  // Only a step that was signed has been compared with the request.
+  const isConfirmed = description !== undefined && lodged.ledger !== undefined && state.withheld !== true;
+  const ledgerEffect: Application["ledgerEffect"] = isConfirmed ? "confirmed" : "unconfirmed";
+  const effectLines = isConfirmed ? describeRequestedEffect(prepared.request, lodged) : [];
+  const { changes, details } = withEffect(describeStep(lodged, prepared.values), effectLines);
+  return {
+    ...state,
+    register,
+    changes,
+    details,
+    notes: description?.notes ?? [],
+    ...(lodged.ledger && { ledgerEffect }),
+  };
 }
 
 export async function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
@@ -98,8 +129,31 @@ export async function approveStep(application: Application, options: ApproveOpti
   const { register, changes, details = [], notes = [] } = application;
   // The caller may have stored or edited it since it was read, so a copy is parsed and checked anew.
   const checked = checkApplication({ ...application }, register, application.application);
-  const state = await signAndApprove(await connect(register, options), checked, key, options);
-  return { ...state, register, changes, details, notes };
+  const client = await connect(register, options);
+  const ledgerEffect = await recheckEffect(client, checked, application.ledgerEffect);
+  const state = await signAndApprove(client, checked, key, options);
+  return { ...state, register, changes, details, notes, ...(ledgerEffect && { ledgerEffect }) };
+}
+
+/** @throws VERIFY_DIGEST for a mismatch, now or when it was read; CONFLICT_EXISTS */
+async function recheckEffect(
+  client: RegisterClient,
+  application: ApplicationState,
+  statusAsRead: Application["ledgerEffect"],
+): Promise<Application["ledgerEffect"]> {
+  const { register, ledger, at } = stepOf(application).step;
+  if (ledger === undefined) return undefined;
+  checkUndecidedOnLedger(application);
+  checkEffectMatches(application, statusAsRead);
+  const effect = await findLedgerEffect(client, application, await fetchRules(client, register));
+  // The step itself may have changed the record since it was read.
+  if (effect?.status === "mismatch") checkUndecidedOnLedger(await client.application(register, at.number));
+  checkEffectMatches(application, effect?.status);
+  // A result that the caller has not seen confirms nothing.
+  const status = statusAsRead ?? effect?.status;
+  if (status !== "confirmed")
+    process.emitWarning(`The effect of application ${at.number} on the ledger is not confirmed.`);
+  return status;
 }
 
 /** Checks the notary against its pinned keys, and returns a client. With `options.key`, it sends a signed pass. */

@@ -354,6 +354,8 @@ export interface Application extends ApplicationState {
   readonly details?: readonly string[];
   /** What only the notary says, such as a present holder's name. It is not signed. */
   readonly notes?: readonly string[];
+  /** Only on a ledger. If `confirmed`, `details` ends with the resulting records. `approveStep` refuses a `mismatch`. */
+  readonly ledgerEffect?: "confirmed" | "unconfirmed" | "mismatch";
 }
 
 /** One row that a statement of the application adds, changes or removes. */

@@ -3,7 +3,7 @@
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
 import { impliedEntryOf } from "@attestry/core/internal/register";
-import { describeStep, stepOf } from "@attestry/core/internal/signing";
+import { describeRequestedEffect, describeStep, stepOf, withEffect } from "@attestry/core/internal/signing";
 import {
   encodeStep,
   type Hash,
@@ -28,6 +28,7 @@ import { describeRemarks, fetchRules, findBarredOffices, findRecord, isFullRecor
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
 import { type ApplicationDescription, formatApplication } from "./format-application.ts";
+import { listEffectInputs } from "./ledger-effect.ts";
 import { fetchZoneFor } from "./parse-until.ts";
 import { connectApplicant, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
@@ -55,8 +56,13 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
   const prepared = await prepareApplication(target, client, requestOptions, getSigner);
   const { request, values, record } = prepared;
   const { notes } = formatApplication(request.draft.change, values, record);
-  const show = (step: Step): void => review.show({ action: "apply for", ...describeStep(step, values), notes });
-  review.bind(hashWithoutSalts(request.draft, values));
+  const show = (step: Step): void =>
+    review.show({
+      action: "apply for",
+      ...withEffect(describeStep(step, values), describeRequestedEffect(request, step)),
+      notes,
+    });
+  review.bind(hashWithoutSalts(request, values));
   if (review.isDryRun) {
     show(request.draft);
     return review.finish();
@@ -86,11 +92,13 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
 }
 
 /** Each run salts its values anew, so `--expect` binds the values themselves. */
-function hashWithoutSalts(draft: Step, values: readonly RegisterValue[]): Hash {
+function hashWithoutSalts(request: StepRequest, values: readonly RegisterValue[]): Hash {
   const unsalted = new Map<unknown, string[]>(
     values.map(({ salt, field, value }) => [hashOfValue(decodeBase64Url(salt), field, value), [field, value]]),
   );
-  return combineHashes([JSON.stringify(draft, (_name, member: unknown) => unsalted.get(member) ?? member)]);
+  const draft = JSON.stringify(request.draft, (_name, member: unknown) => unsalted.get(member) ?? member);
+  // A party without a key is a salted hash too, and the ledger sorts holders by it. So the effect is bound by its inputs.
+  return combineHashes([draft, ...listEffectInputs(request)]);
 }
 
 interface PreparedApplication {

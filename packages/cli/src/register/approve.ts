@@ -6,6 +6,7 @@ import { checkAgreement, quoteTerm, stepOf } from "@attestry/core/internal/signi
 import { signApproval } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { type DescribedApplication, describeApplication } from "./describe-application.ts";
+import { checkEffectMatches, checkUndecidedOnLedger } from "./ledger-effect.ts";
 import { connectParty, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
 import type { Review } from "./review.ts";
@@ -27,6 +28,7 @@ export async function approveApplication(
   const described = await describeApplication(client, register, number);
   const { application, description } = described;
   checkNotWithheld(application);
+  checkEffectMatches(application, described.ledgerEffect);
   review.bind(stepOf(application).hash);
   showApproval(described, review, options.lift);
   const state = review.isDryRun
@@ -61,6 +63,7 @@ export async function signAndApprove(
   signer: Signer,
   { lift, answer }: { readonly lift?: readonly string[] | undefined; readonly answer?: string | undefined } = {},
 ): Promise<ApplicationState> {
+  checkUndecidedOnLedger(application);
   const { step, hash } = stepOf(application);
   const approval = await signApproval(hash, signer, lift);
   return checkSameStep(application, await client.approve(step.register, step.at.number, approval, answer));

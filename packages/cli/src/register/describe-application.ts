@@ -1,7 +1,7 @@
 import type { ApplicationState, RegisterClient, RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { certificateKindsOf, type Profile } from "@attestry/core/internal/register";
-import { checkAgreement, describeStep, stepOf } from "@attestry/core/internal/signing";
+import { checkAgreement, describeStep, stepOf, withEffect } from "@attestry/core/internal/signing";
 import { describeVacancies, findVacancies, parseRules, type Rules, type Step } from "@attestry/core/register";
 import type { CurrentRecord } from "./build-change.ts";
 import {
@@ -12,12 +12,15 @@ import {
   formatApplication,
   formatIdentifyingFields,
 } from "./format-application.ts";
+import { findLedgerEffect, type LedgerEffect } from "./ledger-effect.ts";
 import { findProfile } from "./profile-commands.ts";
 import type { ReviewItem } from "./review.ts";
 
 export interface DescribedApplication {
   readonly application: ApplicationState;
   readonly step: Step;
+  /** Undefined for a step without a ledger. */
+  readonly ledgerEffect: LedgerEffect["status"] | undefined;
   readonly description: ApplicationDescription;
   /** What a signer is shown: the step, and apart from it the notary's notes. */
   readonly shown: Required<Omit<ReviewItem, "action">>;
@@ -57,11 +60,13 @@ export async function describeApplication(
     ...(state === "received" || state === "waiting" ? describeNameAccess(application, isUnexplained) : []),
     ...requests.map(describeRequest),
   ];
+  const effect = await findLedgerEffect(client, application, rules);
   return {
     application,
     step,
+    ledgerEffect: effect?.status,
     description: { ...description, ...describeRemarks(rules, await findProfile(client, register), step) },
-    shown: { ...describeStep(step, application.values), notes },
+    shown: { ...withEffect(describeStep(step, application.values), effect?.lines), notes },
   };
 }
 

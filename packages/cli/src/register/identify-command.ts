@@ -9,7 +9,7 @@ import {
   recordStateOf,
   withinRate,
 } from "@attestry/core/client";
-import { describeStep, stepOf } from "@attestry/core/internal/signing";
+import { describeRequestedEffect, describeStep, stepOf, withEffect } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
@@ -30,6 +30,7 @@ import { checkNotWithheld, showApproval, signAndApprove } from "./approve.ts";
 import { type DescribedApplication, describeApplication, fetchRules } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { waitForIndex } from "./find-command.ts";
+import { checkEffectMatches, listEffectInputs } from "./ledger-effect.ts";
 import { parseParty } from "./parse-party.ts";
 import { connectParty, loadSigner, type ReadingOptions } from "./party-session.ts";
 import { formatApproveCommand } from "./print-application.ts";
@@ -131,9 +132,13 @@ async function identify(register: string, name: string, options: IdentifyOptions
     const recordParties = plan.parties.map(({ party }) => party);
     requests.push({ rules, record, draft: draftIdentification(rules, record, recordParties, applicantInfo) });
   }
-  review.bind(combineHashes(requests.map(({ draft }) => stepHash(draft))));
+  review.bind(combineHashes(requests.flatMap((request) => [stepHash(request.draft), ...listEffectInputs(request)])));
   if (review.isDryRun) {
-    for (const { draft } of requests) review.show({ action: "apply for", ...describeStep(draft) });
+    for (const request of requests)
+      review.show({
+        action: "apply for",
+        ...withEffect(describeStep(request.draft), describeRequestedEffect(request)),
+      });
     return review.finish(listing);
   }
   const documents = options.store === true ? readDocuments(instrument) : [];
@@ -167,7 +172,8 @@ async function lodgeAndSign(
 ): Promise<ApplicationState> {
   const application = await submitDraft(client, request, []);
   if (application.state === "refused") return application;
-  review.show({ action: "apply for", ...describeStep(stepOf(application).step) });
+  const { step } = stepOf(application);
+  review.show({ action: "apply for", ...withEffect(describeStep(step), describeRequestedEffect(request, step)) });
   return signAndApprove(client, application, signer);
 }
 
@@ -223,6 +229,7 @@ export async function approveAll(
         `Application ${relatedNumber} is not part of this identification. Nothing was signed.`,
       );
     checkNotWithheld(described.application);
+    checkEffectMatches(described.application, described.ledgerEffect);
     related.push(described);
   }
   review.bind(combineHashes(related.map(({ application }) => stepOf(application).hash)));

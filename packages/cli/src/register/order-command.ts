@@ -5,11 +5,13 @@ import { type ApplicationState, type CourtOrder, type RegisterClient, recordStat
 import {
   checkAgreement,
   describeOrder,
+  describeRequestedEffect,
   describeStep,
   freezeChange,
   orderOf,
   quoteText,
   stepOf,
+  withEffect,
 } from "@attestry/core/internal/signing";
 import {
   answerHash,
@@ -132,11 +134,12 @@ async function runOrder(
   const result = await client.order(register, { order, approvals, steps });
   const applications: ApplicationState[] = [];
   for (const application of result.applications) {
-    const needsSignature = await needsCourtSignature(client, application, rules, drafts);
+    const effect = await findEffectToSign(client, application, rules, drafts);
+    const needsSignature = effect !== undefined;
     if (needsSignature)
       review.show({
         action: `approve application ${application.application}`,
-        ...describeStep(stepOf(application).step),
+        ...withEffect(describeStep(stepOf(application).step), effect),
       });
     applications.push(needsSignature ? await signAndApprove(client, application, signer) : application);
   }
@@ -144,24 +147,25 @@ async function runOrder(
 }
 
 /**
- * Whether the court should also sign this step. A ledger's contract does not check orders, so there each step needs the
- * court's signature. Only a step that the court requested is signed.
+ * The step's effect, if the court should also sign it. A ledger's contract does not check orders, so there each step
+ * needs the court's signature. Only a step that the court requested is signed.
  */
-async function needsCourtSignature(
+async function findEffectToSign(
   client: RegisterClient,
   application: ApplicationState,
   rules: Rules,
   drafts: readonly Step[],
-): Promise<boolean> {
+): Promise<readonly string[] | undefined> {
   const { missing = [] } = application;
   const storedStep = stepOf(application).step;
   const requestedStep = drafts.find(({ record }) => record === storedStep.record);
   if (requestedStep === undefined || storedStep.ledger === undefined || !missing.some(({ as }) => as === "order"))
-    return false;
+    return undefined;
   const record = recordStateOf(await client.record(requestedStep.register, requestedStep.record));
   // The applicant of such a step is the notary, which holds the office "keeper".
   const draft = { ...requestedStep, version: storedStep.version, applicant: storedStep.applicant };
-  return matchesRequest(storedStep, { rules, record, others: [], draft });
+  const request = { rules, record, others: [], draft };
+  return matchesRequest(storedStep, request) ? describeRequestedEffect(request, storedStep) : undefined;
 }
 
 /** @param selectors select freezes by their entry id or their order; required if the record has several */

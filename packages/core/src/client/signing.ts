@@ -1,4 +1,5 @@
 /** `@attestry/core/internal/signing`: what a signer is shown of a step or an order. It promises nothing. */
+export { confirmEffect, describeRequestedEffect, withEffect } from "../register/describe-effect.ts";
 export {
   assertAllShown,
   describeOrder,

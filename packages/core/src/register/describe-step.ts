@@ -213,7 +213,7 @@ function describeValue(hash: Hash, signed: SignedValues): string {
 }
 
 /** Works on the digits, since a division would round the cents of a large amount. */
-function formatExactAmount(amount: number, currency: string | undefined): string {
+export function formatExactAmount(amount: number, currency: string | undefined): string {
   if (currency === undefined) return formatNumber(amount, "en");
   const places = decimalPlacesOf(currency);
   const digits = String(amount).padStart(places + 1, "0");
@@ -222,7 +222,7 @@ function formatExactAmount(amount: number, currency: string | undefined): string
 }
 
 /** In UTC, since the agency's zone is only the notary's word. */
-function formatSecond(seconds: number): string {
+export function formatSecond(seconds: number): string {
   return new Date(seconds * 1000).toISOString().replace("T", " ").replace(".000Z", " UTC");
 }
 

@@ -25,7 +25,13 @@ export function matchesRequest(stored: Step, { draft, ...context }: StepRequest,
   const step: Step = { ...stored, ledger: undefined };
   if (stepHash({ ...step, at: draft.at }) !== stepHash(withNumbers(draft, assignedNumbersOf(draft, stored))))
     return false;
-  const rule = draft.version > 0 ? context.rules.steps[draft.name] : undefined;
-  const record = context.record ?? (rule && notifiedRecord(context.rules, rule, draft.record, buildsOn));
+  const { record } = withAssumedRecord({ ...context, draft }, buildsOn);
   return stepHash(commitStep({ ...context, record, step, now: stored.at.time })) === stepHash(stored);
+}
+
+/** An applicant who cannot see the record assumes that it is a hospital's report. */
+export function withAssumedRecord(request: StepRequest, buildsOn?: Hash): StepRequest {
+  const { rules, record, draft } = request;
+  const rule = draft.version > 0 ? rules.steps[draft.name] : undefined;
+  return { ...request, record: record ?? (rule && notifiedRecord(rules, rule, draft.record, buildsOn)) };
 }
