@@ -60,7 +60,13 @@ export async function reviewAlarm({ target, store }: AlarmContext, alarm: Stored
 }
 
 export async function showAlarm(context: AlarmContext, principal: Principal, alarm: StoredAlarm): Promise<FeedAlarm> {
-  const { difference: _difference, raisedSize: _raisedSize, decidedSize: _decidedSize, ...facts } = alarm;
+  const {
+    difference: _difference,
+    raisedSize: _raisedSize,
+    decidedSize: _decidedSize,
+    memberPages: _memberPages,
+    ...facts
+  } = alarm;
   const { details, comparison, obstacle } = await reviewAlarm(context, alarm);
   const { number, lastSeenAt, differences = [] } = details ?? {};
   const [insight] = number === undefined ? [] : await context.target.readInsights(principal, [number]);

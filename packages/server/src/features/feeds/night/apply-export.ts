@@ -23,7 +23,7 @@ export interface NightRun {
   /** A later export was taken before. */
   readonly isOlder: boolean;
   readonly backlog: Backlog | undefined;
-  /** The alarms that are open or rejected, by their differences. */
+  /** From `listKnownAlarms`, by their differences. */
   readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
   /** Called for a difference that has an alarm already. */
   onKnownAlarm(alarm: StoredAlarm, candidate: ComparedCandidate): Promise<void>;

@@ -18,6 +18,7 @@ const linesPerWrite = 1000;
 
 /** What is cached for a row whose image was merely left out. A later export may show that the image is withheld. */
 export const markImageless = (fingerprint: string): string => `-${fingerprint}`;
+export const isImageless = (cached: string): boolean => cached.startsWith("-");
 
 /** Loads the cache into the scratch. Returns whether the cache counts, that is, whether it has the logged hash. */
 export async function loadCache(

@@ -3,7 +3,17 @@ import { createFileMatcher, type RowSpool, sortNaturally, toComparablePath } fro
 import { openScratchDatabase } from "../sources/scratch-database.ts";
 
 /** Lists of JSON values, by name. */
-type ListName = "candidates" | "found" | "corrections" | "changed" | "file" | "vanished" | "imageless" | "still-imageless";
+type ListName =
+  | "candidates"
+  | "found"
+  | "corrections"
+  | "changed"
+  | "file"
+  | "vanished"
+  | "imageless"
+  | "still-imageless"
+  | "alarmed-numbers"
+  | "repeated-alarms";
 
 export interface NightScratch extends Disposable {
   readonly spool: RowSpool;

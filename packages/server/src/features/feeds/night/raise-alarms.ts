@@ -2,7 +2,13 @@
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
 import { isWithheld } from "../model/feed-target.ts";
-import { type AlarmDetails, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
+import {
+  type AlarmDetails,
+  type MemberList,
+  recordKeyOf,
+  type StoredAlarm,
+  type StoredNight,
+} from "../store/feed-store.ts";
 import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
 import { type Candidate, listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
 
@@ -14,6 +20,18 @@ type AlarmKind = FeedAlarm["kind"];
  */
 export function isTooMany(count: number, followedCount: number): boolean {
   return count > 200 || (count > 20 && count > followedCount / 10);
+}
+
+/** Returns how many pages the list has. */
+export async function saveMembers(
+  { store }: NightContext,
+  list: MemberList,
+  numbers: readonly string[],
+): Promise<number> {
+  const pageCount = Math.ceil(numbers.length / pageSize);
+  for (let page = 0; page < pageCount; page++)
+    await store.putMembers(list, page, numbers.slice(page * pageSize, (page + 1) * pageSize));
+  return pageCount;
 }
 
 export interface AlarmRaiser {
@@ -70,13 +88,16 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     difference: string,
     details: AlarmDetails,
     count?: number,
+    members: readonly string[] = [],
   ): Promise<StoredAlarm> {
     const id = hashText(`alarm ${night.id} ${difference}`).slice(0, 32);
+    const memberPages = await saveMembers(context, { alarm: id }, members);
     const facts = { id, kind, night: night.id, raisedAt: night.startedAt, difference, raisedSize: store.readLogSize() };
     const alarm: StoredAlarm = {
       ...facts,
       state: "open",
       ...(count !== undefined && { count }),
+      ...(memberPages > 0 && { memberPages }),
       ...(details.number !== undefined && { recordKey: keyOf(details.number) }),
     };
     await store.putAlarmDetails(id, details);
@@ -85,7 +106,16 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   }
 
   const listPages = (kind: AlarmKind, firstPage: number) =>
-    Iterator.from(scratch.readPages<Candidate>(kind, pageSize)).drop(firstPage);
+    Iterator.from(scratch.readPages<Candidate & Partial<ComparedCandidate>>(kind, pageSize)).drop(firstPage);
+
+  /** The records that a group puts under review. Rows that vanish or change otherwise point to a truncated table. */
+  function listWithdrawn(kind: AlarmKind, firstPage: number): string[] {
+    const numbers: string[] = [];
+    for (const page of listPages(kind, firstPage))
+      for (const { item, comparison } of page)
+        if (kind === "file" || (kind === "changed" && comparison?.masksValue)) numbers.push(item.record.number);
+    return numbers;
+  }
 
   async function raiseOneForAll(kind: AlarmKind, firstPage: number): Promise<void> {
     const count = scratch.countOf(kind) - firstPage * pageSize;
@@ -96,7 +126,11 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     let alarm = alarms.findLast((known) => known.difference === difference && known.state !== "accepted");
     if (alarm === undefined) await deps.notify(kind, count);
     else await store.putAlarmDetails(alarm.id, details);
-    alarm ??= await raise(kind, difference, details, count);
+    const members = listWithdrawn(kind, firstPage);
+    // This restores a lost list.
+    if (alarm?.memberPages !== undefined) await saveMembers(context, { alarm: alarm.id }, members);
+    alarm ??= await raise(kind, difference, details, count, members);
+    if (alarm.memberPages !== undefined) for (const number of members) scratch.push("alarmed-numbers", number);
     for (const page of listPages(kind, firstPage)) for (const candidate of page) addLine(alarm, candidate);
   }
 
@@ -115,6 +149,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
         hasNotified = true;
         const candidate = { ...uncompared, comparison };
         addLine(await raise(kind, differenceOf(candidate), await describe(candidate)), candidate);
+        if (kind !== "vanished") scratch.push("alarmed-numbers", candidate.item.record.number);
       }
     }
   }
@@ -131,6 +166,9 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
           : { storedFiles: details?.storedFiles, ...(await describe(candidate)) },
       );
       addLine(alarm, candidate);
+      scratch.push("repeated-alarms", alarm.id);
+      if (alarm.kind === "file" || (alarm.kind === "changed" && !candidate.comparison.lacksImage))
+        scratch.push("alarmed-numbers", candidate.item.record.number);
     },
     async raiseAll(kind) {
       const isAskedFor = alarms.some(

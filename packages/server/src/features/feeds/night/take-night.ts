@@ -6,8 +6,10 @@ import type { FeedAlarm } from "@attestry/core/client";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { Backlog } from "../model/feed-target.ts";
 import type { Waiting } from "../sources/find-exports.ts";
-import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
-import { applyCorrections, applyExport, pageSize } from "./apply-export.ts";
+import type { StoredNight } from "../store/feed-store.ts";
+import type { FeedPast } from "../store/group-members.ts";
+import { applyCorrections, applyExport, type NightRun, pageSize } from "./apply-export.ts";
+import { findGoneDifferences, listKnownAlarms, shortenAcceptedGroups } from "./earlier-alarms.ts";
 import { loadCache, saveCache } from "./fingerprint-cache.ts";
 import { addUnlistedVanished, followFound, saveFound } from "./found-records.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
@@ -29,11 +31,6 @@ export interface NightDeps extends Omit<NightContext, "scratch" | "tally" | "has
 
 /** With at least this many new records, an export counts as the office's backlog, even after the feed's first night. */
 const minBacklog = 20_000;
-
-interface FeedPast {
-  readonly nights: readonly StoredNight[];
-  readonly alarms: readonly StoredAlarm[];
-}
 
 /** Notes the records that the feed follows. Returns how many there are. */
 async function loadFollowed(context: NightContext, cachePath: string, past: FeedPast): Promise<number> {
@@ -149,16 +146,11 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   let backlog: Backlog | undefined;
   if (lastTaken === undefined) backlog = "first-night";
   else if (await hasManyNewRecords(context, survey)) backlog = "large-night";
-  const knownAlarms = new Map(
-    past.alarms.flatMap((alarm) => (alarm.state === "accepted" ? [] : [[alarm.difference, alarm]])),
-  );
+  const knownAlarms = new Map(listKnownAlarms(past).map((alarm) => [alarm.difference, alarm]));
   const previousStartSize = lastTaken?.startSize ?? 0;
   const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
-  await applyExport(
-    context,
-    { night, isOlder, backlog, knownAlarms, onKnownAlarm: raiser.repeat },
-    survey.sameFileCount,
-  );
+  const run: NightRun = { night, isOlder, backlog, knownAlarms, onKnownAlarm: raiser.repeat };
+  await applyExport(context, run, survey.sameFileCount);
   if (!isOlder) await addUnlistedVanished(context, night, lastTaken);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
   // changes, marked rows are treated like all other changes.
@@ -171,6 +163,8 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
     state: isOlder ? "older" : "taken",
     counts: tally.counts,
     foundPages: await saveFound(context, night.id),
+    memberPages: await shortenAcceptedGroups(context, run, past),
+    goneByAlarm: await findGoneDifferences(context, run, past),
     cache: await saveCache(deps.cachePath, context),
   });
 }

@@ -34,7 +34,7 @@ import {
 import { defaultStateOf } from "./feed-rules.ts";
 import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
-import { lacksPublicImage, mayConceal } from "./withdrawn-parts.ts";
+import { lacksPublicImage, masksValue, mayConceal } from "./withdrawn-parts.ts";
 
 export interface Review {
   readonly comparison: Comparison;
@@ -205,6 +205,7 @@ async function reviewOwn(
       isEarlierVersion,
       mayDisclose,
       mayConceal: await mayConceal(context, rules, stored, history, differences),
+      masksValue: masksValue(differences),
       lacksImage,
       isFirstFile,
       adoption: findAdoption(rules, state, differences),

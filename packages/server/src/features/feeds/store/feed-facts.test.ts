@@ -16,6 +16,8 @@ function createFacts(alarms: Partial<StoredAlarm>[], details?: Partial<AlarmDeta
       return alarms as StoredAlarm[];
     },
     readAlarmDetails: async () => details as AlarmDetails | undefined,
+    listNights: async () => [],
+    readMembers: async (_, page) => [["1"], ["2"]][page],
     loadHasher: async () => hashText,
     findDefinition: async () => undefined,
   });
@@ -27,7 +29,7 @@ function createFacts(alarms: Partial<StoredAlarm>[], details?: Partial<AlarmDeta
   return { facts, reads, listReviewed };
 }
 
-test("only a record's own open alarm counts, and the alarms are read once for each change", async () => {
+test("an open alarm counts, a group without a list does not, and the alarms are read once for each change", async () => {
   const alarms: Partial<StoredAlarm>[] = [
     alarmOf("1"),
     { ...alarmOf("2"), state: "rejected" },
@@ -43,6 +45,19 @@ test("only a record's own open alarm counts, and the alarms are read once for ea
 test("an alarm of version 0.5.0 counts by its details, and for every record if those are deleted", async () => {
   assert.deepEqual(await createFacts([{ state: "open" }], { number: "2" }).listReviewed(), ["2"]);
   assert.deepEqual(await createFacts([{ state: "open" }]).listReviewed(), ["1", "2", "3"]);
+});
+
+test("a group's members count until it is rejected, or is accepted and they have later alarms", async () => {
+  const listReviewed = (state: StoredAlarm["state"], memberPages: number): Promise<string[]> =>
+    createFacts([
+      { ...alarmOf("1"), state: "rejected", raisedSize: 1 },
+      { state, count: 300, memberPages, raisedSize: 2 },
+      { ...alarmOf("2"), state: "rejected", raisedSize: 3 },
+    ]).listReviewed();
+  assert.deepEqual(await listReviewed("open", 2), ["1", "2"]);
+  assert.deepEqual(await listReviewed("accepted", 2), ["1"]);
+  assert.deepEqual(await listReviewed("accepted", 3), ["1", "2", "3"], "a page is lost");
+  assert.deepEqual(await listReviewed("rejected", 3), []);
 });
 
 test("a kind whose mapping is lost counts as guessed", async () => {

@@ -1,18 +1,32 @@
-/** Tells the registers which of their records have an open alarm, and which kinds a mapping has only guessed. */
+/** Tells the registers which of their records are under review, and which kinds a mapping has only guessed. */
 import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
 import { batchCalls } from "../../../platform/system/batch-calls.ts";
 import type { FeedFacts } from "../../registers/store/state/register-context.ts";
 import { type FeedStore, recordKeyOf } from "./feed-store.ts";
+import { readReviewedMembers } from "./group-members.ts";
 
 type RecordTest = (number: string) => boolean;
 type FactStore = Pick<
   FeedStore,
-  "listAlarms" | "countAlarmChanges" | "readAlarmDetails" | "loadHasher" | "findDefinition"
+  | "listAlarms"
+  | "listNights"
+  | "readMembers"
+  | "countAlarmChanges"
+  | "readAlarmDetails"
+  | "loadHasher"
+  | "findDefinition"
 >;
 
 async function readOpenAlarms(store: FactStore, feed: string): Promise<RecordTest> {
-  const alarms = (await store.listAlarms(feed)).filter(({ state, count }) => state === "open" && count === undefined);
-  if (alarms.length === 0) return () => false;
+  const past = { nights: await store.listNights(feed), alarms: await store.listAlarms(feed) };
+  const members = new Set<string>();
+  for (const alarm of past.alarms) {
+    const numbers = await readReviewedMembers(store, feed, alarm, past);
+    if (numbers === undefined) return () => true;
+    for (const number of numbers) members.add(number);
+  }
+  const alarms = past.alarms.filter(({ state, count }) => state === "open" && count === undefined);
+  if (alarms.length === 0) return (number) => members.has(number);
   const hashText = await store.loadHasher();
   const keys = new Set(alarms.flatMap(({ recordKey }) => recordKey ?? []));
   for (const { id } of alarms.filter(({ recordKey }) => recordKey === undefined)) {
@@ -21,7 +35,7 @@ async function readOpenAlarms(store: FactStore, feed: string): Promise<RecordTes
     if (number === undefined) return () => true;
     keys.add(recordKeyOf(hashText, feed, number));
   }
-  return (number) => keys.has(recordKeyOf(hashText, feed, number));
+  return (number) => members.has(number) || keys.has(recordKeyOf(hashText, feed, number));
 }
 
 export function createFeedFacts(store: FactStore): FeedFacts {

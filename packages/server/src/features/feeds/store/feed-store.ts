@@ -43,6 +43,10 @@ export interface StoredNight extends FeedNight {
   readonly cache?: string;
   /** How many pages of numbers `readFound` has for it. */
   readonly foundPages?: number | undefined;
+  /** By alarm, for the accepted groups whose lists it has shortened: how many pages `readMembers` has. */
+  readonly memberPages?: Readonly<Record<string, number>> | undefined;
+  /** True if the alarm's difference went away in this night, and false if it came back. */
+  readonly goneByAlarm?: Readonly<Record<string, boolean>> | undefined;
 }
 
 export interface StoredAlarm
@@ -51,6 +55,8 @@ export interface StoredAlarm
   readonly difference: string;
   /** From `recordKeyOf`. An alarm of version 0.5.0 has its record only in its details. */
   readonly recordKey?: string;
+  /** How many pages `readMembers` has, for a group that puts records under review. Those of version 0.5.0 put none. */
+  readonly memberPages?: number;
   /** The sizes of the log when it was raised, and decided. */
   readonly raisedSize: number;
   readonly decidedSize?: number;
@@ -59,6 +65,13 @@ export interface StoredAlarm
 /** Stands for a record in an alarm's row, which administrators can read. @param hashText from `FeedStore.loadHasher` */
 export const recordKeyOf = (hashText: (text: string) => string, feed: string, number: string): string =>
   hashText(JSON.stringify(["record", feed, number])).slice(0, 32);
+
+/** Names a list of the records that a group keeps under review. */
+export interface MemberList {
+  readonly alarm: string;
+  /** The night that has shortened it. Undefined for the list with which the alarm was raised. */
+  readonly night?: string | undefined;
+}
 
 export interface AlarmDetails {
   /** Undefined for an alarm that stands for many records. */
@@ -92,10 +105,13 @@ export interface FeedStore {
   /** The numbers of imported records that this night's export was the first to cover. Undefined if they are lost. */
   readFound(night: string, page: number): Promise<string[] | undefined>;
   putFound(night: string, page: number, numbers: readonly string[]): Promise<void>;
+  /** Undefined if the page is lost. */
+  readMembers(list: MemberList, page: number): Promise<string[] | undefined>;
+  putMembers(list: MemberList, page: number, numbers: readonly string[]): Promise<void>;
   readLines(night: string): Promise<FeedLine[] | undefined>;
   /** Oldest first. */
   listAlarms(feed: string): Promise<StoredAlarm[]>;
-  /** Grows whenever any notary raises or decides an alarm. */
+  /** Grows whenever any notary raises or decides an alarm, or logs a night, which may shorten a group. */
   countAlarmChanges(): Promise<number>;
   /** Compares the stored row with the log. Call it for each alarm that is shown. */
   checkAlarm(id: string): Promise<void>;
@@ -123,6 +139,8 @@ const nonceBytes = 12;
 const tagBytes = 16;
 
 const foundIdOf = (night: string, page: number): string => hash("sha256", `found ${night} ${page}`).slice(0, 32);
+const membersIdOf = ({ alarm, night = "" }: MemberList, page: number): string =>
+  hash("sha256", `members ${alarm} ${night} ${page}`).slice(0, 32);
 
 export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStoreDeps): FeedStore {
   const feeds = createDerivedStore(feedRows, access.sources);
@@ -195,10 +213,12 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
     },
     readFound: (night, page) => readDetails(foundIdOf(night, page)),
     putFound: (night, page, numbers) => putDetails(foundIdOf(night, page), numbers),
+    readMembers: (list, page) => readDetails(membersIdOf(list, page)),
+    putMembers: (list, page, numbers) => putDetails(membersIdOf(list, page), numbers),
     readLines: readDetails,
     listAlarms: async (feed) =>
       parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
-    countAlarmChanges: alarms.countChanges,
+    countAlarmChanges: async () => (await alarms.countChanges()) + (await nights.countChanges()),
     checkAlarm: async (id) => void (await alarms.read({ id })),
     putAlarm(feed, alarm, principal = feedPrincipal) {
       const { id, kind, state, decided } = alarm;

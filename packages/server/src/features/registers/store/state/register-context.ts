@@ -114,7 +114,7 @@ export function applicationNotFoundError(register: string, number: number): Atte
 
 /** What the feeds know of the records that they follow, as the log has it. Both methods throw UNAVAILABLE_MISMATCH. */
 export interface FeedFacts {
-  /** An alarm that stands for many records counts for none of them. */
+  /** An alarm that stands for many records counts for those whose images or values the office may have withdrawn. */
   hasOpenAlarm(register: string, number: string): Promise<boolean>;
   /**
    * Whether a mapping may have given a record its kind without knowing the row's code.
