@@ -60,3 +60,11 @@ test("a rejected difference raises a new alarm if it goes away and comes back", 
   assert.equal((await send({ 2: {}, 3: {}, 4: {}, 5: {} })).alarming, 1);
   assert.deepEqual(await listPublicImages(), ["2", "3", "4", "5"]);
 });
+
+test("a folder of images that is half copied takes none off the portal", async (t) => {
+  const { send, listPublicImages } = await startRecorder(t);
+  const whole: Rows = Object.fromEntries(Array.from({ length: 44 }, (_, index) => [index + 1, {}]));
+  await send(whole);
+  assert.equal((await send({ ...whole, ...rowsOf(() => ({ image: "" })) })).alarming, 22);
+  assert.equal((await listPublicImages()).length, 44);
+});

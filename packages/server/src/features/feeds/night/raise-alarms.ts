@@ -108,12 +108,12 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   const listPages = (kind: AlarmKind, firstPage: number) =>
     Iterator.from(scratch.readPages<Candidate & Partial<ComparedCandidate>>(kind, pageSize)).drop(firstPage);
 
-  /** The records that a group puts under review. Rows that vanish or change otherwise point to a truncated table. */
+  /** The records that a group puts under review. Many missing rows, images or names point to a truncated export. */
   function listWithdrawn(kind: AlarmKind, firstPage: number): string[] {
     const numbers: string[] = [];
     for (const page of listPages(kind, firstPage))
       for (const { item, comparison } of page)
-        if (kind === "file" || (kind === "changed" && comparison?.masksValue)) numbers.push(item.record.number);
+        if ((kind === "file" && !item.isImageWithheld) || comparison?.masksValue) numbers.push(item.record.number);
     return numbers;
   }
 
