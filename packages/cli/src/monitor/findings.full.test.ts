@@ -89,7 +89,7 @@ test("a growing log is followed across tile boundaries; each entry is reported o
     [/tile\/entries\/001$/, away, "unknown unreachable", 256],
     [/proof$/, away, "unknown unreachable", 0],
     [/checkpoint$/, () => encodeUtf8("<html>Sign in to the network"), "unknown unreachable", undefined],
-    [/anchors/, () => encodeUtf8('{"anchors":7}'), "unknown unreachable", undefined],
+    [/anchors/, () => encodeUtf8('{"anchors":7}'), "unknown anchor", 517],
   ] as const) {
     const ended = await look(server, { fetch: changing(path, change) });
     assert.deepEqual([found(ended), ended.state?.next], [[finding], next], `${path}: ${said(ended)}`);
