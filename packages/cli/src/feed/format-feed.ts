@@ -64,12 +64,14 @@ function formatDifference({ part, name, before, after }: FeedDifference): string
   return [`    ${name ?? part}${values}`];
 }
 
-export function formatAlarm({ id, kind, state, number, count, differences, obstacle, adoption }: FeedAlarm): string[] {
+export function formatAlarm(alarm: FeedAlarm): string[] {
+  const { id, kind, state, number, count, differences, obstacle, adoption, isRestored } = alarm;
   const subject = count === undefined ? (number ?? "a record") : `${count} records`;
   const note = obstacle === undefined ? "" : `; it cannot be accepted: ${obstacle.code}`;
   return [
     `  Alarm ${id} (${state}${note}), ${subject}: ${kindTexts[kind]}`,
     ...differences.flatMap(formatDifference),
+    ...(isRestored ? ["    A later export has it again, so the record is no longer under review."] : []),
     ...(adoption
       ? ["    A parent has changed. If that is an adoption, accept it with --adoption, which seals the original."]
       : []),

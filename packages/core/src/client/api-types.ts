@@ -826,6 +826,8 @@ export interface FeedAlarm {
   readonly lastSeenAt?: string;
   /** Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000 */
   readonly count?: number;
+  /** A later export has what was missing, so the record is no longer under review */
+  readonly isRestored?: boolean;
   /** Absent if the caller may not know it */
   readonly number?: string;
   /** With values, if the caller may see them */

@@ -127,7 +127,7 @@ export const words = {
     heading: "Alarms",
     none: "No alarm is open.",
     open: (count: number): string =>
-      `Open alarms: ${count}. Until you decide a record’s own alarm, it stays unchanged, and the public gets no image or copy of it.`,
+      `Open alarms: ${count}. A record stays unchanged until you decide its alarm. While it is under review, only staff get its image or a copy.`,
     kinds: {
       changed: "Changed in the office’s system",
       file: "Another image or file",
@@ -141,6 +141,10 @@ export const words = {
     },
     many: (count: number): string =>
       `Records concerned: ${count}. That many may mean a faulty export. Accepting changes none of them: the next night then raises an alarm for each.`,
+    manyUnderReview: "Once you accept, they are all under review until then.",
+    restored: "A later export has it again, so the record is no longer under review. Reject the alarm to close it.",
+    imageAwaitsClerk:
+      "After you reject, the image stays withheld until a clerk has checked it and releases it on the record’s page.",
     hidden: "Your role does not show which record it is.",
     part: "What differs",
     before: "On record",

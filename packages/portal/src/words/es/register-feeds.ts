@@ -129,7 +129,7 @@ export const words: typeof en = {
     heading: "Alarmas",
     none: "No hay alarmas abiertas.",
     open: (count) =>
-      `Alarmas abiertas: ${count}. Hasta que decida la alarma propia de una inscripción, esta no cambia y el público no recibe su imagen ni copia.`,
+      `Alarmas abiertas: ${count}. Una inscripción no cambia hasta que decida su alarma. Mientras está en revisión, solo el personal obtiene su imagen o una copia.`,
     kinds: {
       changed: "Cambió en el sistema de la oficina",
       file: "Otra imagen u otro archivo",
@@ -144,6 +144,11 @@ export const words: typeof en = {
     },
     many: (count) =>
       `Inscripciones afectadas: ${count}. Tantas pueden indicar una exportación defectuosa. Aceptar no cambia ninguna: la noche siguiente genera una alarma por cada una.`,
+    manyUnderReview: "Si acepta, todas quedan en revisión hasta entonces.",
+    restored:
+      "Una exportación posterior lo trae de nuevo, así que la inscripción ya no está en revisión. Rechace la alarma para cerrarla.",
+    imageAwaitsClerk:
+      "Si rechaza, la imagen queda reservada hasta que un funcionario la revise y la publique en la página del documento.",
     hidden: "Su rol no permite ver de qué inscripción se trata.",
     part: "Qué difiere",
     before: "Lo inscrito",

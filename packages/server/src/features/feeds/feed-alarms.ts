@@ -4,7 +4,8 @@ import type { FeedAlarm, FeedObstacle } from "@attestry/core/client";
 import type { Principal } from "../../access/roles.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { type Comparison, type FeedTarget, isWithheld } from "./model/feed-target.ts";
-import type { AlarmDetails, FeedStore, StoredAlarm } from "./store/feed-store.ts";
+import { isRestored } from "./store/feed-past.ts";
+import { type AlarmDetails, type FeedStore, recordKeyOf, type StoredAlarm } from "./store/feed-store.ts";
 
 export interface Decision {
   readonly state: "accepted" | "rejected";
@@ -59,18 +60,29 @@ export async function reviewAlarm({ target, store }: AlarmContext, alarm: Stored
   return { details, comparison, obstacle: obstacle ?? (refusal && "rules") };
 }
 
-export async function showAlarm(context: AlarmContext, principal: Principal, alarm: StoredAlarm): Promise<FeedAlarm> {
-  const {
-    difference: _difference,
-    raisedSize: _raisedSize,
-    decidedSize: _decidedSize,
-    memberPages: _memberPages,
-    ...facts
-  } = alarm;
+/** @param goneIds from `listGoneAlarmIds` */
+export async function showAlarm(
+  context: AlarmContext,
+  principal: Principal,
+  alarm: StoredAlarm,
+  goneIds: ReadonlySet<string> = new Set(),
+): Promise<FeedAlarm> {
+  const { id, kind, state, night, raisedAt, count, decided } = alarm;
   const { details, comparison, obstacle } = await reviewAlarm(context, alarm);
   const { number, lastSeenAt, differences = [] } = details ?? {};
   const [insight] = number === undefined ? [] : await context.target.readInsights(principal, [number]);
-  const shown = { ...facts, ...(lastSeenAt && { lastSeenAt }), ...(obstacle && { obstacle: { code: obstacle } }) };
+  const shown = {
+    id,
+    kind,
+    state,
+    night,
+    raisedAt,
+    ...(count !== undefined && { count }),
+    ...(decided && { decided }),
+    ...(lastSeenAt && { lastSeenAt }),
+    ...(obstacle && { obstacle: { code: obstacle } }),
+    ...(isRestored(alarm, goneIds) && { isRestored: true }),
+  };
   if (number === undefined || insight === "none") return { ...shown, differences: [] };
   const hasValues = insight === "values" && comparison?.kind === "different";
   if (!hasValues) return { ...shown, number, differences };
@@ -139,7 +151,16 @@ export async function decideAlarm(
       });
   }
   const decided = { who: principal.name, reason, time: toIsoTime(context.now()) };
-  const result = { ...alarm, state, decided, decidedSize: store.readLogSize() };
+  // Whoever could only reject has not said that the record is right: the office may have blacked something out.
+  const hadNoChoice = obstacle !== undefined && obstacle !== "pending" && obstacle !== "outdated";
+  const recordKey = alarm.recordKey ?? (details?.number && recordKeyOf(await store.loadHasher(), feed, details.number));
+  const result = {
+    ...alarm,
+    ...(hadNoChoice && recordKey && { recordKey, withholdsImage: true }),
+    state,
+    decided,
+    decidedSize: store.readLogSize(),
+  };
   await store.putAlarm(feed, result, principal);
   if (state === "accepted" && details !== undefined)
     await store.putAlarmDetails(alarm.id, { ...details, item: undefined });

@@ -29,6 +29,7 @@ import { describeRegister } from "./register/describe-register.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
 import type { ExportSource } from "./sources/export-source.ts";
 import type { Waiting } from "./sources/find-exports.ts";
+import { listGoneAlarmIds, readFeedPast } from "./store/feed-past.ts";
 import { createFeedStore, type StoredFeed } from "./store/feed-store.ts";
 import { takeFolder } from "./take-folder.ts";
 import { createCaseTarget } from "./vault/case-target.ts";
@@ -170,7 +171,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
           subject: "Attestry: a feed has raised an alarm",
           line: `${notices.formatTime(toIsoTime(now()))} Feed ${name}, records ${alarmWords[kind]}: ${count}`,
           advice:
-            "A record with its own alarm is under review: the public gets no image or copy of it. An officer accepts or rejects each difference on the feed's page.",
+            "While a record is under review, only staff get its image or a copy. An officer accepts or rejects each difference on the feed's page.",
         });
       const cachePath = join(deps.cacheFolder, `${name}.rows`);
       const nightDeps = { definition, target, store, cachePath, signal: stopping.signal, now, notify };
@@ -244,10 +245,10 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     },
     async listAlarms(principal, name, { state, before }) {
       const context = { feed: name, target: targetOf(await readFeed(name)), store };
-      const alarms = (await store.listAlarms(name)).filter(
-        (alarm) => alarm.id === before || alarm.state === (state ?? alarm.state),
-      );
-      return Array.fromAsync(pageOf(alarms, before), (alarm) => showAlarm(context, principal, alarm));
+      const past = await readFeedPast(store, name);
+      const goneIds = listGoneAlarmIds(past);
+      const alarms = past.alarms.filter((alarm) => alarm.id === before || alarm.state === (state ?? alarm.state));
+      return Array.fromAsync(pageOf(alarms, before), (alarm) => showAlarm(context, principal, alarm, goneIds));
     },
     decide: (principal, name, id, decision) =>
       decisionLock.run([name], async () => {

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Rows, startRecorder } from "../../../test-kit/publishing-office.ts";
+import { startFeedOffice } from "../../../test-kit/feeds.ts";
+import { mappingWith, type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 
 const rowsOf = (rowOf: (number: number) => Rows[string]): Rows =>
@@ -67,4 +68,67 @@ test("a folder of images that is half copied takes none off the portal", async (
   await send(whole);
   assert.equal((await send({ ...whole, ...rowsOf(() => ({ image: "" })) })).alarming, 22);
   assert.equal((await listPublicImages()).length, 44);
+});
+
+test("once a person accepts that many rows or images are gone, their records are under review", async (t) => {
+  const { send, decideAll, listPublicImages } = await startRecorder(t);
+  const whole = { ...rowsOf(() => ({})), 23: {} };
+  await send(whole);
+  await send({ 23: {} });
+  await decideAll("accepted");
+  assert.deepEqual(await listPublicImages(), ["23"]);
+  await send({ 1: {}, 23: {} });
+  assert.deepEqual(await listPublicImages(), ["1", "23"]);
+  await decideAll("rejected");
+  assert.equal((await listPublicImages()).length, 23);
+
+  await send({ ...whole, ...Object.fromEntries([1, 2, 3, 4, 5, 6].map((number) => [number, { image: "" }])) });
+  await decideAll("accepted");
+  assert.equal((await listPublicImages()).length, 17);
+});
+
+test("accepting that many values have changed takes no image away", async (t) => {
+  const { send, decideAll, listPublicImages } = await startRecorder(t);
+  await send(rowsOf(() => ({})));
+  await send(rowsOf(() => ({ name: "Alder, Mona" })));
+  await decideAll("accepted");
+  assert.equal((await listPublicImages()).length, 22);
+});
+
+test("many rows that are marked as deleted, or get a restricted kind, are under review at once", async (t) => {
+  const { setUp, send, decideAll, listPublicImages } = await startRecorder(t);
+  const { tables, ...mapping } = mappingWith({ DD: "military-discharge" });
+  await setUp(register, {
+    ...mapping,
+    tables: tables.map(({ correction, ...table }) => ({ ...table, deleted: correction })),
+  } as never);
+  await send({ ...rowsOf(() => ({})), 23: {} });
+  await send({ ...rowsOf(() => ({ mark: "D" })), 23: {} });
+  assert.deepEqual(await listPublicImages(), ["23"]);
+  await decideAll("rejected");
+  await send({ ...rowsOf(() => ({ code: "DD" })), 23: {} });
+  assert.deepEqual(await listPublicImages(), ["23"]);
+});
+
+test("many orders whose ending waits have no known standing", async (t) => {
+  const { anybody, setUp, deliver } = await startFeedOffice(t, { registers: ["court-orders"] });
+  const state = { from: "{status}", codes: { A: "in force", V: "ended" } };
+  await setUp("court-orders", { scope: "full", tables: [{ file: "a.csv", number: "{no}", state }] });
+  for (const status of ["A", "V"]) {
+    const lines = Object.keys(rowsOf(() => ({}))).map((number) => `${number},${status}`);
+    await deliver("court-orders", { "a.csv": ["no,status", ...lines].join("\n") });
+  }
+  assert.equal((await anybody.standing("court-orders", "1")).isUnderReview, true);
+});
+
+test("a rejected group raises a new alarm if it goes away and comes back", async (t) => {
+  const { send, decideAll, listPublicImages } = await startRecorder(t);
+  const blackedOut = rowsOf((number) => ({ image: `black ${number}` }));
+  await send(rowsOf(() => ({})));
+  await send(blackedOut);
+  await decideAll("rejected");
+  assert.equal((await send({ ...blackedOut, 23: {} })).rejected, 22);
+  await send({ ...rowsOf(() => ({})), 23: {}, 24: {} });
+  assert.equal((await send({ ...blackedOut, 23: {}, 24: {}, 25: {} })).alarming, 22);
+  assert.deepEqual(await listPublicImages(), ["23", "24", "25"]);
 });

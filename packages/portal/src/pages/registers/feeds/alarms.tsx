@@ -94,7 +94,7 @@ function AlarmList(props: AlarmListProps): VNode {
 function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
   const { words: allWords, session, target, alarm, onDecided } = props;
   const words = allWords.alarm;
-  const { kind, state, number, count, raisedAt, obstacle, decided, adoption } = alarm;
+  const { kind, state, number, count, raisedAt, obstacle, decided, adoption, isRestored } = alarm;
   const id = useId();
   const draft = useDraft(`alarm ${props.alarm.id}`);
   const [reason, setReason] = useDraftState(draft, "reason", "");
@@ -110,7 +110,10 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
   }
   const isImageWithheld = alarm.differences.some(({ part, name }) => part === "file" && name === "withheld");
   const effect = isImageWithheld ? words.imageWithheld : words.effects[kind];
-  const hint = adoption ? words.adoption.reasonHint : effect;
+  const mayAccept = obstacle === undefined && !isRestored;
+  const withholdsImage = obstacle && !isRestored && !["pending", "outdated"].includes(obstacle.code);
+  const rejectionHint = withholdsImage && target.hasScans ? words.imageAwaitsClerk : undefined;
+  const acceptanceHint = adoption ? words.adoption.reasonHint : effect;
   const mayDecide = state !== "accepted" && hasPermissionIn(session, target.name, "feed:decide");
   return (
     <article class={`feeds__alarm feeds__alarm--${state}`} aria-labelledby={id}>
@@ -124,6 +127,7 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
       </h3>
       <p>
         <Time at={raisedAt} />. {count !== undefined && words.many(count)}{" "}
+        {count !== undefined && kind !== "changed" && mayDecide && target.hasScans && words.manyUnderReview}
         {number === undefined && count === undefined && words.hidden}
       </p>
       <AlarmDifferences {...props} />
@@ -132,21 +136,22 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
           {words.decidedBy(decided.who)}, <Time at={decided.time} />: <q>{decided.reason}</q>
         </p>
       )}
-      {obstacle && mayDecide && <p>{words.obstacles[obstacle.code]}</p>}
+      {isRestored && <p>{words.restored}</p>}
+      {obstacle && mayDecide && !isRestored && <p>{words.obstacles[obstacle.code]}</p>}
       {mayDecide && (state === "open" || obstacle === undefined) && (
         <>
           {adoption && <p>{words.adoption[adoption]}</p>}
           <TextField
             id={`${id}-reason`}
             label={words.reason}
-            hint={count === undefined ? hint : undefined}
+            hint={mayAccept && count === undefined ? acceptanceHint : rejectionHint}
             error={lacksReason ? words.needsReason : undefined}
             value={reason}
             onInput={setReason}
           />
           {error && <FailureAlert words={words} error={error} />}
           <p class="buttons">
-            {obstacle === undefined && (
+            {mayAccept && (
               <Button
                 label={adoption ? words.adoption.acceptCorrection : words.accept}
                 disabled={busy}

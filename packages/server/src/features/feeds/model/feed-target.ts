@@ -79,8 +79,8 @@ export type Comparison =
       readonly mayDisclose?: boolean;
       /** Whether a search that finds the record now might then miss it. A mark is not enough for that either. */
       readonly mayConceal?: boolean;
-      /** Whether a word such as CONFIDENTIAL replaces a value. */
-      readonly masksValue?: boolean;
+      /** Whether the new values may hide or end the record, or a part of it. */
+      readonly mayWithdraw?: boolean;
       /** As for `same`. */
       readonly lacksImage?: boolean;
       /** Set if a birth's parent differs. Only a person can tell a correction from an adoption. */

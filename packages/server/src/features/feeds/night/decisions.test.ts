@@ -1,4 +1,4 @@
-// The conditions under which a night changes a record without a person, or raises one alarm for all.
+// The conditions under which a night changes a record without a person.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
@@ -9,7 +9,6 @@ import {
   type Different,
   mayPassAsCorrection,
 } from "./apply-export.ts";
-import { isTooMany } from "./raise-alarms.ts";
 import { hasManyNewRecords, isOlderExport } from "./take-night.ts";
 
 const item = { record: { number: "1", holders: [] }, files: [], isRemoved: false, fingerprint: "a" };
@@ -50,13 +49,6 @@ test("an export is older by its time, or because it repeats one before the last"
   assert.equal(isOlderExport("2026-01-07T02:00:00Z", "tuesday", nights), false);
   assert.equal(isOlderExport("2026-01-07T02:00:00Z", "monday", nights), true);
   assert.equal(isOlderExport("2026-01-04T02:00:00Z", "sunday", nights), true);
-});
-
-test("too many differences are more than 200, or more than 20 and a tenth of the records", () => {
-  assert.equal(isTooMany(20, 20), false);
-  assert.equal(isTooMany(21, 200), true);
-  assert.equal(isTooMany(200, 100_000), false);
-  assert.equal(isTooMany(201, 100_000), true);
 });
 
 test("missing images are withheld only if the export repeats the other old ones", () => {

@@ -1,6 +1,8 @@
 /** What an export shows about earlier alarms. An export that lacks a row, or its image, shows nothing about it. */
-import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
-import { type FeedPast, readReviewedMembers } from "../store/group-members.ts";
+
+import { type FeedPast, listGoneAlarmIds } from "../store/feed-past.ts";
+import { recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
+import { readReviewedMembers } from "../store/group-members.ts";
 import { type NightRun, pageSize } from "./apply-export.ts";
 import { isImageless } from "./fingerprint-cache.ts";
 import type { NightContext } from "./night-context.ts";
@@ -45,13 +47,17 @@ export async function shortenAcceptedGroups(
   return Object.keys(pageCounts).length > 0 ? pageCounts : undefined;
 }
 
-const readGoneByAlarm = ({ nights }: FeedPast): Map<string, boolean> =>
-  new Map(nights.flatMap(({ goneByAlarm }) => Object.entries<boolean>(goneByAlarm ?? {})));
-
 /** The alarms whose differences raise no new one. A rejection holds only until its difference has gone away. */
 export function listKnownAlarms(past: FeedPast): StoredAlarm[] {
-  const gone = readGoneByAlarm(past);
-  return past.alarms.filter(({ id, state }) => state === "open" || (state === "rejected" && !gone.get(id)));
+  const gone = listGoneAlarmIds(past);
+  return past.alarms.filter(({ id, state }) => state === "open" || (state === "rejected" && !gone.has(id)));
+}
+
+/** Undefined for a full export. A small night of changes must not read every earlier alarm. */
+function listExportedKeys({ definition, scratch, hashText }: NightContext): Set<string> | undefined {
+  if (definition.mapping.scope === "full") return undefined;
+  const numbers = Array.from(scratch.listFollowed(), ([number]) => number).filter(scratch.isSeen);
+  return new Set(numbers.map((number) => recordKeyOf(hashText, definition.name, number)));
 }
 
 /** Returns the night's `goneByAlarm`. */
@@ -61,14 +67,17 @@ export async function findGoneDifferences(
   past: FeedPast,
 ): Promise<StoredNight["goneByAlarm"]> {
   if (isOlder) return undefined;
-  const gone = readGoneByAlarm(past);
+  const gone = listGoneAlarmIds(past);
   const repeated = readSet(context, "repeated-alarms");
+  const exportedKeys = listExportedKeys(context);
   const changes: Record<string, boolean> = {};
   for (const alarm of knownAlarms.values()) {
-    if (gone.get(alarm.id) && repeated.has(alarm.id)) changes[alarm.id] = false;
-    if (gone.get(alarm.id) || repeated.has(alarm.id)) continue;
+    if (gone.has(alarm.id) && repeated.has(alarm.id)) changes[alarm.id] = false;
+    if (gone.has(alarm.id) || repeated.has(alarm.id)) continue;
+    if (alarm.recordKey !== undefined && exportedKeys?.has(alarm.recordKey) === false) continue;
     const number = (await context.store.readAlarmDetails(alarm.id))?.number;
-    if (number !== undefined && differsNoMore(context, alarm, number)) changes[alarm.id] = true;
+    const isGroup = alarm.count !== undefined;
+    if (isGroup || (number !== undefined && differsNoMore(context, alarm, number))) changes[alarm.id] = true;
   }
   return Object.keys(changes).length > 0 ? changes : undefined;
 }

@@ -4,8 +4,8 @@
  */
 import type { StoredNight } from "../store/feed-store.ts";
 import { pageSize } from "./apply-export.ts";
+import { isTooMany } from "./classify-difference.ts";
 import { createRemoval, type NightContext } from "./night-context.ts";
-import { isTooMany } from "./raise-alarms.ts";
 
 /** Returns the night's `foundPages`. */
 export async function saveFound(context: NightContext, night: string): Promise<number | undefined> {

@@ -18,7 +18,13 @@ test("a night whose notary was silent writes and tells nothing more, even after 
   });
   const write = t.mock.fn(async (): Promise<never> => undefined as never);
   const target: Partial<FeedTarget> = { storeFiles: write, add: write, change: write };
-  const store: Partial<FeedStore> = { putNight: write, putAlarm: write, putAlarmDetails: write };
+  const store: Partial<FeedStore> = {
+    putNight: write,
+    putFound: write,
+    putMembers: write,
+    putAlarm: write,
+    putAlarmDetails: write,
+  };
   const { signal } = new AbortController();
 
   await claims.run("deeds", async (lease) => {
@@ -29,12 +35,12 @@ test("a night whose notary was silent writes and tells nothing more, even after 
       notify: deps.notify,
     }) as [];
     for (const attempt of writes) await attempt();
-    assert.equal(write.mock.callCount(), 7);
+    assert.equal(write.mock.callCount(), 9);
 
     clock.mock.mockImplementation(() => 6000);
     await sendHeartbeat();
     for (const attempt of writes) await assert.rejects(attempt(), /another may have taken over/);
-    assert.equal(write.mock.callCount(), 7);
+    assert.equal(write.mock.callCount(), 9);
     assert.equal(deps.signal.aborted, true);
   });
 });

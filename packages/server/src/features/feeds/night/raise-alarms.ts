@@ -10,17 +10,10 @@ import {
   type StoredNight,
 } from "../store/feed-store.ts";
 import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
-import { type Candidate, listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
+import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
+import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
 
 type AlarmKind = FeedAlarm["kind"];
-
-/**
- * Whether there are too many differences of one kind. So many point to a damaged export, and their alarms would hide
- * the one that matters.
- */
-export function isTooMany(count: number, followedCount: number): boolean {
-  return count > 200 || (count > 20 && count > followedCount / 10);
-}
 
 /** Returns how many pages the list has. */
 export async function saveMembers(
@@ -45,6 +38,8 @@ export interface AlarmDeps {
   readonly night: StoredNight;
   /** All of the feed's, oldest first. */
   readonly alarms: readonly StoredAlarm[];
+  /** As in `NightRun`. */
+  readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
   /** The size of the log when the last night before this one began. */
   readonly previousStartSize: number;
   readonly followedCount: number;
@@ -57,7 +52,17 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   const { night, alarms } = deps;
   const keyOf = (number: string): string => recordKeyOf(hashText, definition.name, number);
 
-  async function describe({ item, comparison }: ComparedCandidate): Promise<AlarmDetails> {
+  /** Whether the row had an alarm before the record's past was sealed, and so may name the former parents. */
+  function precedesSeal(candidate: ComparedCandidate): boolean {
+    const { sealEntry } = candidate.comparison;
+    if (sealEntry === undefined) return false;
+    return alarms.some(
+      ({ difference, raisedSize }) => difference === differenceOf(candidate) && raisedSize <= sealEntry,
+    );
+  }
+
+  async function describe(candidate: ComparedCandidate): Promise<AlarmDetails> {
+    const { item, comparison } = candidate;
     const { version, differences, obstacle } = comparison;
     const facts = {
       number: item.record.number,
@@ -66,6 +71,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       version,
     };
     if (obstacle !== undefined && isWithheld(comparison)) return { ...facts, obstacle: { code: obstacle } };
+    if (!item.isRemoved && precedesSeal(candidate)) return { ...facts, obstacle: { code: "erased" } };
     const bringsFiles = hasFileDifference(differences) || comparison.isFirstFile;
     const storedFiles = bringsFiles ? await storeFiles(context, item) : undefined;
     // A file that was swapped for something unreadable is an alarm too.
@@ -73,7 +79,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     return { ...facts, storedFiles, item: { ...item, storedFiles } };
   }
 
-  function addLine({ id, state }: StoredAlarm, { item, comparison }: Candidate & Partial<ComparedCandidate>): void {
+  function addLine({ id, state }: StoredAlarm, { item, comparison }: DifferingRow): void {
     const changed = comparison && { changed: listChangedParts(comparison.differences) };
     tally.add({
       outcome: state === "rejected" ? "rejected" : "alarming",
@@ -84,19 +90,19 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   }
 
   async function raise(
-    kind: AlarmKind,
-    difference: string,
+    facts: Pick<StoredAlarm, "kind" | "difference" | "count" | "withdrawnCount" | "isLoss">,
     details: AlarmDetails,
-    count?: number,
     members: readonly string[] = [],
   ): Promise<StoredAlarm> {
-    const id = hashText(`alarm ${night.id} ${difference}`).slice(0, 32);
+    const id = hashText(`alarm ${night.id} ${facts.difference}`).slice(0, 32);
     const memberPages = await saveMembers(context, { alarm: id }, members);
-    const facts = { id, kind, night: night.id, raisedAt: night.startedAt, difference, raisedSize: store.readLogSize() };
     const alarm: StoredAlarm = {
       ...facts,
+      id,
       state: "open",
-      ...(count !== undefined && { count }),
+      night: night.id,
+      raisedAt: night.startedAt,
+      raisedSize: store.readLogSize(),
       ...(memberPages > 0 && { memberPages }),
       ...(details.number !== undefined && { recordKey: keyOf(details.number) }),
     };
@@ -106,15 +112,11 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   }
 
   const listPages = (kind: AlarmKind, firstPage: number) =>
-    Iterator.from(scratch.readPages<Candidate & Partial<ComparedCandidate>>(kind, pageSize)).drop(firstPage);
+    Iterator.from(scratch.readPages<DifferingRow>(kind, pageSize)).drop(firstPage);
 
-  /** The records that a group puts under review. Many missing rows, images or names point to a truncated export. */
-  function listWithdrawn(kind: AlarmKind, firstPage: number): string[] {
-    const numbers: string[] = [];
-    for (const page of listPages(kind, firstPage))
-      for (const { item, comparison } of page)
-        if ((kind === "file" && !item.isImageWithheld) || comparison?.masksValue) numbers.push(item.record.number);
-    return numbers;
+  function listNumbers(kind: AlarmKind, firstPage: number, matches: (row: DifferingRow) => boolean): string[] {
+    const rows = listPages(kind, firstPage).flatMap((page) => page.filter(matches));
+    return Array.from(rows, ({ item }) => item.record.number);
   }
 
   async function raiseOneForAll(kind: AlarmKind, firstPage: number): Promise<void> {
@@ -123,14 +125,18 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     for (const page of listPages(kind, firstPage)) for (const { fingerprint } of page) hasher.update(fingerprint);
     const difference = hashText(hasher.digest("hex"));
     const details = { differences: [], lastSeenAt: night.startedAt };
-    let alarm = alarms.findLast((known) => known.difference === difference && known.state !== "accepted");
+    let alarm = deps.knownAlarms.get(difference);
     if (alarm === undefined) await deps.notify(kind, count);
     else await store.putAlarmDetails(alarm.id, details);
-    const members = listWithdrawn(kind, firstPage);
+    const withdrawn = listNumbers(kind, firstPage, isWithdrawal);
+    // Missing rows and images are withdrawn too, once a person says that the export is right.
+    const missing = kind === "changed" ? [] : listNumbers(kind, firstPage, (row) => !isWithdrawal(row));
+    const members = withdrawn.concat(missing);
     // This restores a lost list.
     if (alarm?.memberPages !== undefined) await saveMembers(context, { alarm: alarm.id }, members);
-    alarm ??= await raise(kind, difference, details, count, members);
-    if (alarm.memberPages !== undefined) for (const number of members) scratch.push("alarmed-numbers", number);
+    if (alarm !== undefined) scratch.push("repeated-alarms", alarm.id);
+    alarm ??= await raise({ kind, difference, count, withdrawnCount: withdrawn.length }, details, members);
+    if (alarm.memberPages !== undefined) for (const number of withdrawn) scratch.push("alarmed-numbers", number);
     for (const page of listPages(kind, firstPage)) for (const candidate of page) addLine(alarm, candidate);
   }
 
@@ -148,7 +154,8 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
         if (!hasNotified) await deps.notify(kind, scratch.countOf(kind));
         hasNotified = true;
         const candidate = { ...uncompared, comparison };
-        addLine(await raise(kind, differenceOf(candidate), await describe(candidate)), candidate);
+        const facts = { kind, difference: differenceOf(candidate), ...(isLoss(candidate) && { isLoss: true }) };
+        addLine(await raise(facts, await describe(candidate)), candidate);
         if (kind !== "vanished") scratch.push("alarmed-numbers", candidate.item.record.number);
       }
     }
@@ -175,7 +182,10 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
         ({ count, state, decidedSize = 0, ...alarm }) =>
           count !== undefined && alarm.kind === kind && state === "accepted" && decidedSize > deps.previousStartSize,
       );
-      if (isTooMany(scratch.countOf(kind), deps.followedCount) && !isAskedFor) return raiseOneForAll(kind, 0);
+      const isDamaged =
+        isTooMany(scratch.countOf(kind), deps.followedCount) ||
+        isTruncated(listNumbers(kind, 0, isLoss).length, deps.followedCount);
+      if (isDamaged && !isAskedFor) return raiseOneForAll(kind, 0);
       await raiseEach(kind);
       // Alarms can never be deleted, so at most one page of them is raised, even at a person's request.
       if (scratch.countOf(kind) > pageSize) await raiseOneForAll(kind, 1);

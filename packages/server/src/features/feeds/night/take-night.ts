@@ -6,16 +6,17 @@ import type { FeedAlarm } from "@attestry/core/client";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { Backlog } from "../model/feed-target.ts";
 import type { Waiting } from "../sources/find-exports.ts";
+import { type FeedPast, readFeedPast } from "../store/feed-past.ts";
 import type { StoredNight } from "../store/feed-store.ts";
-import type { FeedPast } from "../store/group-members.ts";
 import { applyCorrections, applyExport, type NightRun, pageSize } from "./apply-export.ts";
+import { isTooMany } from "./classify-difference.ts";
 import { findGoneDifferences, listKnownAlarms, shortenAcceptedGroups } from "./earlier-alarms.ts";
 import { loadCache, saveCache } from "./fingerprint-cache.ts";
 import { addUnlistedVanished, followFound, saveFound } from "./found-records.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
 import { openNightScratch } from "./night-scratch.ts";
 import { createNightTally } from "./night-tally.ts";
-import { createAlarmRaiser, isTooMany } from "./raise-alarms.ts";
+import { createAlarmRaiser } from "./raise-alarms.ts";
 import { type Survey, surveyExport } from "./survey-export.ts";
 
 export interface NightDeps extends Omit<NightContext, "scratch" | "tally" | "hashText"> {
@@ -54,7 +55,7 @@ async function loadFollowed(context: NightContext, cachePath: string, past: Feed
 
 async function startSurvey(deps: NightDeps, context: NightContext) {
   const { store, definition } = deps;
-  const past = { nights: await store.listNights(definition.name), alarms: await store.listAlarms(definition.name) };
+  const past = await readFeedPast(store, definition.name);
   const followedCount = await loadFollowed(context, deps.cachePath, past);
   return { past, followedCount, survey: await surveyExport(context) };
 }
@@ -148,7 +149,8 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   else if (await hasManyNewRecords(context, survey)) backlog = "large-night";
   const knownAlarms = new Map(listKnownAlarms(past).map((alarm) => [alarm.difference, alarm]));
   const previousStartSize = lastTaken?.startSize ?? 0;
-  const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
+  const { alarms } = past;
+  const raiser = createAlarmRaiser(context, { ...deps, night, alarms, knownAlarms, previousStartSize, followedCount });
   const run: NightRun = { night, isOlder, backlog, knownAlarms, onKnownAlarm: raiser.repeat };
   await applyExport(context, run, survey.sameFileCount);
   if (!isOlder) await addUnlistedVanished(context, night, lastTaken);

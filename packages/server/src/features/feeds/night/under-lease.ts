@@ -27,6 +27,7 @@ export function underLease<Deps extends WritingDeps>(deps: Deps, lease: Lease | 
     store: {
       ...store,
       putNight: checked(store.putNight),
+      putFound: checked(store.putFound),
       putMembers: checked(store.putMembers),
       putAlarm: checked(store.putAlarm),
       putAlarmDetails: checked(store.putAlarmDetails),

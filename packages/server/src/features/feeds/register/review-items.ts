@@ -34,7 +34,7 @@ import {
 import { defaultStateOf } from "./feed-rules.ts";
 import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
-import { lacksPublicImage, masksValue, mayConceal } from "./withdrawn-parts.ts";
+import { lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
 
 export interface Review {
   readonly comparison: Comparison;
@@ -175,6 +175,7 @@ async function reviewOwn(
   const sealedSteps = history.slice(0, seal ?? 0);
   const hasSealedFile = hasOtherFiles && hashes.some(isNamedIn(sealedSteps));
   if (hasSealedFile || (await repeatsOriginal(context, sealedSteps, differences))) obstacle ??= "erased";
+  const isWithdrawing = await mayWithdraw(context, rules, stored, differences);
   // Which parts differ could tell what was erased or sealed.
   if (obstacle !== undefined && differences.length > 0) differences.splice(0, differences.length, { part: "record" });
   if (item.isRemoved || isRemoved) differences.push({ part: "record" });
@@ -205,7 +206,7 @@ async function reviewOwn(
       isEarlierVersion,
       mayDisclose,
       mayConceal: await mayConceal(context, rules, stored, history, differences),
-      masksValue: masksValue(differences),
+      mayWithdraw: isWithdrawing,
       lacksImage,
       isFirstFile,
       adoption: findAdoption(rules, state, differences),

@@ -1,6 +1,7 @@
 /** What a change in an export would take from the public. */
 import type { FeedDifference } from "@attestry/core/client";
 import {
+  accessOfRecord,
   feedStepKindOf,
   hasCounterSteps,
   hasPublicCopies,
@@ -18,7 +19,7 @@ import { readSearchedFields } from "../../registers/records/search-by-words.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import type { FeedItem } from "../model/feed-target.ts";
-import type { StoredRecord } from "./compare-record.ts";
+import { type StoredRecord, sealingKinds } from "./compare-record.ts";
 
 /** An office that gives only proofs may publish later, and its withdrawals must count then. */
 const mayPublishImages = (rules: Rules): boolean => hasPublicCopies(withoutProofsOnly(rules));
@@ -35,6 +36,26 @@ export function masksValue(differences: readonly FeedDifference[]): boolean {
   return differences.some(
     ({ before, after = "" }) => before !== undefined && isPlaceholder(after) && !isPlaceholder(before),
   );
+}
+
+/** Whether the changed values may mask a value, seal or restrict the record, or end it. */
+export async function mayWithdraw(
+  context: ReadContext,
+  { register, visibility, expires }: Rules,
+  { values }: StoredRecord,
+  differences: readonly FeedDifference[],
+): Promise<boolean> {
+  const newValues = differences.filter(({ after }) => after !== undefined);
+  const hidesOrEnds = newValues.some(({ part, name = "" }) => {
+    if (part === "field") return name === visibility.confidentialBy || name === expires;
+    return part === "state" || (part === "entry" && sealingKinds.includes(name));
+  });
+  if (hidesOrEnds || masksValue(differences)) return true;
+  const newKinds = newValues.filter(({ part, name = "" }) => part === "field" && kindFields.includes(name));
+  if (newKinds.length === 0) return false;
+  const profile = await context.profiles.readParsed(register);
+  const kinds = Object.fromEntries(newKinds.map(({ name, after }) => [name, after]));
+  return accessOfRecord(profile, { ...values, ...kinds }) !== "public";
 }
 
 /**

@@ -124,6 +124,9 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
       "Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000",
     ),
   ),
+  isRestored: Type.Optional(
+    Type.Boolean({ description: "A later export has what was missing, so the record is no longer under review" }),
+  ),
   number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
   differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),
   newScan: Type.Optional(

@@ -48,14 +48,15 @@ test("an alarm of version 0.5.0 counts by its details, and for every record if t
 });
 
 test("a group's members count until it is rejected, or is accepted and they have later alarms", async () => {
-  const listReviewed = (state: StoredAlarm["state"], memberPages: number): Promise<string[]> =>
+  const listReviewed = (state: StoredAlarm["state"], memberPages: number, withdrawnCount = 2): Promise<string[]> =>
     createFacts([
       { ...alarmOf("1"), state: "rejected", raisedSize: 1 },
-      { state, count: 300, memberPages, raisedSize: 2 },
+      { state, count: 300, memberPages, withdrawnCount, raisedSize: 2 },
       { ...alarmOf("2"), state: "rejected", raisedSize: 3 },
     ]).listReviewed();
   assert.deepEqual(await listReviewed("open", 2), ["1", "2"]);
-  assert.deepEqual(await listReviewed("accepted", 2), ["1"]);
+  assert.deepEqual(await listReviewed("open", 3, 1), ["1"], "the others are only missing");
+  assert.deepEqual(await listReviewed("accepted", 2, 0), ["1"]);
   assert.deepEqual(await listReviewed("accepted", 3), ["1", "2", "3"], "a page is lost");
   assert.deepEqual(await listReviewed("rejected", 3), []);
 });

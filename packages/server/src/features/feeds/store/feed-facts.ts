@@ -2,6 +2,7 @@
 import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
 import { batchCalls } from "../../../platform/system/batch-calls.ts";
 import type { FeedFacts } from "../../registers/store/state/register-context.ts";
+import { type FeedPast, isRestored, listGoneAlarmIds, readFeedPast } from "./feed-past.ts";
 import { type FeedStore, recordKeyOf } from "./feed-store.ts";
 import { readReviewedMembers } from "./group-members.ts";
 
@@ -17,15 +18,23 @@ type FactStore = Pick<
   | "findDefinition"
 >;
 
-async function readOpenAlarms(store: FactStore, feed: string): Promise<RecordTest> {
-  const past = { nights: await store.listNights(feed), alarms: await store.listAlarms(feed) };
+interface AlarmFacts {
+  readonly isUnderReview: RecordTest;
+  /** As `FeedFacts.findImageWithheldAt`. */
+  readonly findImageWithheldAt: (number: string) => number | undefined;
+}
+
+async function readOpenAlarms(store: FactStore, feed: string, past: FeedPast): Promise<RecordTest> {
   const members = new Set<string>();
   for (const alarm of past.alarms) {
     const numbers = await readReviewedMembers(store, feed, alarm, past);
     if (numbers === undefined) return () => true;
     for (const number of numbers) members.add(number);
   }
-  const alarms = past.alarms.filter(({ state, count }) => state === "open" && count === undefined);
+  const goneIds = listGoneAlarmIds(past);
+  const alarms = past.alarms.filter(
+    (alarm) => alarm.state === "open" && alarm.count === undefined && !isRestored(alarm, goneIds),
+  );
   if (alarms.length === 0) return (number) => members.has(number);
   const hashText = await store.loadHasher();
   const keys = new Set(alarms.flatMap(({ recordKey }) => recordKey ?? []));
@@ -38,17 +47,30 @@ async function readOpenAlarms(store: FactStore, feed: string): Promise<RecordTes
   return (number) => members.has(number) || keys.has(recordKeyOf(hashText, feed, number));
 }
 
+async function readAlarmFacts(store: FactStore, feed: string): Promise<AlarmFacts> {
+  const past = await readFeedPast(store, feed);
+  const isUnderReview = await readOpenAlarms(store, feed, past);
+  const goneIds = listGoneAlarmIds(past);
+  const withholding = past.alarms.filter(
+    ({ id, state, withholdsImage }) => state === "rejected" && withholdsImage && !goneIds.has(id),
+  );
+  if (withholding.length === 0) return { isUnderReview, findImageWithheldAt: () => undefined };
+  const hashText = await store.loadHasher();
+  const sizesByKey = new Map(withholding.map(({ recordKey, raisedSize }) => [recordKey, raisedSize]));
+  return { isUnderReview, findImageWithheldAt: (number) => sizesByKey.get(recordKeyOf(hashText, feed, number)) };
+}
+
 export function createFeedFacts(store: FactStore): FeedFacts {
-  const alarmsByFeed = new Map<string, { readonly changeCount: number; readonly has: RecordTest }>();
+  const alarmsByFeed = new Map<string, { readonly changeCount: number; readonly facts: AlarmFacts }>();
   const mappingsByGround = new Map<string, FeedMapping>();
 
   // A search asks once for each record that it finds.
-  const loadOpenAlarms = batchCalls(async (feeds: readonly string[]) => {
+  const loadAlarmFacts = batchCalls(async (feeds: readonly string[]) => {
     const changeCount = await store.countAlarmChanges();
     for (const feed of new Set(feeds))
       if (alarmsByFeed.get(feed)?.changeCount !== changeCount)
-        alarmsByFeed.set(feed, { changeCount, has: await readOpenAlarms(store, feed) });
-    return feeds.map((feed) => alarmsByFeed.get(feed)?.has as RecordTest);
+        alarmsByFeed.set(feed, { changeCount, facts: await readAlarmFacts(store, feed) });
+    return feeds.map((feed) => alarmsByFeed.get(feed)?.facts as AlarmFacts);
   });
 
   async function findMapping(ground: string): Promise<FeedMapping | undefined> {
@@ -58,7 +80,8 @@ export function createFeedFacts(store: FactStore): FeedFacts {
   }
 
   return {
-    hasOpenAlarm: async (register, number) => (await loadOpenAlarms(register))(number),
+    hasOpenAlarm: async (register, number) => (await loadAlarmFacts(register)).isUnderReview(number),
+    findImageWithheldAt: async (register, number) => (await loadAlarmFacts(register)).findImageWithheldAt(number),
     async isKindGuessed(grounds, values) {
       const written = await findMapping(grounds.written);
       if (written !== undefined && findKindSource(written, values) !== "guess") return false;

@@ -55,8 +55,14 @@ export interface StoredAlarm
   readonly difference: string;
   /** From `recordKeyOf`. An alarm of version 0.5.0 has its record only in its details. */
   readonly recordKey?: string;
-  /** How many pages `readMembers` has, for a group that puts records under review. Those of version 0.5.0 put none. */
+  /** The export merely lacks something of the record, as a truncated one would. */
+  readonly isLoss?: boolean;
+  /** It was rejected because it could not be accepted, so its record's image waits for a clerk. */
+  readonly withholdsImage?: boolean;
+  /** How many pages `readMembers` has, for a group that can put records under review. Those of version 0.5.0 put none. */
   readonly memberPages?: number;
+  /** How many of those, from the first, are under review while the group is open. Once it is accepted, all are. */
+  readonly withdrawnCount?: number;
   /** The sizes of the log when it was raised, and decided. */
   readonly raisedSize: number;
   readonly decidedSize?: number;

@@ -134,12 +134,25 @@ async function hasMaskedValue(
   return false;
 }
 
+/** Whether the office has changed a record that could not follow, and no clerk has decided about its image since. */
+async function hasUntakenChange(
+  { feedFacts }: ReadContext,
+  { register, number }: RecordState,
+  history: readonly HistoryStep[],
+): Promise<boolean> {
+  const logSize = await feedFacts?.findImageWithheldAt(register, number);
+  if (logSize === undefined) return false;
+  return !history.some((step) => step.entry >= logSize && fieldsSetBy([step]).some(({ name }) => name === "copy"));
+}
+
 /** Whether a fed image is withheld until a clerk releases it, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
 export async function awaitsRelease(context: ReadContext, record: RecordState): Promise<boolean> {
   const { register, number, fields } = record;
   if (!fields.some(({ name }) => name === "counter-scan") || !wasEverFed(context, register)) return false;
   const history = await context.reader.readSteps(register, number);
-  return (await hasGuessedKind(context, record, history)) || hasMaskedValue(context, record, history);
+  for (const isWithheld of [hasGuessedKind, hasMaskedValue, hasUntakenChange])
+    if (await isWithheld(context, record, history)) return true;
+  return false;
 }
 
 /** Whether the public gets no image, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */

@@ -114,8 +114,13 @@ export function applicationNotFoundError(register: string, number: number): Atte
 
 /** What the feeds know of the records that they follow, as the log has it. Both methods throw UNAVAILABLE_MISMATCH. */
 export interface FeedFacts {
-  /** An alarm that stands for many records counts for those whose images or values the office may have withdrawn. */
+  /**
+   * An alarm that stands for many records counts for those that the office may have withdrawn. An alarm about something
+   * missing counts until an export has that again.
+   */
   hasOpenAlarm(register: string, number: string): Promise<boolean>;
+  /** The size of the log when the office's system last made a change that the record could not take, if it still differs. */
+  findImageWithheldAt(register: string, number: string): Promise<number | undefined>;
   /**
    * Whether a mapping may have given a record its kind without knowing the row's code.
    * @param grounds the `ground` of the feed's steps when it wrote the record, and now

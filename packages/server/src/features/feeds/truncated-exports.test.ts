@@ -1,0 +1,60 @@
+// An export that was cut short looks like an office that has withdrawn records.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
+
+const rowsOf = (length: number, row: Rows[string] = {}): Rows =>
+  Object.fromEntries(Array.from({ length }, (_, index) => [index + 1, row]));
+
+test("a truncated export", async (t) => {
+  const { anybody, registrar, send, decideAll, listPublicImages } = await startRecorder(t);
+  const whole = rowsOf(8);
+  await send(whole);
+
+  await t.test("takes no image away if it lacks much of a small register", async () => {
+    assert.deepEqual(await send(rowsOf(2)), { unchanged: 2, alarming: 6 });
+    assert.deepEqual(await send({ ...whole, ...rowsOf(6, { image: "" }) }), { unchanged: 2, alarming: 6 });
+    assert.deepEqual(await send({ ...whole, ...rowsOf(6, { name: "" }) }), { unchanged: 2, alarming: 6 });
+    assert.equal((await listPublicImages()).length, 8);
+    await decideAll("rejected");
+  });
+
+  await t.test("takes a few away only until an export has them again", async () => {
+    const damaged = {
+      ...rowsOf(7),
+      1: { image: "" },
+      2: { name: "" },
+      3: { image: "swapped" },
+      4: { name: "OAK, BEN" },
+    };
+    await send(damaged);
+    assert.deepEqual(await listPublicImages(), ["5", "6", "7"]);
+    await send(rowsOf(9));
+    assert.deepEqual(await listPublicImages(), ["1", "2", "5", "6", "7", "8", "9"]);
+    assert.deepEqual(await anybody.standing(register, "8"), { record: "8" });
+    const alarms = await registrar.listAlarms(register, { state: "open" });
+    assert.deepEqual(Object.fromEntries(alarms.map(({ number, isRestored }) => [number, isRestored])), {
+      1: true,
+      2: true,
+      3: undefined,
+      4: undefined,
+      8: true,
+    });
+    await send({ ...rowsOf(7), 9: {} });
+    assert.deepEqual(await listPublicImages(), ["1", "2", "5", "6", "7", "9"]);
+  });
+});
+
+test("rejecting an alarm that cannot be accepted publishes no image until a clerk releases it", async (t) => {
+  const { clerk, visitor, send, decideAll } = await startRecorder(t);
+  const shielded = { name: "CEDARS, IDA" };
+  const hidden = [{ page: 1, left: 0, top: 0, width: 0.5, height: 0.5 }];
+  await send({ 1: shielded });
+  await clerk.shield("1", { version: 1, names: [shielded.name] });
+  await clerk.release("1", { version: 2, hidden });
+  await send({ 1: { ...shielded, image: "a number is blacked out" } });
+  await decideAll("rejected");
+  await assert.rejects(visitor.paper("1", "certified-copy"), /not public/);
+  await clerk.release("1", { version: 3, hidden });
+  await visitor.paper("1", "certified-copy");
+});
