@@ -152,7 +152,7 @@ export const words = {
     wholeRecord: "The record",
     compareFiles: "This page cannot show the new file. Look at it in the office’s own system before you decide.",
     imageWithheld:
-      "The export no longer has this record’s image. Accepting withholds it from the public here too. Rejecting publishes it again.",
+      "The export no longer has this record’s image. Accepting withholds it from the public here too, and only staff can then check that file. Rejecting publishes it again.",
     imageGone: "Image withheld",
     noImage: "The record has no image.",
     reason: "Reason for your decision",

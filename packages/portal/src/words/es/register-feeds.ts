@@ -156,7 +156,7 @@ export const words: typeof en = {
     wholeRecord: "La inscripción",
     compareFiles: "Esta página no puede mostrar el archivo nuevo. Véalo en el sistema de la oficina antes de decidir.",
     imageWithheld:
-      "La exportación ya no trae la imagen de esta inscripción. Si acepta, aquí también se reserva. Si rechaza, se vuelve a publicar.",
+      "La exportación ya no trae la imagen de esta inscripción. Si acepta, aquí también se reserva, y solo el personal podrá comprobar ese archivo. Si rechaza, se vuelve a publicar.",
     imageGone: "Imagen reservada",
     noImage: "La inscripción no tiene imagen.",
     reason: "Motivo de su decisión",

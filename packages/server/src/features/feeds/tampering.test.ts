@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
+import { mappingWith, type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
 import { openCounter } from "../../../test-kit/registers/open-counter.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { localPrincipal } from "../../access/roles.ts";
@@ -40,12 +40,25 @@ test("no mark hides a lien, and no deleted row ends a review", async (t) => {
   assert.deepEqual(await listPublicImages(), numbers.slice(1));
 });
 
-test("a respelling into a protected name waits for a person", async (t) => {
+test("with proofs only, no mark releases a lien, hides its file, or hides it from a later search", async (t) => {
+  const { setUp, send } = await startRecorder(t);
+  await setUp(register, mappingWith(), "proofs");
+  await send({ 1: {}, 2: {}, 3: {}, 4: {} });
+  const marked = {
+    2: { code: "R", refers: "1", mark: "C" },
+    3: { code: "DD214", mark: "C" },
+    4: { name: "BIRCH, TOM", mark: "C" },
+  };
+  assert.deepEqual(await send({ 1: {}, ...marked }), { unchanged: 1, alarming: 3 });
+});
+
+test("a protected name that is added, or reached by a respelling, waits for a person", async (t) => {
   const { clerk, send, find } = await startRecorder(t);
   const judge = { name: "ELDER, MONA" };
-  await send({ 1: judge, 2: {} });
+  await send({ 1: judge, 2: {}, 3: { name: "" } });
   await clerk.shield("1", { version: 1, names: [judge.name] });
-  assert.deepEqual(await send({ 1: judge, 2: { ...judge, mark: "C" } }), { unchanged: 1, alarming: 1 });
+  const marked = { ...judge, mark: "C" };
+  assert.deepEqual(await send({ 1: judge, 2: marked, 3: marked }), { unchanged: 1, alarming: 2 });
   assert.deepEqual(await find("Mona Alder"), ["2"]);
 });
 

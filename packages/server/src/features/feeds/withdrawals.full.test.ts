@@ -42,13 +42,14 @@ test("an extract of land follows the review and the removal of a release", async
   assert.ok(((await anybody.standing("land", "7")).instrumentsChanged?.entryIndex ?? 0) > before.entryIndex);
 });
 
-test("an imported record's first image is withheld if it names a protected person, or has a guessed kind", async (t) => {
-  const { server, clerk, send, listPublicImages } = await startRecorder(t);
+test("an imported record's first image is withheld if it names a protected person, has a guessed kind, or comes with a masked name", async (t) => {
+  const { server, clerk, send, decideAll, listPublicImages } = await startRecorder(t);
   const rows = {
     1: usual,
     2: usual,
     3: { ...usual, name: "BIRCH, TOM" },
     4: { ...usual, name: "OAK, BEN", code: "MD" },
+    5: { ...usual, name: "QUARLES, PIA" },
   };
   const records = Object.entries(rows).map(([number, { name, parcel, code }]) => ({
     number,
@@ -61,7 +62,8 @@ test("an imported record's first image is withheld if it names a protected perso
   }));
   await createRegisterClient({ url: server.url, token: server.token }).importRecords(register, { records });
   await clerk.shield("1", { version: 1, names: [usual.name] });
-  assert.equal((await send(rows)).added, 3);
+  assert.equal((await send({ ...rows, 5: { name: "CONFIDENTIAL" } })).added, 3);
+  await decideAll("accepted");
   assert.deepEqual(await listPublicImages(), ["3"]);
 });
 

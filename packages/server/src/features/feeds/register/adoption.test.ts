@@ -18,6 +18,28 @@ const exportOf = (row: string) => ({
   "fed.tif": tiffOf("the original"),
 });
 
+test("with proofs only, a birth's files do not tell an adoption from a parent's correction", async (t) => {
+  const { registrar, setUp, deliver, findSteps } = await startFeedOffice(t, { registers: [register] });
+  const numbers = ["adopted", "corrected", "renamed"];
+  const send = (version: string, rows: readonly string[]) =>
+    deliver(register, {
+      "t.csv": ["no,name,born,mother,fix", ...numbers.map((number, index) => `${number},${rows[index]}`)].join("\n"),
+      ...Object.fromEntries(numbers.map((number) => [`${number}.tif`, tiffOf(`${version} ${number}`)])),
+    });
+  await setUp(register, { scope: "full", tables: [{ ...table, files: ["{no}.tif"] }] }, "proofs");
+  await send("first", [original, original, original]);
+  await send("second", [adopted, adopted, "Zelda M. Quist,2025-03-04,Yara Quist,"]);
+  for (const { id, number } of await registrar.listAlarms(register))
+    await registrar.decide(register, id, "accepted", "Confirmed", { isAdoption: number === "adopted" });
+  for (const version of ["first", "second"]) {
+    const steps = await Array.fromAsync(numbers, (number) => findSteps(tiffOf(`${version} ${number}`)));
+    assert.deepEqual(
+      steps.flat().map(({ record }) => record),
+      ["renamed"],
+    );
+  }
+});
+
 test("an adoption in the office's own system", async (t) => {
   const { staff, registrar, setUp, deliver, server } = await startFeedOffice(t, { registers: [register] });
   const admin = createRegisterClient({ url: server.url, token: server.token });

@@ -3,13 +3,12 @@ import type { FeedDifference, OldRecord } from "@attestry/core/client";
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { clearOriginal, feedStepKindOf, feedStepNameOf, sealsOriginal } from "@attestry/core/internal/register";
 import { type Change, hidesLink, type Rules, valuesIn } from "@attestry/core/register";
+import { parentFields } from "../../registers/records/audience/sealed-original.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import type { StoredRecord } from "./compare-record.ts";
 
 export const adoptionStepName: string = feedStepNameOf("adoption");
-
-const parentFields: readonly string[] = ["mother", "father", "parent"];
 
 /**
  * The feed's step for an adoption, if the register has one of its own. It lets one person do what that step asks of

@@ -33,6 +33,8 @@ test("the counter leaves the series to the followed system, until the feed is st
   assert.equal(await takeNumber("a"), "2026-000001", "a repeated request takes no number");
   await feed("2025-000900");
   await assert.rejects(takeNumber("b"), closed, "before the system's first number of the year");
+  await feed("96000");
+  await assert.rejects(takeNumber("b"), closed, "after a night of old books, by last year's numbers");
   assert.deepEqual(await feed("2026-000002"), { added: 1 });
   await feed("96001");
   await assert.rejects(takeNumber("b"), closed, "after a night of old books");
@@ -49,6 +51,16 @@ test("the counter works beside a system with other numbers, until that exports o
   assert.equal((await admin.get(register)).counter, "open");
   assert.deepEqual(await feed("2026-000001"), { refused: 1 });
   await assert.rejects(takeNumber("b"), closed);
+});
+
+test("the counter does not continue imported numbers after a night that has none like them", async (t) => {
+  const { operator, follow, feed, takeNumber } = await start(t);
+  await operator.importRecords(register, {
+    records: [{ number: "2026-000002", holders: [], fields: { kind: "deed" } }],
+  });
+  await follow();
+  await feed("PLAT-17");
+  await assert.rejects(takeNumber("a"), closed);
 });
 
 test("a feed that awaits approval stops only a counter that would continue imported numbers", async (t) => {

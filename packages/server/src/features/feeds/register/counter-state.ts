@@ -55,11 +55,11 @@ export async function readCounterState(
     if (numbers.length === 0 || numbers.some((number) => hasCounterForm(rules, number))) return "closed";
   }
   const year = yearOf(context, context.now());
-  const opening =
-    (await findLastOpening(context, name, seriesOf(rules, year))) ??
-    (await findLastOpening(context, name, seriesOf(rules, year - 1)));
-  // A proposal alone stops no counter that is at work, but keeps it from continuing the other system's numbers.
-  if (!isApproved) return opening !== undefined && isImportStepName(opening) ? "closed" : "open";
-  if (opening === undefined) return "unused";
-  return feedStepKindOf(opening) === undefined ? "open" : "closed";
+  const lastYears = await findLastOpening(context, name, seriesOf(rules, year - 1));
+  const opening = (await findLastOpening(context, name, seriesOf(rules, year))) ?? lastYears;
+  // Even a mere proposal keeps the counter from continuing the other system's numbers.
+  if (opening !== undefined && isImportStepName(opening)) return "closed";
+  if (!isApproved) return "open";
+  if (lastYears !== undefined && feedStepKindOf(lastYears) !== undefined) return "closed";
+  return opening === undefined ? "unused" : "open";
 }

@@ -92,10 +92,10 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       async compare(items) {
         const comparisons = (await reviewItems(context, currentRules(), items)).map(({ comparison }) => comparison);
         const { policy } = comparisons.some(({ kind }) => kind === "different") ? await createWriter() : {};
-        // A name that is respelled into a protected one would vanish from the index.
+        // A protected name takes the record's image away, and hides the name that it replaces.
         return comparisons.map((comparison) =>
           comparison.kind === "different" &&
-          comparison.differences.some(({ before, after }) => before && after && policy?.isProtected(after))
+          comparison.differences.some(({ after }) => after && policy?.isProtected(after))
             ? { ...comparison, mayConceal: true }
             : comparison,
         );

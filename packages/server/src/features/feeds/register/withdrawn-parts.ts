@@ -7,6 +7,7 @@ import {
   hasPublicCopies,
   kindFields,
   parcelRole,
+  publishableGrantsOf,
   removedState,
   withoutProofsOnly,
 } from "@attestry/core/internal/register";
@@ -70,7 +71,8 @@ export async function mayConceal(
   history: readonly HistoryStep[],
   differences: readonly FeedDifference[],
 ): Promise<boolean> {
-  const grants = rules.visibility.public;
+  // With proofs only, a file's verdict follows from the same values, and the office may publish them later.
+  const grants = publishableGrantsOf(rules);
   if (mayPublishImages(rules) && masksValue(differences)) return true;
   const searchedFields = await readSearchedFields(context, rules.register);
   const former = findHiddenValues(rules, record, history, grants);

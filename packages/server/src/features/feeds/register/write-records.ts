@@ -189,8 +189,10 @@ export function changeRecord(
     // The record may have been imported before one of its names was protected.
     const showsProtected =
       comparison.isFirstFile && item.record.entries?.some(({ name = "" }) => policy?.isProtected(name));
+    // Only an image that replaces another is known to have been changed together with the row.
+    const isImageReplaced = item.storedFiles !== undefined && !comparison.isFirstFile;
     const isImageHidden =
-      showsProtected || item.isImageWithheld || (item.storedFiles === undefined && masksValue(comparison.differences));
+      showsProtected || item.isImageWithheld || (!isImageReplaced && masksValue(comparison.differences));
     const copyField = isImageHidden &&
       ("counter-scan" in values || "counter-scan" in additions.fields) && { copy: "withheld" };
     const wrongBefore = parseWrongReferences(values["counter-wrong"]);
@@ -218,11 +220,9 @@ export function changeRecord(
       ),
     ];
     if (isAdoption) change.push(...completeAdoption(rules, stored, item.record, change, draft));
-    // Those who follow a name are told of a swapped image too.
-    const oldEntries =
-      item.storedFiles === undefined || comparison.isFirstFile
-        ? []
-        : (toTableRecord(record, stored.names).entries ?? []);
+    // Those who follow a name are told of a swapped image too, and of a record whose kind had hidden its names.
+    const isNews = isImageReplaced || (policy !== undefined && isRestricted(policy, values));
+    const oldEntries = isNews ? (toTableRecord(record, stored.names).entries ?? []) : [];
     const entries = [...oldEntries, ...additions.entries];
     const kind = acceptedBy === undefined ? "correction" : "change";
     const name = isAdoption ? adoptionStepName : stepNameFor(rules, item, kind, record.state);

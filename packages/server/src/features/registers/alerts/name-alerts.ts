@@ -4,6 +4,7 @@
  * each mail.
  */
 import { createHash } from "node:crypto";
+import { kindFields } from "@attestry/core/internal/register";
 import { isGranted, partiesIn } from "@attestry/core/register";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { wordsOf } from "../fields/search-words.ts";
@@ -57,7 +58,7 @@ interface RecordedDocument {
   readonly kind: string | undefined;
 }
 
-/** Undefined unless the public sees now that the step has added, or scanned again, a name that a search for this one finds. */
+/** Undefined unless the public sees now that the step has added, or brought up again, a name that a search for this one finds. */
 export async function findRecordedUnderName(
   context: ReadContext,
   application: RegisterApplication,
@@ -83,7 +84,7 @@ function shareRecordedNames(context: ReadContext, application: RegisterApplicati
   return read;
 }
 
-/** The document once for each name that the step has added or scanned again. */
+/** The document once for each name that the step has added. Another scan or kind brings up all its names again. */
 async function readRecordedNames(
   context: ReadContext,
   { register, record, step }: RegisterApplication,
@@ -92,7 +93,8 @@ async function readRecordedNames(
   const stored = await view.readRecord(record);
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
-  const entries = visibleRecord?.entries.filter(({ party = "" }) => setsScan(step) || addedParties.has(party)) ?? [];
+  const concernsAll = setsScan(step) || step.change.some((one) => one.verb === "set" && kindFields.includes(one.field));
+  const entries = visibleRecord?.entries.filter(({ party = "" }) => concernsAll || addedParties.has(party)) ?? [];
   const kind = visibleRecord?.fields.find((field) => field.name === "kind")?.value;
   const documents = entries.map((entry) => ({ name: entry.name ?? "", role: entry.kind, kind }));
   if (stored === undefined || [...addedParties].every((party) => entries.some((entry) => entry.party === party)))

@@ -11,7 +11,7 @@ import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
-import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
+import { readFieldValues, readIndexedNames, registerCounterStep } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
 
 /** Runs `apply` on the record under the write lock. @throws NOT_FOUND */
@@ -96,6 +96,8 @@ export async function correctIndex(
       await registerCounterStep(tx, { ...stepHeader, version, name: "shield", fieldValues });
     }
     const addedReferences = refers.filter((referencedNumber) => !isLinked(referencedNumber, referenceLinkKind));
+    const isRestricted = accessOfRecord(counter.profile, { ...storedValues, ...values }) === "entitled";
+    const showsNames = !isRestricted && accessOfRecord(counter.profile, storedValues) === "entitled";
     await registerCounterStep(tx, {
       ...stepHeader,
       version: newNames.length > 0 ? version + 1 : version,
@@ -104,7 +106,8 @@ export async function correctIndex(
       indexLines,
       referencedRecords: addedReferences,
       voidedBy: voidedBy !== undefined && isLinked(voidedBy, voidLinkKind) ? undefined : voidedBy,
-      isRestricted: accessOfRecord(counter.profile, { ...storedValues, ...values }) === "entitled",
+      isRestricted,
+      alertedNames: showsNames ? await readIndexedNames(tx, record) : [],
       fieldValues: { ...values, ...wrongField, note },
     });
   });

@@ -144,3 +144,9 @@ export async function readRecordedValues(
     valuesIn(firstStep.parsedStep.change).filter(({ of }) => of === "field"),
   );
 }
+
+export async function readIndexedNames(context: ReadContext, record: RecordState): Promise<string[]> {
+  const parties = record.entries.flatMap(({ party }) => party ?? []);
+  const findOpening = await (await context.loadSecrets()).decryptAll(parties, undefined, [record]);
+  return parties.flatMap((party) => findOpening(party)?.value ?? []);
+}

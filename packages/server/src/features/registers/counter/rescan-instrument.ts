@@ -9,7 +9,7 @@ import { findRecordedScan } from "../records/record-scans.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
-import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
+import { readFieldValues, readIndexedNames, registerCounterStep } from "./counter-steps.ts";
 import { findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
 import { allPagesOf } from "./instrument-versions.ts";
 import {
@@ -30,12 +30,6 @@ async function hasHiddenParts(context: ReadContext, record: RecordState): Promis
     (await readAccess(context, record)) !== "public" ||
     (await context.reader.listErasures(record.register, record.number)).length > 0
   );
-}
-
-async function readIndexedNames(context: ReadContext, record: RecordState): Promise<string[]> {
-  const parties = record.entries.flatMap(({ party }) => party ?? []);
-  const findOpening = await (await context.loadSecrets()).decryptAll(parties, undefined, [record]);
-  return parties.flatMap((party) => findOpening(party)?.value ?? []);
 }
 
 /**

@@ -1,6 +1,9 @@
 /** What a register of proofs only tells whoever has one of its files: the step that names it, and what has ended it. */
 import { confirmsFiles, feedStepKindOf, publishableGrantsOf } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type Rules } from "@attestry/core/register";
+import { maySealOriginals, parentFields } from "../records/audience/sealed-original.ts";
+import { fieldsSetBy } from "../records/earlier-fields.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** What the proof of a step and its standing need. It has no value and no name. */
@@ -13,6 +16,18 @@ export function confirmsFilesOf(rules: Rules, step: string): boolean {
   return (
     confirmsFiles(rules) && (feedStepKindOf(step) !== undefined || isGranted(publishableGrantsOf(rules), "step", step))
   );
+}
+
+/**
+ * Whether this step or a later one has changed a birth's parent. An adoption seals the files up to there, so a file's
+ * holder could tell it from a correction that did not.
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function precedesNewParent(context: ReadContext, { entry, parsedStep }: HistoryStep): Promise<boolean> {
+  const { register, record } = parsedStep;
+  if (!maySealOriginals(context, register)) return false;
+  const changes = (await context.reader.readSteps(register, record)).slice(1).filter((step) => step.entry >= entry);
+  return fieldsSetBy(changes).some(({ name }) => parentFields.includes(name));
 }
 
 /**

@@ -32,7 +32,7 @@ import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { asFileHolder, confirmsFilesOf } from "./file-holder.ts";
+import { asFileHolder, confirmsFilesOf, precedesNewParent } from "./file-holder.ts";
 import { findInstrumentEnding } from "./instrument-ending.ts";
 import { showOrderPaper } from "./order-paper-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
@@ -91,7 +91,9 @@ export async function findStepsByDocument(
         ? pendingStep
         : pendingStep.catch(skipMismatch(undefined)));
       const isUnpublished = confirmsFiles(view.rules) && !isGranted(view.grants, "record");
-      if (step !== undefined) steps.push(isUnpublished ? { ...step, unpublished: true } : step);
+      if (step === undefined) continue;
+      if (isUnpublished && (await precedesNewParent(context, candidate).catch(skipMismatch(true)))) continue;
+      steps.push(isUnpublished ? { ...step, unpublished: true } : step);
     }
     if (requiredItemKinds.some((kind) => mismatches.has({ register, kind }))) hasNoMismatch = false;
   }

@@ -13,6 +13,9 @@ import { isSealedFrom, namesAnyParty, viewerGrantsOf } from "./viewer-grants.ts"
 
 type SealContext = Pick<ReadContext, "reader" | "ruleBook">;
 
+/** The fields that an adoption changes. */
+export const parentFields: readonly string[] = ["mother", "father", "parent"];
+
 /** The name under which a step is shown that the viewer may not know. */
 const hiddenStepName = "change";
 
