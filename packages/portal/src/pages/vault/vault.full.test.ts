@@ -257,6 +257,7 @@ test("an export is verified before it is saved, and recorded; a damaged one is n
   page.on("download", (one) => downloads.push(one));
   await exporting.click();
   await page.getByText("Nothing was saved.").waitFor();
+  await act(page, "exported").nth(1).waitFor();
   await page.unroute("**/export");
   await page.route("**/export", (route) => route.abort());
   await exporting.click();
