@@ -25,6 +25,18 @@ interface SoughtName {
 /** A price, or a book and page, names nobody. */
 const mayBeName = (text: string): boolean => /\p{L}/u.test(text);
 
+/** The parcel alone is not enough: a former owner's lien on it must stay in a title search. But a name may stand there. */
+function mayNamePerson({ role, like }: UnshieldedText): boolean {
+  return like.some((sought) => mayBeName(sought) && !(role === parcelRole && /\p{N}/u.test(sought)));
+}
+
+/** Shielding takes a text wherever it stands, so each is listed once: as a party's name, if it is one. */
+function withoutRepeats(typedTexts: readonly TypedText[]): TypedText[] {
+  return [...Map.groupBy(typedTexts, ({ text }) => text).values()].flatMap(
+    (places) => places.find(({ role }) => role !== parcelRole) ?? places.slice(0, 1),
+  );
+}
+
 /** The log entries of the steps that the index suggests, the closest matches of each name first. */
 async function findEntries(
   { context, register, profile }: CounterContext,
@@ -59,13 +71,10 @@ async function describeIfNamed(
   record: RecordState,
   sought: readonly SoughtName[],
 ): Promise<UnshieldedInstrument | undefined> {
-  const typedTexts = await listTypedTexts(counter.context, record);
-  const texts = typedTexts
-    .filter(({ text }, index) => typedTexts.findIndex((other) => other.text === text) === index)
+  const texts = withoutRepeats(await listTypedTexts(counter.context, record))
     .map((typed) => compareText(typed, sought))
     .filter(({ field, like }) => field === undefined || like.length > 0);
-  // The parcel alone is not enough: a former owner's lien on it must stay in a title search.
-  if (!texts.some(({ role, like }) => role !== parcelRole && like.some(mayBeName))) return undefined;
+  if (!texts.some(mayNamePerson)) return undefined;
   const { kind, recorded } = await readFieldValues(counter.context, record);
   return {
     number: record.number,

@@ -41,6 +41,19 @@ test("shielding a person", async (t) => {
     },
   );
 
+  await t.test(
+    "the list has a name that stands on a parcel's line, and shows it as a party's if it is one",
+    async () => {
+      const homestead = await record("ELM, BO", "Ida Voss homestead");
+      const corrected = await record("ELM, BO", "VOSS, IDA");
+      const lines = [{ role: "grantor", name: "VOSS, IDA" }];
+      await counter.correctIndex(clerk, corrected, { version: 1, note: "Wrong line", lines });
+      const { instruments } = await counter.findUnshielded(clerk, ["VOSS, IDA"]);
+      const roles = instruments.map(({ number, texts }) => [number, texts.find(({ like }) => like.length > 0)?.role]);
+      assert.deepEqual(Object.fromEntries(roles), { [homestead]: "parcel", [corrected]: "grantor" });
+    },
+  );
+
   await t.test("one request shields the confirmed ones and their images, and leaves out a namesake", async () => {
     const deed = await record("QUILL, UNA");
     const mortgage = await record("Una Quill");
