@@ -33,6 +33,7 @@ export {
 } from "./feed-steps.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { isHidingStep } from "./hiding-steps.ts";
+export { beginsLedgerExposure, canWithholdRecords } from "./ledger-exposure.ts";
 export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {

@@ -10,6 +10,7 @@ import { loadTemplates } from "../../../server/src/features/registers/store/stat
 import { type MailServer, startMailServer } from "../../../server/test-kit/mail.ts";
 import { type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { clientOf, hashOf, tokenWith } from "../../../server/test-kit/register.ts";
+import { approveLedger } from "../../../server/test-kit/registers/approve-ledger.ts";
 import { startPortal } from "../browser.ts";
 import { type PasskeyHolder, passkeyHolder } from "../passkeys.ts";
 import { startChain } from "./chain.ts";
@@ -69,7 +70,7 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     writeFileSync(join(home, `${who}.pem`), passkey.export({ type: "pkcs8", format: "pem" }), { mode: 0o600 });
 
   const appoint = async (register: string, offices: Readonly<Record<string, readonly Who[]>>): Promise<void> => {
-    if (isOnLedger && shippedRules.has(register))
+    if (isOnLedger && register === "land")
       await eventually(
         () => anybody.rules(register),
         ({ text }) => text.includes('"ledger"'),
@@ -78,6 +79,11 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     await administrator.proposeOfficials(register, Object.fromEntries(parties), {
       [people.clerk.party]: "Carmen Vega",
     });
+    if (isOnLedger && register !== "land" && shippedRules.has(register)) {
+      const { amend } = parseRules((await anybody.rules(register)).text);
+      const approvers = amend.flatMap(([office = ""]) => offices[office]?.slice(0, 1) ?? []).map((who) => people[who]);
+      await approveLedger(anybody, register, approvers);
+    }
     await eventually(
       () => anybody.proposals(register),
       (open) => open.length === 0,

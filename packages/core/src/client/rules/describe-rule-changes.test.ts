@@ -81,6 +81,17 @@ test("what follows from a change is said too", () => {
   assert.match(show(land, edit(land, { holidays: [] })), /Holidays\n.*means the same/);
 });
 
+test("officers are told what the ledger shows when a register that is on it begins to withhold records", () => {
+  const step = { from: ["open"], needs: ["keeper"], change: ["set"] };
+  const onLedger = edit(land, { ledger });
+  const fed = edit(onLedger, { "steps.feed-entry": step });
+  const proofsOnly = edit(fed, { "visibility.public": ["field with file"] });
+  assert.match(show(onLedger, fed), /^What a ledger will show/);
+  assert.match(show(onLedger, edit(onLedger, { "steps.record": step, "steps.shield": step })), /^What a ledger will/);
+  assert.match(show(fed, proofsOnly), /^What a ledger will show/);
+  assert.doesNotMatch(show(fed, edit(fed, { days: 30 })), /What a ledger will show/);
+});
+
 test("a feed's steps are one change, but a step cannot hide under such a name", () => {
   const step = { from: ["open"], needs: ["keeper"], change: ["move"], ground: "feed 1" };
   const next = edit(land, {

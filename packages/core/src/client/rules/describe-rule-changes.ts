@@ -1,6 +1,7 @@
 /** A change of rules as officers and a ledger's members read it: old and new values, the weightiest first. */
 import { needsOfficers } from "../../register/amendment.ts";
 import { feedStepKindOf } from "../../register/feed-steps.ts";
+import { beginsLedgerExposure } from "../../register/ledger-exposure.ts";
 import { setAsideGrantOf } from "../../register/proofs-only.ts";
 import { hasCounterSteps } from "../../register/record-force.ts";
 import type { RegisterParty } from "../../register/record-state.ts";
@@ -62,8 +63,8 @@ function describeConsequences({ words: { members, phrases }, before, after }: Co
   const changes: RuleChange[] = [];
   const add = (concern: RuleConcern, member: string, line: string): void =>
     void changes.push({ concern, subject: members[member] ?? member, lines: [line] });
-  if (before.ledger && after.ledger && isPublicRegister(before) && !isPublicRegister(after))
-    add("ledger", "visibility", phrases.ledgerShows);
+  const hidesMore = beginsLedgerExposure(before, after) || (isPublicRegister(before) && !isPublicRegister(after));
+  if (before.ledger && after.ledger && hidesMore) add("ledger", "visibility", phrases.ledgerShows);
   if (needsOfficers(before) && !needsOfficers(after)) add("consent", "amend", phrases.unguarded);
   if (hasSealing(before) && !hasSealing(after)) add("visibility", "visibility", phrases.sealingEnds);
   return changes;

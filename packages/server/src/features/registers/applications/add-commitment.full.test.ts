@@ -7,6 +7,7 @@ import { encodeStep, matchesRequest, parseRules, parseStep, type Step } from "@a
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { hashOf } from "../../../../test-kit/register.ts";
+import { approveLedger } from "../../../../test-kit/registers/approve-ledger.ts";
 import { countyAt, createPeople, opening } from "../../../../test-kit/registers/county.ts";
 import { localLedger } from "../../../notary/anchoring/evm/local-ledger.ts";
 
@@ -14,7 +15,7 @@ test("a parent can check the commitment to a hidden report, and a wrong number g
   const data = temporaryFolder(t);
   const anchoring = [localLedger({ folder: join(data, "ledger") })];
   const server = await startTestServer(t, { data, anchoring, ledgerRegisters: ["births"] });
-  const [{ admin, anybody, apply }, { clerk, hospital, mother }] = [countyAt(server), createPeople()];
+  const [{ admin, anybody, apply }, { clerk, hospital, mother, officer, senior }] = [countyAt(server), createPeople()];
   const rulesWith = async (part: string) =>
     parseRules(
       (
@@ -29,9 +30,10 @@ test("a parent can check the commitment to a hidden report, and a wrong number g
       () => admin.application("births", application),
       ({ state }) => state !== "waiting",
     );
-  await rulesWith('"ledger"');
-  await admin.proposeOfficials("births", { clerk: [clerk.party], hospital: [hospital.party] });
-  const rules = await rulesWith(clerk.party);
+  const approvers = { officer: [officer.party], senior: [senior.party] };
+  await admin.proposeOfficials("births", { ...approvers, clerk: [clerk.party], hospital: [hospital.party] });
+  await approveLedger(admin, "births", [officer, senior]);
+  const rules = await rulesWith('"ledger"');
   await settled(await apply({ about: ["births", "B1", "notify"], change: [opening] }, hospital));
 
   for (const [record, version, becomes] of [

@@ -53,10 +53,11 @@ async function connectWithRetries(
   for (let failures = 1; ; failures++) {
     try {
       const { openRegister } = await host;
+      await awaitOfficers(context, register);
       const { entryIndex, rules } = context.ruleBook.current(register);
       const currentAddress = rules.ledger;
       const ledger = await openRegister((await findProposedContract(context, register)) ?? currentAddress, logParty);
-      if (await awaitsLedgerConsent(context, context.ruleBook.current(register).rules)) {
+      if (awaitsLedgerConsent(context.ruleBook.current(register).rules)) {
         await askOfficers(deps, register, ledger.address);
         continue; // they may have approved another notary's contract
       }
@@ -78,6 +79,14 @@ async function connectWithRetries(
       logger.error({ err: error, register }, "the register's ledger cannot be used yet");
       await pause(backOff(failures, 1000, maxRetryDelayMs), { ref: false });
     }
+  }
+}
+
+/** Only a proposal remembers a contract across restarts, so none is deployed before there are officers to propose it to. */
+async function awaitOfficers({ ruleBook }: RegisterContext, register: string): Promise<void> {
+  for (; ; await pause(consentPollMs, { ref: false })) {
+    const { rules } = ruleBook.current(register);
+    if (!awaitsLedgerConsent(rules) || needsOfficers(rules)) return;
   }
 }
 
@@ -130,7 +139,7 @@ async function findProposedContract(context: RegisterContext, register: string):
   const { reader, ruleBook } = context;
   const { rules } = ruleBook.current(register);
   const { ledger } = rules;
-  if (ledger === undefined && !(await awaitsLedgerConsent(context, rules))) return undefined;
+  if (ledger === undefined && !awaitsLedgerConsent(rules)) return undefined;
   const proposedAddresses = (await reader.listProposals(register)).map(({ text }) => parseRules(text).ledger);
   return proposedAddresses.find((address) => address !== undefined && !isSameAddress(address, ledger));
 }

@@ -42,7 +42,10 @@ test("--ledger-registers asks the officers of a register with hidden records, wh
   await admin().importRecords(register, { records: [{ number: "B1", holders: [], fields: { name: "Al Ash" } }] });
 
   await restart();
-  assert.match(server.warnings.join(), /"births" hides records.*stays off until you have filled its offices/);
+  assert.match(
+    server.warnings.join(),
+    /"births" hides records.*stays off the ledger until you have filled its offices/,
+  );
   await admin().proposeOfficials(register, { officer: [officer.party], senior: [senior.party] });
   const first = await awaitProposal();
 

@@ -1,22 +1,37 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createFeedClient } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
+import { browardMapping } from "../../../../test-kit/feeds.ts";
+import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { countyAt, createPeople } from "../../../../test-kit/registers/county.ts";
 
+const ledger = { chainId: 1337, contract: `0x${"1".repeat(40)}` };
+const lacksApprovers = { code: "POLICY_LEDGER", message: /first appoint: / };
+
 test("a rule file that names a first ledger", async (t) => {
-  const { admin } = countyAt(await startTestServer(t));
+  const registers = ["land", "births", "court-orders", "instruments"];
+  const server = await startTestServer(t, { registers, feedsFolder: temporaryFolder(t) });
+  const { admin } = countyAt(server);
   const { officer, senior } = createPeople();
   const offices = { officer: [officer.party], senior: [senior.party] };
-  async function proposeLedger(register: string) {
-    const ledger = { chainId: 1337, contract: `0x${"1".repeat(40)}` };
-    return admin.proposeRules(register, JSON.stringify({ ...JSON.parse((await admin.rules(register)).text), ledger }));
-  }
+  const readRules = async (register: string) => JSON.parse((await admin.rules(register)).text);
+  const propose = async (register: string, members: object) =>
+    admin.proposeRules(register, JSON.stringify({ ...(await readRules(register)), ...members }));
+  const proposeLedger = (register: string) => propose(register, { ledger });
   const isOnLedger = async (register: string) => parseRules((await admin.rules(register)).text).ledger !== undefined;
+  const land = { ...(await readRules("land")), visibility: { public: ["all"] } };
+  const copyLand = (register: string, members: object = {}) =>
+    admin.proposeRules(register, JSON.stringify({ ...land, register, ...members }));
+  const hiding = { visibility: { public: [], officers: ["all"] } };
 
   await t.test("is refused for hidden records while no officer can be asked", async () => {
     await admin.importRecords("births", { records: [{ number: "B1", holders: [], fields: { name: "Al Ash" } }] });
     await assert.rejects(proposeLedger("births"), { code: "POLICY_LEDGER", message: /first appoint: officer, senior/ });
+  });
+
+  await t.test("is refused for an empty register too, whose later officers would never be asked", async () => {
+    await assert.rejects(proposeLedger("court-orders"), lacksApprovers);
   });
 
   await t.test("waits for every approving office", async () => {
@@ -28,11 +43,32 @@ test("a rule file that names a first ledger", async (t) => {
     assert.equal(await isOnLedger("births"), true);
   });
 
-  await t.test("needs no approval in a public register, or in one without records and officers", async () => {
+  await t.test("waits for the recorder, since a counter shields and withholds", async () => {
+    await admin.proposeOfficials("instruments", { recorder: [officer.party] });
+    assert.deepEqual((await proposeLedger("instruments")).proposal?.missing, [{ as: "recorder" }]);
+  });
+
+  await t.test("needs officers in a public register that has a feed, which removes records", async () => {
+    const { steps, ...instruments } = await readRules("instruments");
+    const plain = { ...instruments, register: "fed", officials: { keeper: [], recorder: [] } };
+    const { shield: _shield, ...otherSteps } = steps;
+    await admin.proposeRules("fed", JSON.stringify({ ...plain, steps: otherSteps }));
+    const tables = browardMapping.tables.map(({ files: _, ...table }) => table);
+    const settings = { target: "register", folder: "fed", mapping: { ...browardMapping, tables } } as const;
+    await createFeedClient({ url: server.url, token: server.token }).propose("fed", settings);
+    await assert.rejects(proposeLedger("fed"), lacksApprovers);
+  });
+
+  await t.test("needs officers if rules that hide come with the ledger, or after it", async () => {
+    await copyLand("plots");
+    await assert.rejects(propose("plots", { ledger, ...hiding }), lacksApprovers);
+    await proposeLedger("plots");
+    await assert.rejects(propose("plots", hiding), lacksApprovers);
+  });
+
+  await t.test("needs no approval in a public register", async () => {
     await admin.proposeOfficials("land", offices);
-    for (const register of ["land", "court-orders"]) {
-      await proposeLedger(register);
-      assert.equal(await isOnLedger(register), true, register);
-    }
+    await proposeLedger("land");
+    assert.equal(await isOnLedger("land"), true);
   });
 });

@@ -29,8 +29,7 @@ export async function checkSettings(
   for (const register of context.ruleBook.registers) {
     const { rules } = context.ruleBook.current(register);
     const isNewOrigin = passkeyOrigin !== undefined && passkeyOrigin !== rules.page;
-    const isNewLedger =
-      rules.ledger === undefined && ledgerRegisters.includes(register) && !(await awaitsLedgerConsent(context, rules));
+    const isNewLedger = rules.ledger === undefined && ledgerRegisters.includes(register) && !awaitsLedgerConsent(rules);
     const pendingWork = isNewOrigin || isNewLedger ? await describePending(context, register) : undefined;
     if (pendingWork === undefined) continue;
     const previousOption = rules.page === undefined ? "without --public-url" : `with --public-url ${rules.page}`;
