@@ -66,6 +66,12 @@ test("a rule file that names a first ledger", async (t) => {
     await assert.rejects(propose("plots", hiding), lacksApprovers);
   });
 
+  await t.test("is refused in a new register that hides records, even if the file lists officers", async () => {
+    const members = { ledger, officials: { ...land.officials, ...offices } };
+    await assert.rejects(copyLand("hidden", { ...members, ...hiding }), { code: "POLICY_LEDGER" });
+    await copyLand("open", members);
+  });
+
   await t.test("needs no approval in a public register", async () => {
     await admin.proposeOfficials("land", offices);
     await proposeLedger("land");

@@ -7,7 +7,6 @@ import { AttestryError } from "@attestry/core";
 import { needsOfficers } from "@attestry/core/internal/proposal";
 import { beginsLedgerExposure, canWithholdRecords, hasCounterSteps } from "@attestry/core/internal/register";
 import { type Missing, missingForAmendment, type RegisterParty, type Rules } from "@attestry/core/register";
-import type { ReadContext } from "../store/state/register-context.ts";
 
 /** Whether the register stays off a ledger until its officers approve. An empty one does too, since it will fill. */
 export function awaitsLedgerConsent(rules: Rules): boolean {
@@ -26,10 +25,14 @@ function describeExposure(rules: Rules): string {
 
 const listApprovingOffices = ({ amend }: Rules): string => [...new Set(amend.flat())].join(", ");
 
-/** @throws POLICY_LEDGER if the change would put hidden records on a ledger while no officer can be asked */
-export async function checkLedgerApprovers(_context: ReadContext, current: Rules, next: Rules): Promise<void> {
-  if (!beginsLedgerExposure(current, next) || needsOfficers(current)) return;
-  const message = `${describeExposure(next)} Its officers must approve that, so first appoint: ${listApprovingOffices(current)}.`;
+/**
+ * @param current undefined for a new register, whose first rules nobody approves
+ * @throws POLICY_LEDGER if the change would put hidden records on a ledger while no officer can be asked
+ */
+export function checkLedgerApprovers(current: Rules | undefined, next: Rules): void {
+  if (!beginsLedgerExposure(current, next) || (current !== undefined && needsOfficers(current))) return;
+  const remedy = current ? `appoint: ${listApprovingOffices(current)}` : 'create the register without "ledger"';
+  const message = `${describeExposure(next)} Its officers must approve that, so first ${remedy}.`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "no-approvers" } });
 }
 

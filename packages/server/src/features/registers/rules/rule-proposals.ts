@@ -66,7 +66,7 @@ export function proposeRules(
     if (currentRules !== undefined) checkContinuity({ ...currentRules, ...(isUnused && { entries: {} }) }, nextRules);
     const preparedText = ruleBook.prepareNextVersion(register, text);
     if (currentRules?.ledger !== undefined) checkSameOrder(ruleBook.history(register), parseRules(preparedText));
-    if (currentRules !== undefined) await checkLedgerApprovers(writeLock, currentRules, parseRules(preparedText));
+    checkLedgerApprovers(currentRules, parseRules(preparedText));
     return propose(writeLock, register, preparedText, announce);
   });
 }
