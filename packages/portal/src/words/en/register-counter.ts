@@ -97,7 +97,10 @@ export const words = {
   shield: "Shield a person, or black out parts",
   submitShield: "Change what is public",
   shielded: "Saved. Copies that were handed out earlier do not change.",
+  stillPublic: (names: string): string =>
+    `Protected, but not yet withheld from the public: ${names}. Unless that is intended, open “Shield a person, or black out parts”, check the name, and save.`,
   others: {
+    alsoHere: (texts: string): string => `This document still shows: ${texts}. Check above whatever names this person.`,
     title: "This person’s other documents",
     hint: "Check the names that are this person’s. Uncheck a namesake, since the public could no longer find that document by name.",
     otherName: "Another name or spelling of this person",

@@ -92,7 +92,11 @@ export const words: typeof en = {
   shield: "Ocultar a una persona o tachar partes",
   submitShield: "Cambiar lo que es público",
   shielded: "Guardado. Las copias ya entregadas no cambian.",
+  stillPublic: (names: string): string =>
+    `Protegido, pero aún no oculto al público: ${names}. Si no es a propósito, abra “Ocultar a una persona o tachar partes”, marque el nombre y guarde.`,
   others: {
+    alsoHere: (texts: string): string =>
+      `Este documento aún muestra: ${texts}. Marque arriba lo que nombre a esta persona.`,
     title: "Otros documentos de esta persona",
     hint: "Marque los nombres que son de esta persona. Desmarque a un homónimo, pues el público ya no encontraría ese documento por el nombre.",
     otherName: "Otro nombre u otra grafía de esta persona",

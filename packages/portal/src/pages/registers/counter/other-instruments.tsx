@@ -27,6 +27,8 @@ interface ShieldedPerson {
 export interface OtherInstrumentsState {
   readonly soughtNames: readonly string[];
   readonly found: UnshieldedInstruments | undefined;
+  /** What the open instrument shows, in any version, that is like a sought name and is not checked. */
+  readonly uncheckedOwnTexts: readonly string[];
   readonly problem: AttestryError | undefined;
   readonly selected: NonNullable<Shielding["others"]>;
   /** The clerk has named somebody whose instruments are not on the page yet. */
@@ -69,6 +71,7 @@ export function useOtherInstruments(
     JSON.stringify([soughtNames, searchCount]),
   );
   const instruments = value?.instruments.filter((instrument) => instrument.number !== number) ?? [];
+  const ownTexts = value?.instruments.find((instrument) => instrument.number === number)?.texts ?? [];
   const chosenTexts = new Map(choices);
   /** Only what the page shows as checked. */
   function selectedTextsOf(instrument: UnshieldedInstrument): string[] {
@@ -78,6 +81,7 @@ export function useOtherInstruments(
   return {
     soughtNames,
     found: value && { ...value, instruments },
+    uncheckedOwnTexts: ownTexts.flatMap(({ text, like }) => (like.length > 0 && !names.includes(text) ? text : [])),
     problem,
     selected: instruments
       .map((instrument) => ({ number: instrument.number, names: selectedTextsOf(instrument) }))

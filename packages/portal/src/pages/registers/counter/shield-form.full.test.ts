@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { AttestryError } from "@attestry/core";
+import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
 import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
+import { clerk, openCounter } from "../../../../../server/test-kit/registers/open-counter.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
 import { words } from "../../../words/en/register-counter.ts";
@@ -58,4 +61,46 @@ test("a clerk confirms a person's other instruments, leaves out a namesake, and 
   for (const text of ["Ann", "12-345"]) assert.deepEqual(await findPublic(text), [namesake, similar]);
   await assert.rejects(stranger.paper(mortgage, "certified-copy"), { code: "POLICY_FORBIDDEN" });
   assert.equal(await page.getByLabel("Grantor: QUILL, ANN B").isChecked(), false, "the next save leaves her out too");
+});
+
+test("the page says what its own instrument still shows of the person, also after a save that was cut off", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const data = temporaryFolder(t);
+  const [name, otherSpelling, formerValue] = ["LARK, EVA", "Eva M Lark", "File of Eva Lark"];
+  let number = "";
+  await t.test("the save stops before it erases", async (t) => {
+    const { counter, registers } = await openCounter(t, { data });
+    const { scan } = await counter.uploadScan(clerk, await paper(name));
+    const lines = Object.entries({ grantor: name, grantee: otherSpelling }).map(([role, name]) => ({ role, name }));
+    ({ number } = await counter.recordInstrument(clerk, { scan, values: { kind: "deed", book: formerValue }, lines }));
+    await counter.correctIndex(clerk, number, { version: 1, note: "Misread", values: { book: "12/34" } });
+    const { context } = registers.keeper;
+    const transact = t.mock.method(context, "transact", context.transact);
+    transact.mock.mockImplementationOnce(() => Promise.reject(new AttestryError("UNAVAILABLE_STORAGE")), 1);
+    await assert.rejects(counter.shieldNames(clerk, number, { version: 2, names: [name] }), /Shielding stopped/);
+  });
+  const server = await startPortal(t, { data, registers: [clerk.register] });
+  const path = `/registers/instruments/records/${number}`;
+  const page = await openPage(t, server.url + path, await sessionOf(server, "Rita", "registrar"));
+  assert.ok(page);
+  async function checkAndSave(labels: readonly string[], left: readonly string[]): Promise<void> {
+    assert.ok(page);
+    for (const label of labels) await page.getByLabel(label, { exact: true }).check();
+    await page.getByText(words.others.none).waitFor();
+    const saved = page.waitForResponse(`**${path}`);
+    await page.getByRole("button", { name: words.submitShield }).click();
+    await saved;
+    await page.getByLabel(labels[0] ?? "", { exact: true }).waitFor({ state: "detached" });
+    if (left.length > 0) await page.getByText(words.others.alsoHere(left.join("; "))).waitFor();
+  }
+
+  const stillPublic = page.getByText(words.stillPublic(name));
+  await stillPublic.waitFor();
+  await page.locator("summary", { hasText: words.shield }).click();
+  await page.getByText(words.others.alsoHere([name, otherSpelling, formerValue].join("; "))).waitFor();
+  await look(page, "counter-shield-cut-off");
+  await checkAndSave([name], [otherSpelling, formerValue]);
+  assert.equal(await stillPublic.count(), 0);
+  await checkAndSave([otherSpelling, formerValue], []);
+  assert.doesNotMatch(await (await server.fetch(`/v1${path}`)).text(), /lark/i);
 });

@@ -37,9 +37,13 @@ export function ShieldForm({
     changes.flatMap(({ verb, from }) => (verb === "end" && from) || []),
   );
   const typedValues = Object.entries(fieldValues).flatMap(([field, value]) => (isTypedField(field) && value) || []);
-  const allNames = [...new Set([...entries.flatMap(({ name }) => name ?? []), ...formerNames, ...typedValues])];
+  const shownTexts = [...entries.flatMap(({ name }) => name ?? []), ...formerNames, ...typedValues];
   const protectedNames = splitProtectedNames(fieldValues["protected"]);
   const others = useOtherInstruments(context, draft, { number, names, protectedNames, isOpen });
+  // Only the search knows the former values of fields.
+  const allNames = [...new Set([...shownTexts, ...[...names, ...others.uncheckedOwnTexts].sort()])];
+  // A save that is cut off leaves a name both protected and public, and a reload forgets its error.
+  const exposedNames = protectedNames.filter((name) => shownTexts.includes(name));
   const [savedNumbers, setSavedNumbers] = useState<readonly string[]>([]);
   const [wasTooEarly, setTooEarly] = useState(false);
   const isHalfDone = error?.data["fault"] === "half_shielded";
@@ -70,7 +74,7 @@ export function ShieldForm({
   const hasPublicKind = accessOfRecord(context.profile, fieldValues) === "public";
   const mayRelease =
     scan !== undefined && hasPublicKind && copy === "withheld" && names.length === 0 && others.selected.length === 0;
-  return (
+  const form = (
     <details class="counter__more" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{words.shield}</summary>
       <form onSubmit={submit}>
@@ -81,6 +85,11 @@ export function ShieldForm({
           selected={names}
           onChange={setNames}
         />
+        <p role="status">
+          {others.uncheckedOwnTexts.length > 0 && (
+            <strong>{words.others.alsoHere(others.uncheckedOwnTexts.join("; "))}</strong>
+          )}
+        </p>
         <OtherInstruments words={words} context={context} others={others} />
         {scan && copy !== "withheld" && (
           <Checkbox
@@ -136,5 +145,11 @@ export function ShieldForm({
         )}
       </form>
     </details>
+  );
+  return (
+    <>
+      {exposedNames.length > 0 && <p class="stopped">{words.stillPublic(exposedNames.join("; "))}</p>}
+      {form}
+    </>
   );
 }
