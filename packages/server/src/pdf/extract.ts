@@ -23,6 +23,7 @@ import type { LabeledRow, PaperSection } from "./paper-sections.ts";
 import { parcelIndexMessages, parcelIndexSection } from "./parcel-index-section.ts";
 import { certificationOf } from "./profile-certification.ts";
 import { type RecoveryRemark, recoveryNoticesOf } from "./recovery-notice.ts";
+import { reviewNoticeOf } from "./review-notice.ts";
 import { voidNoticesOf } from "./void-notice.ts";
 
 export interface ExtractOptions extends TimeStyle {
@@ -139,8 +140,9 @@ function buildNotices(
   } as const;
   const wrongValue = record.fields.find(({ name }) => name === "counter-wrong")?.value;
   const voidedBy = findVoidingOrder(record.links ?? [], wrongValue);
+  const forceBox = record.isUnderReview ? reviewNoticeOf(language) : boxByLegalForce[force];
   // A struck instrument keeps its state, which alone would be in force.
-  const boxes: PaperNotice[] = voidedBy === undefined ? [boxByLegalForce[force]] : voidNoticesOf(voidedBy, language);
+  const boxes: PaperNotice[] = voidedBy === undefined ? [forceBox] : voidNoticesOf(voidedBy, language);
   boxes.push(...recoveryNoticesOf(recoveries, language, formatDate));
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });

@@ -10,11 +10,12 @@ import { createPaper, type Paper, withTranslation } from "./paper.ts";
 import type { PaperNotice } from "./paper-heading.ts";
 import { certificationOf } from "./profile-certification.ts";
 import { recordCertificateMessages } from "./record-certificate-messages.ts";
+import { reviewNoticeOf } from "./review-notice.ts";
 
 export interface RecordCertificateOptions
   extends Pick<ExtractOptions, "profile" | "title" | "language" | "base" | "fragment" | "now" | "agency" | "timeZone"> {
   /** With only what the certificate may print. */
-  readonly record: Pick<ExtractOptions["record"], "register" | "number" | "version" | "fields"> & {
+  readonly record: Pick<ExtractOptions["record"], "register" | "number" | "version" | "fields" | "isUnderReview"> & {
     readonly holders: readonly { readonly name?: string }[];
     readonly entries: readonly { readonly kind: string; readonly name?: string }[];
   };
@@ -61,7 +62,11 @@ function describeCertificate(options: RecordCertificateOptions): Paper {
     timeZone,
     title: localize(layout?.title, language) ?? messages.title,
     subtitle: [...(isRegisterNamed ? [] : [registerTitle]), messages.number(record.number)].join(" · "),
-    notices: [...(options.isSpecimen ? [{ tone: "bad", ...messages.specimen } as const] : []), ...marksOf(options)],
+    notices: [
+      ...(options.isSpecimen ? [{ tone: "bad", ...messages.specimen } as const] : []),
+      ...(record.isUnderReview ? [reviewNoticeOf(language)] : []),
+      ...marksOf(options),
+    ],
     lead: { intro: localize(layout?.intro, language) ?? messages.certifies, ...factsOf(options, layout), notes },
     ...certificationOf("certificate", { ...options, number: record.number }),
     officer: certifier && { act: "signed", name: nameWithTitle(options, certifier), signedAt: certifier.approvedAt },

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clockFrom } from "../../../test-kit/clock.ts";
 import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
+import { textOf } from "../../../test-kit/registers/counter.ts";
 import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../test-kit/registers/court.ts";
 
 const table = {
@@ -23,13 +24,13 @@ const firstRows = {
   extended: "A,2025-06-30,",
   permanent: `A,${lastDay},2026-01-05`,
 };
-const exportOf = (rows: typeof firstRows) => ({
+const exportOf = (rows: Record<string, string>) => ({
   "t.csv": ["no,status,last,served", ...Object.entries(rows).map((row) => row.join())].join("\n"),
   ...Object.fromEntries(Object.keys(rows).map((number) => [`${number}.tif`, tiffOf(number)])),
 });
 
 test("a followed court", async (t) => {
-  const options = { registers: [register], clock: clockFrom("2026-03-02T12:00:00Z") };
+  const options = { registers: [register, "licenses"], clock: clockFrom("2026-03-02T12:00:00Z") };
   const { server, registrarToken, staff, setUp, deliver } = await startFeedOffice(t, options);
   const standingOf = async (number: string) => (await judgeAsOfficer(server, tiffOf(number))).standing;
   const fields = { ...caption, "last-day": lastDay, "served-on": "2026-01-05" };
@@ -66,5 +67,34 @@ test("a followed court", async (t) => {
     assert.deepEqual(await standingOf("imported"), standing);
     const code = codeAddressOf(await staff.orderCopy(register, "imported"));
     assert.deepEqual((await judgeAsOfficer(server, code)).standing, standing);
+  });
+
+  const readCopy = async (number: string) => textOf(await staff.orderCopy(register, number)).replace(/\s+/g, " ");
+  const { suspended: _, vacated: _vacated, closed: _closed, imported: _imported, ...keptRows } = rows;
+
+  await t.test("the copy of an order whose cell has changed names no later document", async () => {
+    const text = await readCopy("extended");
+    assert.doesNotMatch(text, /later document/);
+    assert.match(text, /changed later, and no document of that change is on file/);
+  });
+
+  await t.test("under review, a paper says so in place of the order's force, and no credential is issued", async () => {
+    assert.equal(countsOf(await deliver(register, exportOf(keptRows))).alarming, 4);
+    const extract = textOf((await staff.extract(register, "imported")).pdf);
+    for (const text of [await readCopy("imported"), await readCopy("suspended"), extract]) {
+      assert.match(text, /Under review/);
+      assert.doesNotMatch(text, /as of this copy|was stayed|In force/);
+    }
+    const headers = { authorization: `Bearer ${registrarToken}`, "content-type": "application/json" };
+    const path = `/v1/registers/${register}/records/imported/credentials`;
+    assert.match(await (await server.fetch(path, { method: "POST", headers, body: "{}" })).text(), /under review/);
+  });
+
+  await t.test("a certificate that staff issue under review says so too", async () => {
+    const fields = { name: "{name}", "valid-until": "2999-01-01" };
+    await setUp("licenses", { scope: "full", tables: [{ file: "t.csv", number: "{no}", fields }] });
+    for (const name of ["Ann Roe", "Bo Roe"]) await deliver("licenses", { "t.csv": `no,name\n1,${name}\n2,Cy Roe` });
+    assert.match(textOf(await staff.certificate("licenses", "1")), /Under review/);
+    assert.doesNotMatch(textOf(await staff.certificate("licenses", "2")), /Under review/);
   });
 });

@@ -4,6 +4,7 @@ import { choiceLabel, localize, type Profile, profileLabelOf } from "@attestry/c
 import { formatIfDate, type TimeStyle } from "../../../pdf/localization.ts";
 import type { Paper } from "../../../pdf/paper.ts";
 import { paperMessages } from "../../../pdf/paper-messages.ts";
+import { reviewNoticeOf } from "../../../pdf/review-notice.ts";
 import type { OrderOutcome } from "../records/order-status.ts";
 
 const messagesByLanguage = {
@@ -31,6 +32,10 @@ const messagesByLanguage = {
     changed: {
       heading: "The court has changed this order since",
       text: "A later document amends or extends the attached one. Ask the clerk for a copy of that too.",
+    },
+    changedRecord: {
+      heading: "The record of this order has changed since",
+      text: "It was changed later, and no document of that change is on file here. Ask the clerk what has changed.",
     },
     footer: (number: string, day: string, page: number, pages: number) =>
       `Certified copy of order ${number}, issued ${day} · Page ${page} of ${pages}`,
@@ -60,6 +65,10 @@ const messagesByLanguage = {
       heading: "El tribunal cambió esta orden después",
       text: "Un documento posterior modifica o prorroga el adjunto. Pida también una copia de ese documento.",
     },
+    changedRecord: {
+      heading: "La inscripción de esta orden cambió después",
+      text: "Aquí no consta ningún documento de ese cambio. Pregunte al secretario qué cambió.",
+    },
     footer: (number: string, day: string, page: number, pages: number) =>
       `Copia certificada de la orden ${number}, expedida el ${day} · Página ${page} de ${pages}`,
   },
@@ -71,6 +80,7 @@ interface OrderCopyFacts extends TimeStyle, Pick<Paper, "agency" | "officer" | "
   readonly caption: readonly { readonly name: string; readonly value: string }[];
   readonly outcome: OrderOutcome;
   readonly isAncillary?: boolean;
+  readonly isUnderReview: boolean;
   readonly pages: number;
   readonly link: string;
 }
@@ -89,6 +99,10 @@ export function describeOrderCopy(facts: OrderCopyFacts): { readonly cover: Pape
     .filter(({ name }) => !["court", "petitioner", "respondent"].includes(name))
     .map(({ name, value }) => [profileLabelOf(profile, "fields", name, language), format(name, value)] as const);
   const forceText = new Map(Object.entries(messages.forces)).get(force) ?? messages.forces.other;
+  const forceNotices =
+    force === "full" ? [] : [{ tone: "bad", heading: messages.notInForce, text: forceText } as const];
+  const changeNotice = outcome.hasLaterDocument ? messages.changed : messages.changedRecord;
+  const lastDay = facts.isUnderReview ? undefined : status.lastDay;
   const day = formatDay(issuedAt, facts);
   return {
     cover: {
@@ -99,15 +113,15 @@ export function describeOrderCopy(facts: OrderCopyFacts): { readonly cover: Pape
       subtitle: messages.order(number),
       notices: [
         ...(facts.isAncillary ? [{ tone: "warn", ...messages.ancillary } as const] : []),
-        ...(force === "full" ? [] : [{ tone: "bad", heading: messages.notInForce, text: forceText } as const]),
-        ...((status.amendedOn ?? status.extendedOn) ? [{ tone: "warn", ...messages.changed } as const] : []),
+        ...(facts.isUnderReview ? [reviewNoticeOf(language)] : forceNotices),
+        ...((status.amendedOn ?? status.extendedOn) ? [{ tone: "warn", ...changeNotice } as const] : []),
       ],
       lead: {
         intro: court,
         headline: parties === "" ? [] : [parties],
         facts: [
           ...rows,
-          ...(status.lastDay === undefined ? [] : [[messages.lastDay, format("", status.lastDay)] as const]),
+          ...(lastDay === undefined ? [] : [[messages.lastDay, format("", lastDay)] as const]),
           [messages.pages, String(pages)],
         ],
         notes: [messages.scan],

@@ -15,6 +15,7 @@ import { findCopySources } from "../counter/copy-sources.ts";
 import type { PdfWorker } from "../counter/pdf-worker.ts";
 import { drawPages } from "../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../counter/render-paper.ts";
+import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { computeOrderKey } from "../records/order-holder.ts";
 import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "../records/order-status.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
@@ -53,6 +54,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   const record = await context.reader.readRecord(register, number);
   if (record === undefined) throw recordNotFoundError(register, number);
   if (isExpunged(rules, record)) throw new AttestryError("POLICY_ERASED", `${number} is expunged.`);
+  await checkNotWithdrawn(context, record, true); // only those who see whole records get here
   const { paper, hash, content } = await readOrderDocument(deps, record, request);
   const scan = await pdfWorker.run("read", content);
   const code = { hash, key: await computeOrderKey(context, register, hash) };
@@ -63,6 +65,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
     caption: await readCaption(context, paper),
     outcome: await readOrderOutcome(context, paper),
     isAncillary: isAncillary(rules, paper.history[paper.index] as HistoryStep),
+    isUnderReview: await isUnderReview(context, record),
     pages: scan.pages,
     timeZone: context.timeZone,
     agency: notary.agency,

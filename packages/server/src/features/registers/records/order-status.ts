@@ -32,6 +32,8 @@ export interface OrderOutcome {
   readonly force: ReturnType<typeof forceOf>;
   /** The last step that changed the order's state. */
   readonly stateStep: HistoryStep;
+  /** Whether one of the later changes of its terms has a document. A feed's changed cell has none. */
+  readonly hasLaterDocument: boolean;
   /** Nobody can then say whether the order has expired. */
   readonly isLastDayErased: boolean;
 }
@@ -99,6 +101,7 @@ export async function readOrderOutcome(
   return {
     force,
     stateStep,
+    hasLaterDocument: laterChanges.some(hasPaper),
     isLastDayErased: couldHold && lastDay === "",
     status: {
       service: service === undefined ? "none" : served,

@@ -23,6 +23,7 @@ import type { Certifier } from "../../../../pdf/record-certificate.ts";
 import { readProfile } from "../../store/state/profile-store.ts";
 import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
+import { isUnderReview } from "../audience/withdrawals.ts";
 import { describeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
@@ -164,6 +165,7 @@ export async function issueCertificate(
   const importedDateRecord =
     registeredAt === undefined ? await describeCertified(context, registeredRecord, importedDateRule) : undefined;
   const registeredOn = importedDateRecord?.fields[0]?.value;
+  const wasUnderReview = await isUnderReview(context, storedRecord);
   const now = context.now();
   const availableLength = remainingQrBytes(buildExtractLink(baseUrl, record, language));
   const { fragment, digest } = await signPaper(
@@ -174,7 +176,7 @@ export async function issueCertificate(
   const layout = { profile, kind, title: rules.title, types: rules.fields, language };
   const pages = await notary.extract({
     ...layout,
-    record,
+    record: { ...record, isUnderReview: wasUnderReview },
     base: baseUrl,
     fragment,
     now,
@@ -183,7 +185,8 @@ export async function issueCertificate(
     registeredOn,
   });
   return context.transact(async (tx) => {
-    if ((await tx.reader.readRecord(register, number))?.version !== version)
+    const isReviewSame = (await isUnderReview(tx, storedRecord)) === wasUnderReview;
+    if (!isReviewSame || (await tx.reader.readRecord(register, number))?.version !== version)
       throw new AttestryError("CONFLICT_EXISTS", `${number} has just changed. Apply for a new certificate.`);
     await checkUnexpired(tx, storedRecord);
     await checkCurrentOnLedger(tx, storedRecord);

@@ -8,6 +8,7 @@ import type { RegisteredEvent } from "../../../../access/notary-issuer.ts";
 import type { Notary } from "../../../../notary/notary.ts";
 import { type RegisterContext, recordNotFoundError, type WriteLock } from "../../store/state/register-context.ts";
 import { maySealOriginals } from "../audience/sealed-original.ts";
+import { isUnderReview } from "../audience/withdrawals.ts";
 import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
@@ -59,7 +60,10 @@ export function issueRecordCredential(
   });
 }
 
-/** Registers the signed part, so that the record's next step supersedes it. @throws POLICY_FORBIDDEN if it is void */
+/**
+ * Registers the signed part, so that the record's next step supersedes it.
+ * @throws POLICY_FORBIDDEN if the record is void or under review, which a credential cannot say
+ */
 export async function registerCredential(
   tx: WriteLock,
   { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
@@ -69,6 +73,8 @@ export async function registerCredential(
   if (record === undefined) throw recordNotFoundError(register, number);
   if ((await readVoidingOrder(tx, record)) !== undefined)
     throw new AttestryError("POLICY_FORBIDDEN", `${number} is void: no credentials are issued for it.`);
+  if (await isUnderReview(tx, record))
+    throw new AttestryError("POLICY_FORBIDDEN", `${number} is under review: no credentials are issued for it now.`);
   const also = (await readPaperSubjects(tx, record))(signedPart(credential));
   const subject = recordSubject(register, number);
   const claims = { contentType: credentialContentType, subject, ...(also.length > 0 && { also }) };

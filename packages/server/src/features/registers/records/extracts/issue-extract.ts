@@ -48,6 +48,7 @@ import {
   type WriteLock,
 } from "../../store/state/register-context.ts";
 import { hasSealedOriginal } from "../audience/sealed-original.ts";
+import { checkNotWithdrawn, isUnderReview } from "../audience/withdrawals.ts";
 import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
@@ -96,14 +97,15 @@ export async function issueExtract(
   listParcelIndexes: (context: ReadContext, record: RegisterRecord) => Promise<ParcelIndex[]>,
 ): Promise<IssuedExtract> {
   for (;;) {
-    const record = await (options.describeRecord?.() ?? describeWholeRecord(context, register, number));
+    const record = await (options.describeRecord?.() ?? describeForStaff(context, register, number));
     const parcelIndexes = await listParcelIndexes(context, record);
     const rendered = await renderExtract(context, record, parcelIndexes, options);
     const issued = await context.transact(async (tx) => {
       const storedRecord = await tx.reader.readRecord(register, number);
       if (storedRecord === undefined) throw recordNotFoundError(register, number);
       const isExpirySame = (await hasExpired(tx, storedRecord)) === (record.state === expiredState);
-      return isExpirySame && storedRecord.version === record.version
+      const isReviewSame = (await isUnderReview(tx, storedRecord)) === (record.isUnderReview === true);
+      return isExpirySame && isReviewSame && storedRecord.version === record.version
         ? registerExtract(tx, storedRecord, rendered, options)
         : undefined;
     });
@@ -113,6 +115,15 @@ export async function issueExtract(
     if (isDeepStrictEqual(instrumentsOf(await listParcelIndexes(context, record)), instrumentsOf(parcelIndexes)))
       return issued;
   }
+}
+
+/** @throws NOT_FOUND, POLICY_FORBIDDEN for a removed record */
+async function describeForStaff(context: ReadContext, register: string, number: string): Promise<RegisterRecord> {
+  const record = await context.reader.readRecord(register, number);
+  if (record === undefined) throw recordNotFoundError(register, number);
+  await checkNotWithdrawn(context, record, true);
+  const description = await describeWholeRecord(context, register, number);
+  return { ...description, ...((await isUnderReview(context, record)) && { isUnderReview: true }) };
 }
 
 /**
