@@ -12,7 +12,10 @@ import { formatAmount } from "./format-money.ts";
 
 export function printRecord(record: RegisterRecord, output: Output, linkedFrom: readonly LinkingRecord[] = []): void {
   const { register, number, version, state, holders, entries, parcels, fields, links = [], steps, decidedBy } = record;
-  output.line(output.style("bold", sanitize(`${register} ${number}`)) + sanitize(`: ${state}, version ${version}`));
+  const shownState = record.isUnderReview ? "under review" : state;
+  output.line(
+    output.style("bold", sanitize(`${register} ${number}`)) + sanitize(`: ${shownState}, version ${version}`),
+  );
   warnIfBehind(record, output);
   const voidedBy = findVoidingOrder(links, fields.find(({ name }) => name === "counter-wrong")?.value);
   if (voidedBy !== undefined) output.line(output.style("yellow", sanitize(describeVoid(voidedBy, "en"))));
@@ -75,7 +78,18 @@ export function printRecord(record: RegisterRecord, output: Output, linkedFrom: 
   output.line(`  Decided by ${sanitize(decidedBy)}.`);
 }
 
-export function formatStepChange({ verb, role, from, to, share, amount, currency, text }: StepChange): string {
+export function formatStepChange({
+  verb,
+  role,
+  from,
+  to,
+  share,
+  amount,
+  currency,
+  text,
+  correctedAt,
+}: StepChange): string {
+  if (correctedAt !== undefined) return `${role}: corrected ${formatZonedTime(correctedAt)}`;
   if (verb === "set") return `${role}: ${text}`;
   if (verb === "rekey") return `${to ?? from ?? "a party"} gets a key`;
   const amountText = amount === undefined ? "" : ` of ${formatAmount({ amount, currency })}`;

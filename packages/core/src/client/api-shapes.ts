@@ -336,6 +336,7 @@ export const membersOfRegisterRecord = (): v.ObjectEntries => ({
       amount: v.optional(v.number()),
       currency: v.optional(v.string()),
       text: v.optional(v.string()),
+      correctedAt: v.optional(v.string()),
     }))),
     represented: v.optional(v.object({
       ground: v.string(),

@@ -2298,6 +2298,8 @@ export interface StepChange {
   readonly currency?: string;
   /** The entry's text, or the beginning of the field's value */
   readonly text?: string;
+  /** ISO 8601. When a correction replaced the entry, whose name only staff see since */
+  readonly correctedAt?: string;
 }
 
 /** How many steps were registered, by period and kind */

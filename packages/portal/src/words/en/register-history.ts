@@ -8,6 +8,7 @@ export const history = {
     moved: "was transferred",
     entered: "was recorded for its owner",
     ended: "ended",
+    corrected: (time: string): string => `corrected on ${time}`,
     rekey: (name: string | undefined): string => `${name ?? "A party"} got a passkey`,
   },
   filter: {

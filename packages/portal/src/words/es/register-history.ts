@@ -10,6 +10,7 @@ export const history: typeof en = {
     moved: "se transfirió",
     entered: "se inscribió a nombre de su titular",
     ended: "terminó",
+    corrected: (time) => `se corrigió el ${time}`,
     rekey: (name) => `${name ?? "Una parte"} obtuvo una llave de acceso`,
   },
   filter: {

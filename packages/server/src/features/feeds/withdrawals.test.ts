@@ -47,6 +47,12 @@ test("an office's withdrawals count", async (t) => {
       assert.equal((await staff.search(register, name)).length, 1);
     }
     assert.equal((await anybody.record(register, "3")).steps[1]?.name, "feed-change");
+    const { steps } = await anybody.record(register, "3");
+    const correctedAt = steps[1]?.registeredAt;
+    assert.deepEqual(
+      steps.map(({ changes = [] }) => changes.filter(({ role, to }) => role === "grantor" && to === undefined)),
+      [[{ verb: "add", role: "grantor", correctedAt }], [{ verb: "end", role: "grantor", correctedAt }]],
+    );
     assert.deepEqual(await send(withdrawn), { unchanged: 4 });
   });
 
@@ -62,6 +68,16 @@ test("an office's withdrawals count", async (t) => {
       assert.match(JSON.stringify(await anybody.news(register, { record: "4" })), /feed-removal/);
     },
   );
+
+  await t.test("a search for a former spelling does not claim that the present one has its words", async () => {
+    await send({ ...withdrawn, 1: { name: "ALDAR, MONA", mark: "C" } });
+    const found = await anybody.search(register, "alder");
+    assert.deepEqual(Object.fromEntries(found.map(({ number, matchedBy }) => [number, matchedBy])), {
+      1: "spelling",
+      2: "words",
+      5: "words",
+    });
+  });
 });
 
 test("a guessed kind shows no image until the mapping lists its code, or a clerk releases it", async (t) => {

@@ -4,15 +4,18 @@ import type { StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { localeOf } from "@attestry/core/internal/format";
 import { hasCounter } from "@attestry/core/internal/register";
+import { formatIsoDate } from "../../../parts/time.tsx";
 import type { RegisterWords } from "../display-context.ts";
 import { formatFieldValue, formatTerm } from "../terms.ts";
 
 /** "Mortgage, $80,000.00, from Kent Bank to Third Bank" */
 export function describeChange({ terms, history }: RegisterWords, change: StepChange, language: string): string {
-  const { verb, role, from, to, share, amount, currency, text } = change;
+  const { verb, role, from, to, share, amount, currency, text, correctedAt } = change;
   const labels = history.change;
   if (verb === "set") return `${formatTerm(terms.fields, role)}: ${formatFieldValue(terms, text)}`;
   if (verb === "rekey") return labels.rekey(to ?? from);
+  if (correctedAt !== undefined)
+    return `${formatTerm(terms.entries, role)}: ${labels.corrected(formatIsoDate(correctedAt, language) ?? correctedAt)}`;
   // A line of a counter's index is nothing but a role and a name.
   if (terms.profile !== undefined && hasCounter(terms.profile) && (from ?? to) !== undefined) {
     const line = `${formatTerm(terms.entries, role)}: ${from ?? to}`;

@@ -1,7 +1,7 @@
 /** The names and values of a record's history, as far as they are granted. */
 
 import type { StepChange } from "@attestry/core/client";
-import { counterDataFields, feedStepKindOf, isImportStepName } from "@attestry/core/internal/register";
+import { counterDataFields, feedStepKindOf, isHidingStep, isImportStepName } from "@attestry/core/internal/register";
 import {
   type Change,
   type Grants,
@@ -14,6 +14,7 @@ import {
   type RegisterParty,
   type Rules,
 } from "@attestry/core/register";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isRespelling } from "../fields/names/respelling.ts";
 import { isFieldGranted, isOutlineField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";
@@ -157,6 +158,18 @@ export async function describeChanges(
   const nameHashesOfParty = createNameHashLookup(record, history);
   const { rules } = context.ruleBook.current(record.register);
   const entries = isGranted(grants, "entries") ? await traceEntries(context, rules, record, history) : undefined;
+  const hidden = findHiddenValues(rules, record, history, grants);
+  /** When the entry was replaced, if its name is left out for that reason. Shielding a name corrects nothing. */
+  function findCorrectionTime(entryId: string, party = ""): string | undefined {
+    if (!hidden.has(party) || !isGranted(grants, "names")) return undefined;
+    const step = history.find(({ parsedStep }) =>
+      parsedStep.change.some((operation) => operation.verb === "end" && operation.entry === entryId),
+    );
+    const name = step?.parsedStep.name ?? "";
+    const rule = rules.steps[name];
+    const isShown = rule !== undefined && !isHidingStep(rules, name, rule) && isGranted(grants, "step", name);
+    return step && isShown && name === hidden.get(party) ? toIsoTime(step.registeredStep.entered) : undefined;
+  }
   const describeAll = (values: HistoryValues): StepChange[][] =>
     history.map((step, index) => {
       if (!shouldDescribe(step) || !isGranted(grants, "step", step.parsedStep.name)) return [];
@@ -165,46 +178,52 @@ export async function describeChanges(
         values.readName([...(party === undefined ? [] : nameHashesOfParty(party, index)), digest]);
       const describeEntry = (
         verb: "add" | "end",
+        id: string,
         { kind, party, digest, amount, currency }: AddedEntry,
       ): PartialStepChange => {
-        const partyField = { [verb === "add" ? "to" : "from"]: nameOf(party, digest) };
-        return { verb, role: kind, ...partyField, amount, currency, text: values.readText(digest) };
+        const name = nameOf(party, digest);
+        const correctedAt = name === undefined ? findCorrectionTime(id, party) : undefined;
+        const partyField = { [verb === "add" ? "to" : "from"]: name };
+        return { verb, role: kind, ...partyField, amount, currency, text: values.readText(digest), correctedAt };
       };
-      const changes = changesOn(record.number, step.parsedStep).flatMap(([, operation]): PartialStepChange[] => {
-        if (operation.verb === "add") return entries === undefined ? [] : [describeEntry("add", operation)];
-        if (operation.verb === "end") {
-          const endedEntry = entries?.get(operation.entry);
-          return endedEntry === undefined ? [] : [describeEntry("end", endedEntry)];
-        }
-        if (operation.verb === "set") {
-          const { field: role = "", digest } = operation;
-          const isShown =
-            !isNameField(role) &&
-            !isOutlineField(role) &&
-            !counterDataFields.includes(role) &&
-            isFieldGranted(record, role, grants);
-          const text = isShown ? values.readField(digest) : undefined;
-          return text === undefined
-            ? []
-            : [{ verb: "set", role, text: Array.from(text).slice(0, maxValueLength).join("") }];
-        }
-        if (!isGranted(grants, "holders")) return [];
-        const role = holderRole;
-        if (operation.verb === "open")
-          return operation.holders.map(({ party, share }) => ({
-            verb: "add",
-            role,
-            to: nameOf(party),
-            share: share.join("/"),
-          }));
-        if (operation.verb !== "move") return [];
-        const names = { from: nameOf(operation.from.party), to: nameOf(operation.to.party) };
-        return [
-          rule?.replaces
-            ? { verb: "rekey", role, ...names }
-            : { verb: "move", role, ...names, share: operation.share.join("/") },
-        ];
-      });
+      const changes = changesOn(record.number, step.parsedStep).flatMap(
+        ([position, operation]): PartialStepChange[] => {
+          if (operation.verb === "add")
+            return entries === undefined ? [] : [describeEntry("add", `${step.number}.${position}`, operation)];
+          if (operation.verb === "end") {
+            const endedEntry = entries?.get(operation.entry);
+            return endedEntry === undefined ? [] : [describeEntry("end", operation.entry, endedEntry)];
+          }
+          if (operation.verb === "set") {
+            const { field: role = "", digest } = operation;
+            const isShown =
+              !isNameField(role) &&
+              !isOutlineField(role) &&
+              !counterDataFields.includes(role) &&
+              isFieldGranted(record, role, grants);
+            const text = isShown ? values.readField(digest) : undefined;
+            return text === undefined
+              ? []
+              : [{ verb: "set", role, text: Array.from(text).slice(0, maxValueLength).join("") }];
+          }
+          if (!isGranted(grants, "holders")) return [];
+          const role = holderRole;
+          if (operation.verb === "open")
+            return operation.holders.map(({ party, share }) => ({
+              verb: "add",
+              role,
+              to: nameOf(party),
+              share: share.join("/"),
+            }));
+          if (operation.verb !== "move") return [];
+          const names = { from: nameOf(operation.from.party), to: nameOf(operation.to.party) };
+          return [
+            rule?.replaces
+              ? { verb: "rekey", role, ...names }
+              : { verb: "move", role, ...names, share: operation.share.join("/") },
+          ];
+        },
+      );
       if (!rule?.checks.includes("assigns") || entries === undefined) return changes.map(omitUndefined);
       const ended = changes.find(({ verb }) => verb === "end");
       const added = changes.find(({ verb }) => verb === "add");
@@ -215,7 +234,6 @@ export async function describeChanges(
   const collect = (hash: Hash | undefined): undefined => void (hash !== undefined && neededHashes.add(hash));
   const collectName = isGranted(grants, "names") ? collect : () => undefined;
   describeAll({ readName: (hashes) => void hashes.map(collectName), readText: collectName, readField: collect });
-  const hidden = findHiddenValues(rules, record, history, grants);
   const values = await decryptHistoryValues(context, record, history, grants, [...neededHashes.difference(hidden)]);
   const ifShown = (hash: Hash | undefined): Hash | undefined => (hidden.has(hash ?? "") ? undefined : hash);
   return describeAll({

@@ -171,9 +171,11 @@ async function matchRecord(
     })
     .slice(0, maxMatches)
     .map(({ text: name, role, isFormer }) => ({ name: name.slice(0, 200), role, ...(isFormer && { isFormer }) }));
+  // The name that is shown need not have the words that a former spelling matched.
+  const isRespelled = matching.length > 0 && matching.every(({ respelledAs }) => respelledAs !== undefined);
   const matchDetails = {
     ...(matches.length > 0 && { matches }),
-    ...(matchedBy && !hasNumber && { matchedBy }),
+    ...(matchedBy && !hasNumber && { matchedBy: isRespelled ? ("spelling" as const) : matchedBy }),
     ...(kindAndDay.kind && { kind: kindAndDay.kind }),
     ...(kindAndDay.day && { day: kindAndDay.day }),
   };

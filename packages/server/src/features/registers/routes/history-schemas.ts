@@ -181,6 +181,7 @@ export const stepChangesSchema: TSchema = Type.Array(
     amount: Type.Optional({ ...uintSchema, description: "In the smallest unit of the currency" }),
     currency: optionalText("ISO 4217"),
     text: optionalText("The entry's text, or the beginning of the field's value"),
+    correctedAt: optionalText("ISO 8601. When a correction replaced the entry, whose name only staff see since"),
   }),
 );
 
