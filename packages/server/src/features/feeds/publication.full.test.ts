@@ -1,17 +1,65 @@
 // Proofs only, in each template.
 import assert from "node:assert/strict";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createCounterClient } from "@attestry/core/client";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
+import { eventually } from "../../../../ledger/test-kit/chain.ts";
 import { browardExport, browardMapping, countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
+import { startMailServer } from "../../../test-kit/mail.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { countyAt } from "../../../test-kit/registers/county.ts";
 
 const register = "instruments";
 
 test("with proofs only, a file checks until it is shielded, and only a clerk makes copies", async (t) => {
-  const { server, registrarToken, staff, anybody, setUp, deliver, findSteps } = await startFeedOffice(t);
-  await setUp(register, browardMapping, "proofs");
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data, { alerts: true });
+  let aheadMs = 0;
+  const office = await startFeedOffice(t, { data, clock: () => Date.now() + aheadMs });
+  const { server, registrarToken, staff, anybody, setUp, deliver, findSteps } = office;
+  await setUp(register, browardMapping, "records");
   await deliver(register, browardExport([{ number: "101" }, { number: "102", kind: "unlisted" }]));
+
+  await t.test(
+    "each subscriber is told once that the alerts have ended, though mail was down",
+    { timeout: 60_000 },
+    async () => {
+      async function ask(address: string, target: object): Promise<string> {
+        const body = JSON.stringify({ address, ...target });
+        const headers = { "content-type": "application/json" };
+        await server.fetch(`/v1/registers/${register}/mail-alerts`, { method: "POST", headers, body });
+        return /#confirm=(\S+)/.exec(smtp.received.at(-1)?.body ?? "")?.[1] ?? assert.fail();
+      }
+      await anybody.confirmMail(await ask("ann@example.org", { name: "Mona Esparza" }));
+      await anybody.confirmMail(await ask("ann@example.org", { record: "101" }));
+      await anybody.confirmMail(await ask("bo@example.org", { record: "101", language: "es" }));
+      const lateLink = await ask("cy@example.org", { name: "Mona Esparza" });
+      const earlierCount = smtp.received.length;
+      smtp.isDown = true;
+      const refusal = smtp.refusal();
+      await setUp(register, browardMapping, "proofs");
+      await assert.rejects(anybody.confirmMail(lateLink), { code: "POLICY_FORBIDDEN" });
+      await refusal;
+      smtp.isDown = false;
+      using db = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+      const listSubscriptions = async () => {
+        aheadMs += 10_000;
+        return db.prepare("SELECT id FROM follows").all();
+      };
+      await eventually(listSubscriptions, ({ length }) => length === 0, 30_000);
+      const mails = smtp.received.slice(earlierCount).toSorted((a, b) => String(a.to).localeCompare(String(b.to)));
+      assert.deepEqual(
+        mails.map(({ to }) => String(to)),
+        ["ann@example.org", "bo@example.org"],
+      );
+      assert.match(mails[0]?.body ?? "", /no longer be told/);
+      assert.match(mails[1]?.body ?? "", /Ya no recibirá/);
+      for (const { body } of mails) assert.doesNotMatch(body, /101|esparza/i);
+    },
+  );
+
   for (const number of ["101", "102"]) {
     const [found] = await findSteps(tiffOf(number));
     assert.equal(found?.record, number);

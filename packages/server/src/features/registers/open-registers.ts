@@ -12,6 +12,7 @@ import type { Notary } from "../../notary/notary.ts";
 import { leaderDuty } from "../../notary/peers/peers.ts";
 import { openStorage } from "../../platform/db/storage.ts";
 import { createWebhookAlerts } from "./alerts/alert-webhooks.ts";
+import { createEndedAlertsTask } from "./alerts/ended-alerts.ts";
 import { createFollowedNames } from "./alerts/followed-names.ts";
 import { createMailAlerts } from "./alerts/mail-alerts.ts";
 import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./applications/advance-application.ts";
@@ -87,6 +88,9 @@ const reevaluateIntervalMs = 15 * 60_000;
 /** The time between checks whether a new day has begun. */
 const deathsIntervalMs = 2000;
 const expiryIntervalMs = 10_000;
+
+/** The time between checks whether new rules have ended subscribers' alerts. */
+const endedAlertsIntervalMs = 2000;
 
 /** The time between checks for rule files or a new key from another notary that shares the database. */
 const rulesIntervalMs = 500;
@@ -257,6 +261,12 @@ export async function openRegisters({
     peers?.hasDuty(leaderDuty) === false || deathMatcher.run(notary.status.head.size);
   resources.defer(runEvery("matching deaths with births", deathsIntervalMs, matchIfLeader, { logger }).stop);
   resources.defer(deathMatcher.close);
+  const maySend = async (): Promise<boolean> =>
+    peers?.hasDuty(leaderDuty) !== false && (await notary.restrictedMode.check()) === undefined;
+  const tellSubscribers = createEndedAlertsTask({ context, store, mail, maySend, logger });
+  resources.defer(
+    runEvery("telling subscribers of ended alerts", endedAlertsIntervalMs, tellSubscribers, { logger }).stop,
+  );
   // Another notary that has stopped may have been sending steps to a ledger, or alerts to subscribers. Its work is
   // resumed here.
   peers?.onPeerEnded("registers", reevaluateAll);

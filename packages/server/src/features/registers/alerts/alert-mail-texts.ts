@@ -24,6 +24,8 @@ export interface AlertMailTexts {
     readonly ignoreHint: string;
   };
   readonly alerts: Readonly<Record<AlertKind, { readonly subject: string; readonly text: string }>>;
+  /** The register's rules no longer show what the subscriber follows. */
+  readonly ended: { readonly subject: string; readonly text: (register: string) => string; readonly advice: string };
   readonly applicationHeading: (application: number, record: string | undefined) => string;
   readonly unsubscribePrompt: string;
 }
@@ -65,6 +67,13 @@ const en: AlertMailTexts = {
       text: "The office has changed this record in its own system. Read what has changed. If you did not expect it, tell the office at once.",
     },
     refused: { subject: "An application has ended", text: "It was refused or withdrawn. Nothing was changed." },
+  },
+  ended: {
+    subject: "Your alerts have ended",
+    text: (register) =>
+      `The office has changed what the public sees of “${register}”. You will no longer be told when something is recorded under a name that you watch there, or changed in a record that you follow.`,
+    advice:
+      "This mail does not mean that anything was recorded or changed. Ask the office how else you can watch for fraud. If it offers alerts again, you must ask for them anew.",
   },
   applicationHeading: (application, record) =>
     `Application ${application}${record === undefined ? "" : ` on record ${record}`}:`,
@@ -108,6 +117,13 @@ const es: AlertMailTexts = {
       text: "La oficina cambió esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la oficina de inmediato.",
     },
     refused: { subject: "Una solicitud terminó", text: "Fue rechazada o retirada. No se cambió nada." },
+  },
+  ended: {
+    subject: "Sus avisos terminaron",
+    text: (register) =>
+      `La oficina cambió lo que el público ve de “${register}”. Ya no recibirá avisos cuando se inscriba algo a un nombre que usted vigila allí, ni cuando cambie una inscripción que usted sigue.`,
+    advice:
+      "Este correo no significa que se haya inscrito o cambiado algo. Pregunte en la oficina de qué otra forma puede protegerse del fraude. Si vuelve a ofrecer avisos, deberá pedirlos de nuevo.",
   },
   applicationHeading: (application, record) =>
     `Solicitud ${application}${record === undefined ? "" : ` sobre la inscripción ${record}`}:`,

@@ -26,6 +26,7 @@ import { partyTargetOf } from "../store/tables/stored-types.ts";
 import { checkSeesAllNews } from "../views/list-queries.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import { alertMailTexts } from "./alert-mail-texts.ts";
+import { hasEndedAlerts } from "./ended-alerts.ts";
 import { createMailDelivery, type MailDelivery, pageUrlOf } from "./mail-delivery.ts";
 import { decryptMailbox, encryptMailbox, isMailbox, type Mailbox, subscriptionIdOf } from "./mailbox.ts";
 import { nameTargetOf } from "./name-alerts.ts";
@@ -49,7 +50,8 @@ export interface MailAlerts {
   /**
    * Subscribes the address, unless it is subscribed already.
    * @param clientIp the client's IP address
-   * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_TOO_LARGE, PUSHBACK
+   * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_FORBIDDEN if the rules have ended such alerts
+   *   since, POLICY_TOO_LARGE, PUSHBACK
    */
   confirm(link: string, clientIp?: string): Promise<void>;
   /**
@@ -211,7 +213,10 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
         for (const [index, register] of registers.entries()) {
           const [targets = []] = targetsByRegister[index] ?? [];
           const [firstTarget] = targets;
-          if (firstTarget === undefined || (await isSubscribed(tx, register, firstTarget, mailbox))) continue;
+          if (firstTarget === undefined) continue;
+          if (hasEndedAlerts(tx.ruleBook.current(register).rules, mailbox))
+            throw new AttestryError("POLICY_FORBIDDEN", `The register "${register}" no longer sends these alerts.`);
+          if (await isSubscribed(tx, register, firstTarget, mailbox)) continue;
           if (!isEntitled) await checkSubscriptionLimits(tx, register, firstTarget, clientIp);
           newSubscriptions.push([register, targets]);
         }
