@@ -18,7 +18,9 @@ export interface Appearance {
 
 type Judged = Pick<VerifyResult, "outcome" | "standing">;
 
-type HeadlineInput = Judged & Pick<VerifyResult, "report" | "reason"> & Partial<Pick<VerifyResult, "contact">>;
+type HeadlineInput = Judged &
+  Pick<VerifyResult, "report" | "reason"> &
+  Partial<Pick<VerifyResult, "contact" | "behindSteps">>;
 
 export function verdictHeadlineOf(words: typeof verdicts, result: HeadlineInput): Headline {
   return withStanding(words, result, outcomeHeadlineOf(words, result));
@@ -37,11 +39,18 @@ export function withStanding(words: typeof verdicts, result: HeadlineInput, head
   const { outcome, standing, contact } = result;
   // A page that asks nobody, such as a court package's, says so itself, and shows the time of a status proof.
   const isOffline = contact === "not_asked" && standing.state === "unknown" && standing.cause === "stale";
-  const ofStanding = isOffline ? undefined : standingHeadlineOf(words, standing);
+  const usual = isOffline ? undefined : standingHeadlineOf(words, standing);
+  const ofStanding = isRemoved(result) ? words.standing.removed : usual;
   if (ofStanding === undefined) return headline;
   return outcome === "verified"
     ? { ...ofStanding, sentence: `${ofStanding.sentence} ${headline.sentence}` }
     : ofStanding;
+}
+
+/** The standing of a removed record's file is `revoked`, although nobody has revoked the file. */
+function isRemoved({ standing, behindSteps = [] }: HeadlineInput): boolean {
+  const hasRemoval = behindSteps.some(({ ended }) => ended?.name === "feed-removal");
+  return hasRemoval && standing.state === "ended" && standing.reason === "revoked";
 }
 
 /** Undefined if the paper is in force, or if its verdict says all. */

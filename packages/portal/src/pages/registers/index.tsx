@@ -2,7 +2,7 @@
 
 import type { RegisterSummary } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
-import { type Profile, profileLabelOf, searchableFieldsOf } from "@attestry/core/internal/register";
+import { confirmsFiles, type Profile, profileLabelOf, searchableFieldsOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { currentLanguage } from "../../language.ts";
@@ -38,6 +38,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const hasQuery = text !== "" || Object.keys(filter).length > 0;
   const isStaff = session !== undefined && hasPermissionIn(session, register, "register:read");
   const { value: profiles } = useRemote(() => loadProfiles([register]), register);
+  const { value: rules } = useRemote(() => fetchRules(register), register);
   if (registerList?.length === 0)
     return (
       <div class="registers">
@@ -46,12 +47,12 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
       </div>
     );
   const namedRegister = registerList?.find(({ name }) => name === (query.get("in") ?? readRoute(route).register));
+  const usualIntro = searchWordsOf(words, namedRegister && profiles?.find((one) => one.register === register)).intro;
+  const intro = rules && confirmsFiles(rules) ? words.proofsIntro : usualIntro;
   return (
     <div class="registers">
       <h1>{namedRegister ? registerTitleOf(namedRegister) : words.title}</h1>
-      <p class="intro">
-        {searchWordsOf(words, namedRegister && profiles?.find((one) => one.register === register)).intro}
-      </p>
+      <p class="intro">{intro}</p>
       <RecoveryNotice register={namedRegister?.name} />
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <ProblemAlert error={problem} />)}
       {!registerList && !problem && <p role="status">{words.loading}</p>}

@@ -142,7 +142,11 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
           </p>
         ))}
       <p>
-        {[formatFieldValue(terms, kind), formatFieldValue(terms, day), formatTerm(terms.states, state)]
+        {[
+          formatFieldValue(terms, kind),
+          formatFieldValue(terms, day),
+          !record.isUnderReview && formatTerm(terms.states, state),
+        ]
           .filter(Boolean)
           .join(" · ")}
         {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}

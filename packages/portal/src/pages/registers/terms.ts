@@ -118,3 +118,11 @@ export function formatFieldValue({ choices }: Terms, value: string | undefined):
   // "2026-02" may be a record's number.
   return (value.length >= 10 && formatIsoDate(value, currentLanguage())) || value;
 }
+
+/** The state that a page names. Nobody knows whether a record under review holds, so its own state is not named. */
+export function formatRecordState(
+  terms: Pick<Terms, "states" | "underReview">,
+  { state, isUnderReview }: { readonly state: string; readonly isUnderReview?: boolean | undefined },
+): string {
+  return isUnderReview ? terms.underReview : formatTerm(terms.states, state);
+}

@@ -82,7 +82,7 @@ export const words = {
       "The counter closes, unless your system’s numbers prove to be unlike its own. Clerks can still shield names and make copies.",
     adds: "Each new row becomes a record. Records that were made here are never changed.",
     corrections:
-      "A row that the export marks as a correction changes its record at once. Whoever can write the export can do that, and the record’s history shows it.",
+      "A row that the export marks as a correction usually changes its record at once. It raises an alarm if, for example, it could hide or disclose the record, or changes a parent. Whoever can write the export can set that mark, and the record’s history shows the change.",
     noCorrections: "No column marks a correction, so every changed row raises an alarm.",
     alarms: "Any other change, and any changed image or file, waits until an officer accepts or rejects it.",
     scopes: {
@@ -172,6 +172,8 @@ export const words = {
     earlier: { accepted: "Accepted earlier", rejected: "Rejected earlier" },
     noneDecided: "There are none.",
     decidedBy: (name: string): string => `Decided by ${name}`,
+    oldRemovalRules:
+      "It cannot be accepted yet: the approved rules do not remove a record in this state. Leave the alarm open. An administrator saves the settings again under “Change the settings”, and the officers approve them.",
     obstacles: {
       signed:
         "It cannot be accepted: somebody has signed a change of this record here. Change it with the register’s own forms.",

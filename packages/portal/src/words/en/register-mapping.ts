@@ -45,7 +45,8 @@ export const mappingWords = {
   hints: {
     number: "If numbers start again each year, put the year before the number.",
     id: "The same value must stand in each table’s rows of one record.",
-    correction: "A changed row with this mark is taken without an alarm.",
+    correction:
+      "A changed row with this mark is usually taken without an alarm. It still raises one if, for example, it could hide or disclose the record, or changes a parent.",
     file: "The file’s name below the export’s folder. If each page is a file, write * for the page’s number.",
   },
   choose: "Choose",

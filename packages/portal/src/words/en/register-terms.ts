@@ -191,6 +191,7 @@ export const terms = {
     officesTurn: "It is the office’s turn.",
     ledger: "Everybody has approved, and nobody has to act. It is being sent to the register’s ledger.",
   },
+  underReview: "Under review",
   mail: {
     heading: "Alerts by email",
     ownRecordsIntro:
@@ -217,6 +218,7 @@ export const terms = {
       doneText: "Every alert has a link that stops them.",
       errors: {
         NOT_FOUND: "This link is incomplete or has expired. Ask for alerts again.",
+        POLICY_FORBIDDEN: "This register no longer sends these alerts. Ask the office.",
         POLICY_TOO_LARGE: "There are too many subscriptions. Try again in an hour.",
       },
     },

@@ -8,6 +8,7 @@ import { terms } from "./register-terms.ts";
 export const words = {
   title: "Registers",
   intro: "See who holds what today, which applications are pending, and the full history. You need no account.",
+  proofsIntro: "This register is not published. You can check a file that you have. For anything else, ask the office.",
   terms: terms as typeof terms,
   history: history as typeof history,
   names: names as typeof names,

@@ -89,6 +89,10 @@ export const verdicts = {
       sentence:
         "The office has recorded this document, but another signer has withdrawn it. That does not undo the recording. If they wrote it, ask them whether it still counts.",
     },
+    removed: {
+      title: "Removed",
+      sentence: "The office has removed its record. Do not rely on it.",
+    },
     review: {
       title: "Under review",
       sentence: "The office is reviewing its record. Ask the office whether it holds today.",

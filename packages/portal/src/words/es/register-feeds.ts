@@ -82,7 +82,7 @@ export const words: typeof en = {
       "La ventanilla se cierra, salvo que los números de su sistema resulten distintos de los suyos. El personal aún puede proteger nombres y hacer copias.",
     adds: "Cada fila nueva se convierte en una inscripción. Las que se hicieron aquí nunca se cambian.",
     corrections:
-      "Una fila que la exportación marca como corrección cambia su inscripción de inmediato. Puede hacerlo quien pueda escribir la exportación, y el historial lo muestra.",
+      "Una fila que la exportación marca como corrección suele cambiar su inscripción de inmediato. Genera una alarma si, por ejemplo, podría ocultar o revelar la inscripción, o si cambia a un progenitor. Puede poner esa marca quien pueda escribir la exportación, y el historial muestra el cambio.",
     noCorrections: "Ninguna columna marca las correcciones, así que cada fila cambiada genera una alarma.",
     alarms:
       "Cualquier otro cambio, y cualquier imagen o archivo cambiado, espera a que un funcionario lo acepte o lo rechace.",
@@ -176,6 +176,8 @@ export const words: typeof en = {
     earlier: { accepted: "Aceptadas antes", rejected: "Rechazadas antes" },
     noneDecided: "No hay ninguna.",
     decidedBy: (name) => `Decidió ${name}`,
+    oldRemovalRules:
+      "Aún no se puede aceptar: las reglas aprobadas no retiran una inscripción en este estado. Deje la alarma abierta. Un administrador vuelve a guardar la configuración en “Cambiar la configuración”, y los funcionarios la aprueban.",
     obstacles: {
       signed:
         "No se puede aceptar: alguien firmó aquí un cambio de esta inscripción. Cámbiela con los formularios del registro.",

@@ -25,7 +25,8 @@ export const mappingWords: typeof en = {
   hints: {
     number: "Si la numeración vuelve a empezar cada año, ponga el año delante del número.",
     id: "Las filas de una inscripción deben tener el mismo valor en todas las tablas.",
-    correction: "Una fila cambiada que tenga esta marca se acepta sin alarma.",
+    correction:
+      "Una fila cambiada que tenga esta marca suele aceptarse sin alarma. Aun así genera una si, por ejemplo, podría ocultar o revelar la inscripción, o si cambia a un progenitor.",
     file: "El nombre del archivo dentro de la carpeta de la exportación. Si cada página es un archivo, escriba * en lugar del número de página.",
   },
   choose: "Elija",

@@ -188,6 +188,7 @@ export const terms: typeof en = {
     ledger:
       "Todos lo aprobaron y nadie tiene que hacer nada. El sistema lo está enviando a la cadena de bloques del registro.",
   },
+  underReview: "En revisión",
   mail: {
     heading: "Avisos por correo electrónico",
     ownRecordsIntro:
@@ -215,6 +216,7 @@ export const terms: typeof en = {
       doneText: "Cada aviso trae un enlace para cancelarlos.",
       errors: {
         NOT_FOUND: "Este enlace está incompleto o venció. Pida los avisos de nuevo.",
+        POLICY_FORBIDDEN: "Este registro ya no envía estos avisos. Pregunte en la oficina.",
         POLICY_TOO_LARGE: "Hay demasiadas suscripciones. Inténtelo de nuevo en una hora.",
       },
     },

@@ -8,6 +8,8 @@ import { terms } from "./register-terms.ts";
 export const words: typeof en = {
   title: "Registros",
   intro: "Vea qué consta hoy, qué se ha solicitado y cómo se llegó a ello. No necesita ninguna cuenta.",
+  proofsIntro:
+    "Este registro no se publica. Puede verificar un archivo que tenga. Para todo lo demás, pregunte en la oficina.",
   terms,
   history,
   names,

@@ -84,6 +84,7 @@ export const verdicts: typeof en = {
       sentence:
         "La oficina inscribió este documento, pero otro firmante lo retiró. Eso no deshace la inscripción. Si ese firmante lo redactó, pregúntele si todavía vale.",
     },
+    removed: { title: "Retirado", sentence: "La oficina retiró su inscripción. No confíe en él." },
     review: {
       title: "En revisión",
       sentence: "La oficina está revisando su inscripción. Pregúntele si sigue vigente.",

@@ -9,6 +9,7 @@ import {
   counterDataFields,
   feeCorrectionStepName,
   findVoidingOrder,
+  hasPublicCopies,
   isTypedField,
   listProfileFields,
   paperHashesOf,
@@ -69,6 +70,9 @@ export function Instrument({ words, record: initialRecord, session, children }: 
     : accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
   const voidedBy = findVoidingOrder(record.links ?? [], fieldValues["counter-wrong"]);
   const isImageOpen = fieldValues["copy"] === "whole" || fieldValues["copy"] === "redacted";
+  // Staff get the stored value of `copy`, which their forms need.
+  const mayPublicGetImage =
+    access === "public" && hasPublicCopies(context.rules) && !record.isUnderReview && record.state !== removedState;
   const availablePapers: Record<Paper, unknown> = {
     "certified-copy":
       access === "public"
@@ -140,7 +144,7 @@ export function Instrument({ words, record: initialRecord, session, children }: 
       >
         <Particulars
           context={context}
-          fieldValues={access === "public" ? fieldValues : { ...fieldValues, copy: "withheld" }}
+          fieldValues={mayPublicGetImage ? fieldValues : { ...fieldValues, copy: "withheld" }}
         />
         {isRecorded && <IndexLines words={words} context={context} record={record} />}
         <RelatedInstruments key={record.version} words={words} context={context} record={record} />

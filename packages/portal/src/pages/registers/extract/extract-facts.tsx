@@ -13,7 +13,14 @@ import { formatFieldValue, formatTerm, localizeText } from "../terms.ts";
 
 type Words = typeof en;
 
-export function ExtractFacts({ words, facts }: { readonly words: Words; readonly facts: PaperFacts }): VNode {
+interface ExtractFactsProps {
+  readonly words: Words;
+  readonly facts: PaperFacts;
+  /** Whether the record is under review now. The state that the paper has is then left out. */
+  readonly isUnderReview: boolean;
+}
+
+export function ExtractFacts({ words, facts, isUnderReview }: ExtractFactsProps): VNode {
   const { language } = useShell();
   const { terms, facts: labels } = words;
   const { holders, entries, parcels, fields } = facts;
@@ -51,9 +58,11 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
       <p>
         {labels.signedOn} <Time at={facts.issuedAt} isDateOnly />. <strong>{labels.compare}</strong>
       </p>
-      <dl>
-        <FactLine label={labels.state} texts={[formatTerm(terms.states, facts.state)]} />
-      </dl>
+      {!isUnderReview && (
+        <dl>
+          <FactLine label={labels.state} texts={[formatTerm(terms.states, facts.state)]} />
+        </dl>
+      )}
       {!isTitle && particulars}
       <FactsSection
         words={labels}

@@ -165,7 +165,13 @@ export function Page({ words: extractWords, route }: PageProps<Words>): VNode {
       {pageData && freezesLinks(pageData.rules) && standing?.state === "ended" && standing.reason === "replaced" && (
         <p class="stopped">{words.changedOrder}</p>
       )}
-      {paperResult?.paper && doubt === undefined && <ExtractFacts words={words} facts={paperResult.paper} />}
+      {paperResult?.paper && doubt === undefined && (
+        <ExtractFacts
+          words={words}
+          facts={paperResult.paper}
+          isUnderReview={standing?.state === "unknown" && standing.cause === "review"}
+        />
+      )}
       {pageData?.record && doubt === undefined && <ParcelInstruments register={register} number={number} />}
       {pageData && (
         <>

@@ -137,7 +137,11 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
         </p>
       )}
       {isRestored && <p>{words.restored}</p>}
-      {obstacle && mayDecide && !isRestored && <p>{words.obstacles[obstacle.code]}</p>}
+      {obstacle && mayDecide && !isRestored && (
+        <p>
+          {kind === "vanished" && obstacle.code === "rules" ? words.oldRemovalRules : words.obstacles[obstacle.code]}
+        </p>
+      )}
       {mayDecide && (state === "open" || obstacle === undefined) && (
         <>
           {adoption && <p>{words.adoption[adoption]}</p>}

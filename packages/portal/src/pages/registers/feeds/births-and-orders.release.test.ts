@@ -34,7 +34,10 @@ test("fed births and orders in the browser", async (t) => {
     { "t.csv": "no,name,mother\nB1,Zelda Quist,Yara Quist" },
     { "t.csv": "no,name,mother\nB1,Ana Diaz,Ines Diaz" },
   ]);
-  await deliver("court-orders", caption, [{ "t.csv": "no\nF1", "F1.tif": tiffOf("F1") }]);
+  await deliver("court-orders", caption, [
+    { "t.csv": "no\nF1\nF2", "F1.tif": tiffOf("F1"), "F2.tif": tiffOf("F2") },
+    { "t.csv": "no\nF1" },
+  ]);
   const session = await sessionOf(server, "Ben Ruiz", "registrar");
   const page = (await openPage(t, `${server.url}/staff/feeds/births`, session)) ?? assert.fail();
 
@@ -62,4 +65,32 @@ test("fed births and orders in the browser", async (t) => {
       await look(page, "stay-answer");
     },
   );
+
+  await t.test("no page says that an order under review is in force", async () => {
+    const visitor = (await openPage(t, `${server.url}/registers?in=court-orders&q=F2`)) ?? assert.fail();
+    const found = visitor.locator(".found__one", { hasText: "Under review" });
+    assert.doesNotMatch(await found.innerText(), /in force/i);
+    await look(visitor, "fed-order-review-search");
+    await found.getByRole("link").click();
+    await visitor.getByText(/Version 1, since/).waitFor();
+    assert.doesNotMatch(await visitor.locator("main").innerText(), /in force/i);
+    await look(visitor, "fed-order-review");
+  });
+
+  await t.test("a removed order offers no paper, and its file says that it was removed", async () => {
+    await goTo(page, "/staff/feeds/court-orders");
+    const alarm = page.getByRole("article");
+    await alarm.getByRole("textbox").fill("Confirmed");
+    await alarm.getByRole("button", { name: "Accept", exact: true }).click();
+    await alarm.waitFor({ state: "detached" });
+    await goTo(page, "/registers/court-orders/records/F2");
+    await page.getByRole("link", { name: "Apply for a change" }).waitFor();
+    await look(page, "fed-order-removed");
+    assert.equal(await page.getByRole("button", { name: /^Issue/ }).count(), 0);
+    await goTo(page, "/");
+    const file = { name: "F2.tif", mimeType: "image/tiff", buffer: Buffer.from(tiffOf("F2")) };
+    await page.locator("input[type=file]").first().setInputFiles(file);
+    await page.getByText("The office has removed its record.").first().waitFor();
+    await look(page, "fed-order-removed-file");
+  });
 });

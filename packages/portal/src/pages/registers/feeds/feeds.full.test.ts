@@ -142,17 +142,23 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
   await t.test("the public finds the record with its first image, and sees the correction", async () => {
     const visitor = (await openPage(t, `${server.url}/registers?in=instruments&q=mona+esparza`)) ?? assert.fail();
     await shows(visitor.locator(".found__one", { hasText: "1002" }), "Under review");
+    assert.doesNotMatch(await visitor.locator(".found__one", { hasText: "1002" }).innerText(), /Recorded/);
     await look(visitor, "feed-review-search");
     await follow(visitor, "1003");
     await shows(visitor, "Received from the office’s system:");
     assert.deepEqual(await readPictures(visitor.locator(".scan-viewer img"), 1), [recordedPicture]);
     await goTo(visitor, "/registers/instruments/records/1001");
     await shows(visitor.locator(".history__step", { hasText: "Correction from the office’s system" }), "ESPARSA");
+    assert.equal(await visitor.getByText(/^Grantor: corrected on \w+ \d+, \d{4}/).count(), 2);
     await look(visitor, "feed-record");
     await goTo(visitor, "/registers/instruments/records/1002");
     await shows(visitor, "Under review");
     await shows(visitor, "There is no public image");
     await look(visitor, "feed-review");
+    await goTo(recorder, "/registers/instruments/records/1002?lang=en");
+    await shows(recorder, "Public copy");
+    await recorder.getByRole("button", { name: /certified copy/i }).waitFor();
+    for (const page of [visitor, recorder]) assert.doesNotMatch(await page.locator("main").innerText(), /Complete/);
     await goTo(visitor, "/");
     const buffer = Buffer.from(tiffOf("1003"));
     await visitor
@@ -185,11 +191,13 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await recorder.locator(".feeds__summary").waitFor({ state: "detached" });
     await goTo(recorder, "/registers/instruments/records/1004");
     await recorder.getByRole("button", { name: /certified copy/i }).waitFor();
+    assert.doesNotMatch(await recorder.locator("main").innerText(), /Complete/);
     await look(recorder, "feed-proofs-record");
     const visitor = (await openPage(t, `${server.url}/search?q=esparza`)) ?? assert.fail();
     await shows(visitor, "This register cannot be searched here");
     await goTo(visitor, "/registers?in=instruments&q=esparza");
     await shows(visitor, "This register cannot be searched here");
+    await shows(visitor.locator(".intro"), "This register is not published.");
     await look(visitor, "feed-proofs-search");
     await goTo(visitor, "/");
     const file = { name: "1004.tif", mimeType: "image/tiff", buffer: Buffer.from(tiffOf("1004")) };

@@ -20,7 +20,7 @@ import { EntryList, formatParcels, HolderList, type RecordStateProps } from "../
 import { recordTitleOf } from "../record-title.ts";
 import { fetchRules, registers } from "../register-client.ts";
 import { applicationHref, applyHref, recordHref } from "../register-hrefs.ts";
-import { formatTerm, localizeText, registerTitleOf, withRegisterTerms } from "../terms.ts";
+import { formatRecordState, formatTerm, localizeText, registerTitleOf, withRegisterTerms } from "../terms.ts";
 
 export interface OwnRecordsProps {
   readonly words: ApplicationWords;
@@ -73,7 +73,8 @@ interface OwnRecordProps {
   readonly summary: FoundRecord;
 }
 
-function OwnRecord({ words, rules, summary: { number, state, parcels, about = [] } }: OwnRecordProps): VNode {
+function OwnRecord({ words, rules, summary }: OwnRecordProps): VNode {
+  const { number, state, parcels, about = [], isUnderReview } = summary;
   const { terms } = words;
   const { register } = rules;
   const { language } = useShell();
@@ -85,11 +86,11 @@ function OwnRecord({ words, rules, summary: { number, state, parcels, about = []
   const title = recordTitleOf(terms.profile, record, language) ?? (about.join(" · ") || undefined);
   const summaryParts = [
     title !== undefined && words.record(number),
-    formatTerm(terms.states, state),
+    formatRecordState(terms, summary),
     parcels.length > 0 && terms.change.parcels(formatParcels(parcels, language)),
   ];
   const { profile } = terms;
-  const hint = localizeText(profile?.states[state]?.hint);
+  const hint = isUnderReview ? undefined : localizeText(profile?.states[state]?.hint);
   const certificateForms = (record === undefined ? [] : findForms(rules, record, profile)).filter(
     ({ name, isForParties }) =>
       isForParties &&

@@ -28,7 +28,7 @@ import { recordTitleOf } from "../record-title.ts";
 import { RecoveryNotice } from "../recovery-notice.tsx";
 import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { applyHref, getCopyHref, readRoute, searchHref } from "../register-hrefs.ts";
-import { formatFieldValue, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
+import { formatFieldValue, formatRecordState, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
 import { FeedOrigin, isFromFeed } from "./feed-origin.tsx";
 import { FollowRecord } from "./follow-record.tsx";
 import { IndexMap } from "./index-map.tsx";
@@ -51,7 +51,8 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && hasPermission(session, "register:read");
   const hasCounter = useHasCounter(register);
-  const isNumberOnly = record?.state === removedState && record.fields.length + record.holders.length === 0;
+  const isRemoved = record?.state === removedState;
+  const isNumberOnly = isRemoved && record.fields.length + record.holders.length === 0;
   const title = recordTitleOf(words.terms.profile, record, useShell().language);
   return (
     <div class="registers">
@@ -81,7 +82,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       {record && <FeedOrigin record={record} />}
       {record && hasCounter && !isNumberOnly && (
         <CounterPart register={register} record={record}>
-          {isStaff && <IssueExtract words={words} record={record} session={session} />}
+          {isStaff && !isRemoved && <IssueExtract words={words} record={record} session={session} />}
         </CounterPart>
       )}
       {record && hasCounter && isFromFeed(record) && <RecordHistory words={words} record={record} />}
@@ -118,7 +119,7 @@ function RecordAbout({ words, record, hasTitle }: RecordAboutProps): VNode {
   const lastStep = record.steps.at(-1);
   return (
     <>
-      <span class="usa-tag">{formatTerm(words.terms.states, record.state)}</span>{" "}
+      <span class="usa-tag">{formatRecordState(words.terms, record)}</span>{" "}
       {sealing && (
         <>
           <span class="usa-tag">{formatTerm(words.terms.entries, sealing)}</span>{" "}
@@ -155,6 +156,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
   const relatedNumbers = (record.links ?? []).flatMap(({ kind, record: linkedNumber }) =>
     kind === "from" || kind === "freeze" ? [] : [linkedNumber],
   );
+  const isRemoved = record.state === removedState;
   const hasSuccessors = version > 1 && successors.length > 0;
   const isErased = rules !== undefined && isExpunged(rules, state);
   // The log would name a sealed order if it got an extract.
@@ -194,6 +196,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
             <CertificateButtons terms={terms} record={record} />
             {isPublic && isOwn && !isStaff && <DocumentDownload terms={terms} record={record} hasWallet={false} />}
             {staffSession &&
+              !isRemoved &&
               rules &&
               keepsOrders(rules) &&
               hasPermissionIn(staffSession, register, "register:decide") && (
@@ -211,7 +214,9 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
                 <a href={getCopyHref(register)}>{words.record.getExtract}</a>
               </p>
             )}
-            {staffSession && !isSealedOrder && <IssueExtract words={words} record={record} session={staffSession} />}
+            {staffSession && !isSealedOrder && !isRemoved && (
+              <IssueExtract words={words} record={record} session={staffSession} />
+            )}
           </>
         }
       >

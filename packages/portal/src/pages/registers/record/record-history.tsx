@@ -1,6 +1,6 @@
 /** A record's history: each step, newest first, with its log entry and supporting documents. */
 
-import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
+import type { RegisterRecord, RegisterStep, StepChange } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
 import { feedStepKindOf, hasCounter, paperHashesOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
@@ -44,10 +44,16 @@ interface HistoryStepProps {
   readonly step: RegisterStep;
 }
 
+/** More than a step decides whether the public gets an image, so only the record's own line says that it does. */
+function promisesImage({ verb, role, text }: StepChange): boolean {
+  return verb === "set" && role === "copy" && (text === "whole" || text === "redacted");
+}
+
 function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
   const { register } = record;
   const { language } = useShell();
-  const changes = step.changes?.filter((change) => isNotableChange(change, step.version, record)) ?? [];
+  const changes =
+    step.changes?.filter((change) => isNotableChange(change, step.version, record) && !promisesImage(change)) ?? [];
   const { record: labels, terms } = words;
   const {
     version,
