@@ -1,5 +1,6 @@
 /** Says with one word whether a record holds, or why it does not (docs/format/standing.md). */
 import type { Force, PaperRecord } from "../statement/standing-marks.ts";
+import { feedStepKindOf } from "./feed-steps.ts";
 import { expiredState, legalForceOf } from "./record-validity.ts";
 import type { Rules } from "./register-rules.ts";
 import { endReasonOfStep } from "./step-end-reasons.ts";
@@ -35,8 +36,10 @@ export const hasCounterSteps = ({ steps }: Rules): boolean => "record" in steps 
 
 function leadsTo({ steps }: Rules, state: string, isGoal: (state: string) => boolean): boolean {
   const reached = new Set([state]);
+  // A removed record returns only to where its former state leads, so a removal is no way out of that state.
+  const ways = Object.entries(steps).flatMap(([name, step]) => (feedStepKindOf(name) === "removal" ? [] : step));
   // The loop also visits the states that it adds.
   for (const current of reached)
-    for (const { from, to } of Object.values(steps)) if (to !== undefined && from.includes(current)) reached.add(to);
+    for (const { from, to } of ways) if (to !== undefined && from.includes(current)) reached.add(to);
   return [...reached].some(isGoal);
 }

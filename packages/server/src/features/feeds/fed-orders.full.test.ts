@@ -31,7 +31,7 @@ const exportOf = (rows: Record<string, string>) => ({
 
 test("a followed court", async (t) => {
   const options = { registers: [register, "licenses"], clock: clockFrom("2026-03-02T12:00:00Z") };
-  const { server, registrarToken, staff, setUp, deliver } = await startFeedOffice(t, options);
+  const { server, registrarToken, registrar, staff, anybody, setUp, deliver } = await startFeedOffice(t, options);
   const standingOf = async (number: string) => (await judgeAsOfficer(server, tiffOf(number))).standing;
   const fields = { ...caption, "last-day": lastDay, "served-on": "2026-01-05" };
   await staff.importRecords(register, { records: [{ number: "imported", holders: [], fields }] });
@@ -70,6 +70,7 @@ test("a followed court", async (t) => {
   });
 
   const readCopy = async (number: string) => textOf(await staff.orderCopy(register, number)).replace(/\s+/g, " ");
+  const listOpenAlarms = () => registrar.listAlarms(register, { state: "open" });
   const { suspended: _, vacated: _vacated, closed: _closed, imported: _imported, ...keptRows } = rows;
 
   await t.test("the copy of an order whose cell has changed names no later document", async () => {
@@ -96,5 +97,30 @@ test("a followed court", async (t) => {
     for (const name of ["Ann Roe", "Bo Roe"]) await deliver("licenses", { "t.csv": `no,name\n1,${name}\n2,Cy Roe` });
     assert.match(textOf(await staff.certificate("licenses", "1")), /Under review/);
     assert.doesNotMatch(textOf(await staff.certificate("licenses", "2")), /Under review/);
+  });
+
+  await t.test("an order is removed from any state, and then gets no paper", async () => {
+    for (const { id } of await listOpenAlarms()) await registrar.decide(register, id, "accepted", "I asked");
+    for (const number of ["imported", "suspended", "vacated", "closed"]) {
+      assert.equal((await anybody.record(register, number)).state, "removed");
+      await assert.rejects(staff.orderCopy(register, number), /has removed/);
+      await assert.rejects(staff.extract(register, number), /has removed/);
+    }
+  });
+
+  await t.test("a removed order returns only to a state that it could have reached", async () => {
+    await deliver(register, exportOf({ ...rows, vacated: "A,,", imported: "E,," }));
+    const alarms = await listOpenAlarms();
+    assert.deepEqual(Object.fromEntries(alarms.map(({ number, obstacle }) => [number, obstacle?.code])), {
+      imported: undefined,
+      suspended: undefined,
+      closed: undefined,
+      vacated: "rules",
+    });
+    for (const { id, obstacle } of alarms)
+      await registrar.decide(register, id, obstacle ? "rejected" : "accepted", "I asked");
+    const reasons = { imported: "closed", suspended: "suspended", closed: "closed", vacated: "revoked" };
+    for (const [number, reason] of Object.entries(reasons))
+      assert.partialDeepStrictEqual(await standingOf(number), { state: "ended", reason });
   });
 });

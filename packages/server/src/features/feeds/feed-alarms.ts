@@ -37,6 +37,10 @@ const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
   lost: "The alarm's details are lost. Reject it, or wait for the next export.",
 };
 
+/** Only the rules that version 0.5.0 wrote refuse a removal. */
+const oldRemovalRulesMessage =
+  "The approved rules do not remove a record in this state. Leave the alarm open. An administrator saves the feed's settings again, and the officers approve them.";
+
 /** Compares an alarm's item with its record again. An item that must no longer be kept is deleted. */
 export async function reviewAlarm({ target, store }: AlarmContext, alarm: StoredAlarm): Promise<ReviewedAlarm> {
   await store.checkAlarm(alarm.id);
@@ -133,6 +137,8 @@ export async function decideAlarm(
     throw new AttestryError("POLICY_FORBIDDEN", "Only an officer who may see the whole record decides this alarm.");
   if (alarm.state === "accepted" || alarm.state === state)
     throw new AttestryError("CONFLICT_EXISTS", `${alarm.decided?.who} has already ${alarm.state} this alarm.`);
+  if (state === "accepted" && obstacle === "rules" && alarm.kind === "vanished")
+    throw new AttestryError("CONFLICT_EXISTS", oldRemovalRulesMessage, { data: { obstacle } });
   if (state === "accepted" && obstacle !== undefined)
     throw new AttestryError("CONFLICT_EXISTS", obstacleMessages[obstacle], { data: { obstacle } });
   if (isAdoption) checkAdoption(state, comparison);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { forceOf, publicationOf } from "@attestry/core/internal/register";
-import { checkContinuity, parseRules } from "@attestry/core/register";
+import { checkContinuity, parseRules, type Rules } from "@attestry/core/register";
 import { loadTemplates, templatesFolder } from "../../registers/store/state/templates.ts";
 import { parseFeedDefinition } from "../model/feed-definition.ts";
 import { approvesFeed, withFeedSteps } from "./feed-rules.ts";
@@ -35,6 +35,25 @@ for (const [name, text] of ruleFiles)
     assert.ok(!approvesFeed(after, definitionOf({}, "elsewhere")));
     assert.ok(!approvesFeed(after, definitionOf({ correction: "always" })));
   });
+
+for (const [name, text] of ruleFiles)
+  test(`the rules ${name} let a feed remove a record from each state that it can have`, () => {
+    const before = parseRules(text);
+    const state = { from: "{status}", codes: Object.fromEntries(before.states.map((one) => [one, one])) };
+    const listOpenStates = (rules: Rules): string[] =>
+      before.states.filter((one) => ["suspended", "pending"].includes(forceOf(rules, one)));
+    const mapped = withFeedSteps(text, definitionOf({ state }));
+    // The records of an earlier mapping keep their states.
+    for (const after of [mapped, withFeedSteps(mapped, definitionOf({}))].map((file) => parseRules(file))) {
+      assert.deepEqual(after.steps["feed-removal"]?.from.toSorted(), before.states.toSorted());
+      assert.deepEqual(listOpenStates(after), listOpenStates(before), "what has ended does not read as suspended");
+    }
+  });
+
+test("an order that was imported as stayed or ended can be removed, although the mapping has no state", () => {
+  const { steps } = parseRules(withFeedSteps(ruleFiles.get("court-orders") ?? "", definitionOf({})));
+  assert.deepEqual(steps["feed-removal"]?.from, ["in force", "stayed", "ended"]);
+});
 
 test("a court's feed may follow an order to its end, but never out of it", () => {
   const text = ruleFiles.get("court-orders") ?? "";

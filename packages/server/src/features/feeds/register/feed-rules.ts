@@ -11,6 +11,7 @@ import {
   feedStepNameOf,
   hasCounterSteps,
   isHidingStep,
+  isImportStepName,
   legalForceOf,
   removedState,
   stateOfWord,
@@ -78,6 +79,27 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
     throw unfitError(`"${unknownState}" is no state; there are ${rules.states.join(", ")}`);
 }
 
+/** The mapped states, and those that an import or an earlier mapping may have given a record. */
+function listFollowedStates({ states, steps }: Rules, mappedStates: readonly string[]): string[] {
+  const earlierStates = Object.entries(steps).flatMap(([name, { to }]) =>
+    isImportStepName(name) || feedStepKindOf(name) !== undefined ? (to ?? []) : [],
+  );
+  return states.filter((state) => state !== removedState && [...mappedStates, ...earlierStates].includes(state));
+}
+
+/**
+ * Whether a record in this state may take the feed's step. The rules cannot say what state a removed record had, so this
+ * keeps an ended order from coming into force by a removal and a return.
+ * @param takenSteps the names of the record's steps, oldest first
+ */
+export function allowsFeedStep({ steps }: Rules, name: string, state: string, takenSteps: readonly string[]): boolean {
+  const rule = steps[name];
+  if (!rule?.from.includes(state)) return false;
+  if (state !== removedState) return true;
+  const formerState = takenSteps.flatMap((taken) => steps[taken]?.to ?? []).findLast((to) => to !== removedState);
+  return formerState !== undefined && (rule.to === formerState || rule.from.includes(formerState));
+}
+
 /** A feed moves a record between two states only where a step of the register does. */
 function createSteps(rules: Rules, definition: FeedDefinition): Record<string, object> {
   const defaultState = rules.steps[importStepName]?.to ?? "";
@@ -100,8 +122,7 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
   }
   addStep("correction", undefined, { from: states, change });
   addStep("change", undefined, { from: states, change });
-  const fullStates = states.filter((state) => legalForceOf(rules, state) === "full");
-  addStep("removal", undefined, { from: fullStates, to: removedState, change: [] });
+  addStep("removal", undefined, { from: listFollowedStates(rules, states), to: removedState, change: [] });
   for (const word of words) {
     const to = stateOfWord(rules, word);
     const from = states.filter(
@@ -116,7 +137,7 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
         change: opening,
       });
     addStep("correction", word, { from, to, change });
-    addStep("change", word, { from: fullStates.includes(to) ? [...from, removedState] : from, to, change });
+    addStep("change", word, { from: [...from, removedState], to, change });
   }
   return { ...steps, ...createAdoptionStep(rules, states, change) };
 }

@@ -31,7 +31,7 @@ import {
   sealingKinds,
   withMappedParts,
 } from "./compare-record.ts";
-import { defaultStateOf } from "./feed-rules.ts";
+import { allowsFeedStep, defaultStateOf } from "./feed-rules.ts";
 import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
 import { lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
@@ -186,10 +186,10 @@ async function reviewOwn(
   if (lacksFiles ? isFirstFile && isSameRow : hasOtherFiles) differences.push({ part: "file" });
   if (isImageWithheld) differences.push({ part: "file", name: "withheld" });
   if (differences.length === 0) return same;
-  const rule = rules.steps[stepNameFor(rules, item, "change", state)];
+  const takenSteps = history.map(({ parsedStep }) => parsedStep.name);
+  const isAllowed = allowsFeedStep(rules, stepNameFor(rules, item, "change", state), state, takenSteps);
   const endsReference = !hasCounterSteps(rules) && (delta?.endedReferences.length ?? 0) > 0;
-  if (!rule?.from.includes(state) || endsReference || differences.some(({ part }) => part === "parcel"))
-    obstacle ??= "rules";
+  if (!isAllowed || endsReference || differences.some(({ part }) => part === "parcel")) obstacle ??= "rules";
   if (affectsKey(stored.record, delta)) obstacle ??= "rules";
   // Nothing has changed in the office's system, and the record cannot take the file.
   if (isFirstFile && isSameRow && obstacle !== undefined) return same;
