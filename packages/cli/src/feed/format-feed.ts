@@ -65,13 +65,18 @@ function formatDifference({ part, name, before, after }: FeedDifference): string
 }
 
 export function formatAlarm(alarm: FeedAlarm): string[] {
-  const { id, kind, state, number, count, differences, obstacle, adoption, isRestored } = alarm;
-  const subject = count === undefined ? (number ?? "a record") : `${count} records`;
+  const { id, kind, state, number, count, reviewCount, differences, obstacle, adoption, isRestored } = alarm;
+  const subject =
+    count === undefined
+      ? (number ?? "a record")
+      : `${count} records${reviewCount ? `, ${reviewCount} under review` : ""}`;
   const note = obstacle === undefined ? "" : `; it cannot be accepted: ${obstacle.code}`;
   return [
     `  Alarm ${id} (${state}${note}), ${subject}: ${kindTexts[kind]}`,
     ...differences.flatMap(formatDifference),
-    ...(isRestored ? ["    A later export has it again, so the record is no longer under review."] : []),
+    ...(isRestored
+      ? ["    A later export has what was missing, so nothing is under review. Reject the alarm to close it."]
+      : []),
     ...(adoption
       ? ["    A parent has changed. If that is an adoption, accept it with --adoption, which seals the original."]
       : []),
@@ -85,6 +90,7 @@ export function formatFeed({
   lastNight,
   overdueSince,
   openAlarms,
+  awaitedRecords,
   waiting,
   publication,
   counter,
@@ -104,6 +110,7 @@ export function formatFeed({
     ...(counter === "closed"
       ? ["  Its counter gives out no numbers, since they may be those of your own system."]
       : []),
+    ...(awaitedRecords ? [`  Under review until an export brings them again: ${awaitedRecords} records.`] : []),
     ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),
     ...(waiting
       ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]

@@ -33,6 +33,7 @@ export const words = {
     overdue: "An export is missing",
     unreadable: "The last export cannot be read",
     alarms: (count: number): string => `Open alarms: ${count}`,
+    awaited: (count: number): string => `Records under review: ${count}`,
   },
   heading: (title: string): string => `Nightly export: ${title}`,
   publication: publication as typeof publication,
@@ -45,6 +46,8 @@ export const words = {
       "The new settings were not approved in time, or the rules have changed since. An administrator must save them again.",
     overdue: (time: string): string =>
       `No export has arrived since ${time}. Check that the office’s system still writes it.`,
+    awaited: (count: number): string =>
+      `Records under review until an export brings them again: ${count}. If their alarm was accepted by mistake, reject it under “Accepted earlier”.`,
     differs: "The last export still has changes that were rejected. Put them right in the office’s own system.",
     waiting: {
       no_folder: ((name) => `The folder “${name}” does not exist yet.`) as Waiting,
@@ -141,10 +144,15 @@ export const words = {
     },
     many: (count: number): string =>
       `Records concerned: ${count}. That many may mean a faulty export. Accepting changes none of them: the next night then raises an alarm for each.`,
-    manyUnderReview: "Once you accept, they are all under review until then.",
-    restored: "A later export has it again, so the record is no longer under review. Reject the alarm to close it.",
+    manyUnderReview: (count: number): string =>
+      `Under review now: ${count}. Rejecting ends that, and the public gets their earlier images and values again.`,
+    manyNotUnderReview:
+      "They are not under review. Accepting puts them under review until an export brings them again.",
+    filesMissing: "Images or files are missing or empty",
+    restored: "A later export has what was missing, so nothing is under review.",
+    rejectToClose: "Reject the alarm to close it.",
     imageAwaitsClerk:
-      "After you reject, the image stays withheld until a clerk has checked it and releases it on the record’s page.",
+      "After you reject, the image stays withheld until a clerk releases it on the record’s page. First compare it with the office’s own system, which may have blacked out more.",
     hidden: "Your role does not show which record it is.",
     part: "What differs",
     before: "On record",

@@ -32,6 +32,7 @@ export const words: typeof en = {
     overdue: "Falta una exportación",
     unreadable: "La última exportación no se puede leer",
     alarms: (count) => `Alarmas abiertas: ${count}`,
+    awaited: (count) => `Inscripciones en revisión: ${count}`,
   },
   heading: (title) => `Exportación nocturna: ${title}`,
   publication,
@@ -44,6 +45,8 @@ export const words: typeof en = {
       "La nueva configuración no se aprobó a tiempo, o las reglas cambiaron. Un administrador debe guardarla de nuevo.",
     overdue: (time) =>
       `No llega ninguna exportación desde el ${time}. Compruebe que el sistema de la oficina aún la genera.`,
+    awaited: (count) =>
+      `Inscripciones en revisión hasta que una exportación las traiga de nuevo: ${count}. Si su alarma se aceptó por error, rechácela en “Aceptadas antes”.`,
     differs: "La última exportación aún tiene cambios que se rechazaron. Corríjalos en el sistema de la oficina.",
     waiting: {
       no_folder: (name) => `La carpeta “${name}” aún no existe.`,
@@ -144,11 +147,15 @@ export const words: typeof en = {
     },
     many: (count) =>
       `Inscripciones afectadas: ${count}. Tantas pueden indicar una exportación defectuosa. Aceptar no cambia ninguna: la noche siguiente genera una alarma por cada una.`,
-    manyUnderReview: "Si acepta, todas quedan en revisión hasta entonces.",
-    restored:
-      "Una exportación posterior lo trae de nuevo, así que la inscripción ya no está en revisión. Rechace la alarma para cerrarla.",
+    manyUnderReview: (count) =>
+      `En revisión ahora: ${count}. Si rechaza, la revisión termina y el público vuelve a recibir las imágenes y los valores anteriores.`,
+    manyNotUnderReview:
+      "No están en revisión. Si acepta, quedan en revisión hasta que una exportación las traiga de nuevo.",
+    filesMissing: "Faltan imágenes o archivos, o están vacíos",
+    restored: "Una exportación posterior trae lo que faltaba, así que nada está en revisión.",
+    rejectToClose: "Rechace la alarma para cerrarla.",
     imageAwaitsClerk:
-      "Si rechaza, la imagen queda reservada hasta que un funcionario la revise y la publique en la página del documento.",
+      "Si rechaza, la imagen queda reservada hasta que un funcionario la publique en la página del documento. Antes compárela con el sistema de la oficina, que puede haber tachado más.",
     hidden: "Su rol no permite ver de qué inscripción se trata.",
     part: "Qué difiere",
     before: "Lo inscrito",

@@ -3,8 +3,17 @@ import type { FeedNight, FeedState } from "@attestry/core/client";
 import { defaultOverdueHours, type FeedDefinition, toSettings } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import type { FeedStore, StoredFeed, StoredNight } from "./store/feed-store.ts";
+import { countReviewed } from "./store/group-members.ts";
 
-export type FeedCondition = "working" | "unapproved" | "unchosen" | "overdue" | "unreadable" | "alarm" | "differs";
+export type FeedCondition =
+  | "working"
+  | "unapproved"
+  | "unchosen"
+  | "overdue"
+  | "unreadable"
+  | "alarm"
+  | "differs"
+  | "awaited";
 
 export function toNight(night: StoredNight): FeedNight {
   const { id, name, state, exportedAt, startedAt, endedAt, counts, missingColumn } = night;
@@ -48,6 +57,9 @@ export async function describeFeed(
   const since = times.sort().at(-1) ?? proposedAt;
   const isOverdue =
     approved !== undefined && now - Date.parse(since) / 1000 > (approved.overdueHours ?? defaultOverdueHours) * 3600;
+  const alarms = await store.listAlarms(name);
+  const accepted = alarms.filter(({ state }) => state === "accepted");
+  const awaitedRecords = accepted.reduce((sum, alarm) => sum + countReviewed(alarm, { nights }), 0);
   return {
     name,
     ...(approved && { settings: toSettings(approved) }),
@@ -56,7 +68,8 @@ export async function describeFeed(
     }),
     ...(lastNight && { lastNight }),
     ...(isOverdue && { overdueSince: since }),
-    openAlarms: (await store.listAlarms(name)).filter(({ state }) => state === "open").length,
+    openAlarms: alarms.filter(({ state }) => state === "open").length,
+    ...(awaitedRecords > 0 && { awaitedRecords }),
   };
 }
 
@@ -66,16 +79,19 @@ interface ConditionFacts {
   readonly time?: string;
 }
 
-/** Empty for a feed that is stopped, and has no open alarm. */
+/** Empty for a feed that is stopped, and keeps no record under review. */
 export function listConditions({
   settings,
   proposed,
   lastNight,
   overdueSince,
   openAlarms,
+  awaitedRecords,
   publication,
 }: FeedState): ConditionFacts[] {
   const conditions: ConditionFacts[] = openAlarms > 0 ? [{ condition: "alarm", count: openAlarms }] : [];
+  // A notice tells of a feed's last problem, and this one follows from a person's own decision.
+  if (awaitedRecords !== undefined) conditions.unshift({ condition: "awaited", count: awaitedRecords });
   if (settings === undefined) return proposed === undefined ? conditions : [...conditions, { condition: "unapproved" }];
   if (overdueSince !== undefined) conditions.push({ condition: "overdue", time: overdueSince });
   if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });

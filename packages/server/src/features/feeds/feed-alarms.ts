@@ -4,8 +4,10 @@ import type { FeedAlarm, FeedObstacle } from "@attestry/core/client";
 import type { Principal } from "../../access/roles.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { type Comparison, type FeedTarget, isWithheld } from "./model/feed-target.ts";
-import { isRestored } from "./store/feed-past.ts";
+import { isRestored } from "./store/alarm-state.ts";
+import { type FeedPast, isAboutLoss } from "./store/feed-past.ts";
 import { type AlarmDetails, type FeedStore, recordKeyOf, type StoredAlarm } from "./store/feed-store.ts";
+import { countReviewed } from "./store/group-members.ts";
 
 export interface Decision {
   readonly state: "accepted" | "rejected";
@@ -64,12 +66,11 @@ export async function reviewAlarm({ target, store }: AlarmContext, alarm: Stored
   return { details, comparison, obstacle: obstacle ?? (refusal && "rules") };
 }
 
-/** @param goneIds from `listGoneAlarmIds` */
 export async function showAlarm(
   context: AlarmContext,
   principal: Principal,
   alarm: StoredAlarm,
-  goneIds: ReadonlySet<string> = new Set(),
+  past: FeedPast,
 ): Promise<FeedAlarm> {
   const { id, kind, state, night, raisedAt, count, decided } = alarm;
   const { details, comparison, obstacle } = await reviewAlarm(context, alarm);
@@ -81,11 +82,12 @@ export async function showAlarm(
     state,
     night,
     raisedAt,
-    ...(count !== undefined && { count }),
+    ...(count !== undefined && { count, reviewCount: countReviewed(alarm, past) }),
+    ...(isAboutLoss(alarm) && { isLoss: true }),
     ...(decided && { decided }),
     ...(lastSeenAt && { lastSeenAt }),
     ...(obstacle && { obstacle: { code: obstacle } }),
-    ...(isRestored(alarm, goneIds) && { isRestored: true }),
+    ...(isRestored(alarm, past) && { isRestored: true }),
   };
   if (number === undefined || insight === "none") return { ...shown, differences: [] };
   const hasValues = insight === "values" && comparison?.kind === "different";
@@ -122,7 +124,7 @@ function checkAdoption(state: Decision["state"], comparison: Comparison | undefi
  * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST; CONFLICT_EXISTS with the `obstacle`, or if it is decided already
  */
 export async function decideAlarm(
-  context: AlarmContext & { readonly isApproved: boolean; readonly now: () => number },
+  context: AlarmContext & { readonly past: FeedPast; readonly isApproved: boolean; readonly now: () => number },
   principal: Principal,
   alarm: StoredAlarm,
   { state, reason, isAdoption }: Decision,
@@ -135,8 +137,13 @@ export async function decideAlarm(
   // Somebody must be able to end the alarm of a record that is sealed from all staff.
   if (!target.mayDecide(principal) || (state === "accepted" && insight !== "values"))
     throw new AttestryError("POLICY_FORBIDDEN", "Only an officer who may see the whole record decides this alarm.");
-  if (alarm.state === "accepted" || alarm.state === state)
+  // Accepting a group has changed no record, so it can be taken back.
+  if (alarm.state === state || (alarm.state === "accepted" && alarm.count === undefined))
     throw new AttestryError("CONFLICT_EXISTS", `${alarm.decided?.who} has already ${alarm.state} this alarm.`);
+  if (state === "accepted" && isRestored(alarm, context.past))
+    throw new AttestryError("CONFLICT_EXISTS", "A later export has what was missing, so there is nothing to accept.", {
+      data: { obstacle: "outdated" },
+    });
   if (state === "accepted" && obstacle === "rules" && alarm.kind === "vanished")
     throw new AttestryError("CONFLICT_EXISTS", oldRemovalRulesMessage, { data: { obstacle } });
   if (state === "accepted" && obstacle !== undefined)
@@ -158,7 +165,8 @@ export async function decideAlarm(
   }
   const decided = { who: principal.name, reason, time: toIsoTime(context.now()) };
   // Whoever could only reject has not said that the record is right: the office may have blacked something out.
-  const hadNoChoice = obstacle !== undefined && obstacle !== "pending" && obstacle !== "outdated";
+  const isOvertaken = obstacle === "pending" || obstacle === "outdated";
+  const hadNoChoice = obstacle !== undefined && (alarm.kind === "file" || !isOvertaken);
   const recordKey = alarm.recordKey ?? (details?.number && recordKeyOf(await store.loadHasher(), feed, details.number));
   const result = {
     ...alarm,

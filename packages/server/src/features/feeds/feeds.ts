@@ -29,7 +29,7 @@ import { describeRegister } from "./register/describe-register.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
 import type { ExportSource } from "./sources/export-source.ts";
 import type { Waiting } from "./sources/find-exports.ts";
-import { listGoneAlarmIds, readFeedPast } from "./store/feed-past.ts";
+import { readFeedPast } from "./store/feed-past.ts";
 import { createFeedStore, type StoredFeed } from "./store/feed-store.ts";
 import { takeFolder } from "./take-folder.ts";
 import { createCaseTarget } from "./vault/case-target.ts";
@@ -246,23 +246,24 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     async listAlarms(principal, name, { state, before }) {
       const context = { feed: name, target: targetOf(await readFeed(name)), store };
       const past = await readFeedPast(store, name);
-      const goneIds = listGoneAlarmIds(past);
       const alarms = past.alarms.filter((alarm) => alarm.id === before || alarm.state === (state ?? alarm.state));
-      return Array.fromAsync(pageOf(alarms, before), (alarm) => showAlarm(context, principal, alarm, goneIds));
+      return Array.fromAsync(pageOf(alarms, before), (alarm) => showAlarm(context, principal, alarm, past));
     },
     decide: (principal, name, id, decision) =>
       decisionLock.run([name], async () => {
         const feed = await readFeed(name);
         const target = targetOf(feed);
+        const past = await readFeedPast(store, name);
         const context = {
           feed: name,
           target,
           store,
+          past,
           now,
           isApproved: (await findApproved(feed, target)) !== undefined,
         };
-        const alarm = findOrThrow(await store.listAlarms(name), (candidate) => candidate.id === id, "such alarm");
-        return showAlarm(context, principal, await decideAlarm(context, principal, alarm, decision));
+        const alarm = findOrThrow(past.alarms, (candidate) => candidate.id === id, "such alarm");
+        return showAlarm(context, principal, await decideAlarm(context, principal, alarm, decision), past);
       }),
     async takeNow(name) {
       // It waits for another notary's night as for one of its own. Two that wait must not come back together.

@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
+import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import { startFeedOffice } from "../../../test-kit/feeds.ts";
 import { mappingWith, type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
 import { edit } from "../../../test-kit/tampering.ts";
+import { listConditions } from "./describe-feed.ts";
 
 const rowsOf = (rowOf: (number: number) => Rows[string]): Rows =>
   Object.fromEntries(Array.from({ length: 22 }, (_, index) => [index + 1, rowOf(index + 1)]));
@@ -62,32 +64,58 @@ test("a rejected difference raises a new alarm if it goes away and comes back", 
   assert.deepEqual(await listPublicImages(), ["2", "3", "4", "5"]);
 });
 
-test("a folder of images that is half copied takes none off the portal", async (t) => {
-  const { send, listPublicImages } = await startRecorder(t);
-  const whole: Rows = Object.fromEntries(Array.from({ length: 44 }, (_, index) => [index + 1, {}]));
-  await send(whole);
-  assert.equal((await send({ ...whole, ...rowsOf(() => ({ image: "" })) })).alarming, 22);
-  assert.equal((await listPublicImages()).length, 44);
+test("a group of missing rows or images", async (t) => {
+  const { admin, registrar, send, decideAll, listPublicImages } = await startRecorder(t);
+  const rows = (from: number, to: number, row: Rows[string] = {}): Rows =>
+    Object.fromEntries(Array.from({ length: to - from + 1 }, (_, index) => [from + index, row]));
+  const listOpen = async () =>
+    (await registrar.listAlarms(register, { state: "open" })).map(({ number, count }) => number ?? `${count} records`);
+  await send(rows(1, 12));
+
+  await t.test("hides no blacked-out image among them", async () => {
+    await send({ ...rows(1, 6, { image: "" }), 7: { image: "black" }, ...rows(8, 12) });
+    assert.deepEqual(await listOpen(), ["6 records", "7"]);
+    assert.equal((await listPublicImages()).length, 11);
+  });
+
+  await t.test("puts its records under review once it is accepted, which can be taken back", async () => {
+    const [group = assert.fail()] = await registrar.listAlarms(register, { state: "open" });
+    await registrar.decide(register, group.id, "accepted", "A slip");
+    assert.equal((await listPublicImages()).length, 5);
+    assert.partialDeepStrictEqual(listConditions(await admin.get(register)), [{ condition: "awaited", count: 6 }]);
+    await registrar.decide(register, group.id, "rejected", "It was a slip");
+    await decideAll("rejected");
+    assert.equal((await listPublicImages()).length, 12);
+  });
+
+  await t.test("swallows no later removal after its rejection", async () => {
+    await send(rows(7, 12));
+    await decideAll("rejected");
+    assert.deepEqual(await send(rows(8, 12)), { unchanged: 5, rejected: 6, alarming: 1 });
+    assert.deepEqual(await listOpen(), ["7"]);
+    await decideAll("rejected");
+  });
+
+  await t.test("is restored by the same export that came before it", async () => {
+    await send(rows(1, 13));
+    await send(rows(7, 13));
+    await send(rows(1, 13));
+    assert.partialDeepStrictEqual(await registrar.listAlarms(register, { state: "open" }), [{ isRestored: true }]);
+    await decideAll("rejected");
+  });
+
+  await t.test("does not return once each removal is accepted", async () => {
+    await send(rows(7, 14));
+    await decideAll("accepted");
+    await send(rows(7, 15));
+    assert.equal((await listOpen()).length, 6);
+    assert.equal((await admin.get(register)).awaitedRecords, undefined);
+    await decideAll("accepted");
+    assert.deepEqual(await send(rows(7, 16)), { unchanged: 9, added: 1 });
+  });
 });
 
-test("once a person accepts that many rows or images are gone, their records are under review", async (t) => {
-  const { send, decideAll, listPublicImages } = await startRecorder(t);
-  const whole = { ...rowsOf(() => ({})), 23: {} };
-  await send(whole);
-  await send({ 23: {} });
-  await decideAll("accepted");
-  assert.deepEqual(await listPublicImages(), ["23"]);
-  await send({ 1: {}, 23: {} });
-  assert.deepEqual(await listPublicImages(), ["1", "23"]);
-  await decideAll("rejected");
-  assert.equal((await listPublicImages()).length, 23);
-
-  await send({ ...whole, ...Object.fromEntries([1, 2, 3, 4, 5, 6].map((number) => [number, { image: "" }])) });
-  await decideAll("accepted");
-  assert.equal((await listPublicImages()).length, 17);
-});
-
-test("accepting that many values have changed takes no image away", async (t) => {
+test("accepting that many values have changed takes no image away", { skip: skipUnlessRelease() }, async (t) => {
   const { send, decideAll, listPublicImages } = await startRecorder(t);
   await send(rowsOf(() => ({})));
   await send(rowsOf(() => ({ name: "Alder, Mona" })));
@@ -121,7 +149,7 @@ test("many orders whose ending waits have no known standing", async (t) => {
   assert.equal((await anybody.standing("court-orders", "1")).isUnderReview, true);
 });
 
-test("a rejected group raises a new alarm if it goes away and comes back", async (t) => {
+test("a rejected group raises a new alarm if it goes away and comes back", { skip: skipUnlessRelease() }, async (t) => {
   const { send, decideAll, listPublicImages } = await startRecorder(t);
   const blackedOut = rowsOf((number) => ({ image: `black ${number}` }));
   await send(rowsOf(() => ({})));

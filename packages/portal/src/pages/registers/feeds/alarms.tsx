@@ -12,7 +12,7 @@ import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
 import { createFeedsClient } from "./feed-client.ts";
-import type { FeedContext } from "./feed-frame.tsx";
+import type { FeedContext, FeedWords } from "./feed-frame.tsx";
 import { usePages } from "./use-pages.ts";
 
 type Decision = "accepted" | "rejected";
@@ -91,10 +91,17 @@ function AlarmList(props: AlarmListProps): VNode {
   );
 }
 
+/** What one alarm for many records means for the public, now and after a decision. */
+function describeGroupReview(words: FeedWords["alarm"], alarm: FeedAlarm): string | undefined {
+  const { kind, state, reviewCount = 0, isRestored } = alarm;
+  if (reviewCount > 0) return words.manyUnderReview(reviewCount);
+  return state === "accepted" || kind === "changed" || isRestored ? undefined : words.manyNotUnderReview;
+}
+
 function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
   const { words: allWords, session, target, alarm, onDecided } = props;
   const words = allWords.alarm;
-  const { kind, state, number, count, raisedAt, obstacle, decided, adoption, isRestored } = alarm;
+  const { kind, state, number, count, raisedAt, obstacle, decided, adoption, isLoss, isRestored } = alarm;
   const id = useId();
   const draft = useDraft(`alarm ${props.alarm.id}`);
   const [reason, setReason] = useDraftState(draft, "reason", "");
@@ -110,11 +117,14 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
   }
   const isImageWithheld = alarm.differences.some(({ part, name }) => part === "file" && name === "withheld");
   const effect = isImageWithheld ? words.imageWithheld : words.effects[kind];
-  const mayAccept = obstacle === undefined && !isRestored;
-  const withholdsImage = obstacle && !isRestored && !["pending", "outdated"].includes(obstacle.code);
+  const mayAccept = state !== "accepted" && obstacle === undefined && !isRestored;
+  const mayReject = state === "open" || (state === "accepted" && Boolean(alarm.reviewCount));
+  const withholdsImage =
+    obstacle && !isRestored && (kind === "file" || !["pending", "outdated"].includes(obstacle.code));
   const rejectionHint = withholdsImage && target.hasScans ? words.imageAwaitsClerk : undefined;
   const acceptanceHint = adoption ? words.adoption.reasonHint : effect;
-  const mayDecide = state !== "accepted" && hasPermissionIn(session, target.name, "feed:decide");
+  const mayDecide = hasPermissionIn(session, target.name, "feed:decide");
+  const fileHeading = isImageWithheld ? words.imageGone : words.filesMissing;
   return (
     <article class={`feeds__alarm feeds__alarm--${state}`} aria-labelledby={id}>
       <h3 id={id}>
@@ -123,11 +133,11 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
             <RecordLink target={target} number={number} />:{" "}
           </>
         )}
-        {isImageWithheld ? words.imageGone : words.kinds[kind]}
+        {isImageWithheld || (kind === "file" && isLoss) ? fileHeading : words.kinds[kind]}
       </h3>
       <p>
         <Time at={raisedAt} />. {count !== undefined && words.many(count)}{" "}
-        {count !== undefined && kind !== "changed" && mayDecide && target.hasScans && words.manyUnderReview}
+        {count !== undefined && target.kind === "register" && describeGroupReview(words, alarm)}
         {number === undefined && count === undefined && words.hidden}
       </p>
       <AlarmDifferences {...props} />
@@ -136,13 +146,17 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
           {words.decidedBy(decided.who)}, <Time at={decided.time} />: <q>{decided.reason}</q>
         </p>
       )}
-      {isRestored && <p>{words.restored}</p>}
-      {obstacle && mayDecide && !isRestored && (
+      {isRestored && (
+        <p>
+          {words.restored} {state === "open" && words.rejectToClose}
+        </p>
+      )}
+      {obstacle && mayDecide && state !== "accepted" && !isRestored && (
         <p>
           {kind === "vanished" && obstacle.code === "rules" ? words.oldRemovalRules : words.obstacles[obstacle.code]}
         </p>
       )}
-      {mayDecide && (state === "open" || obstacle === undefined) && (
+      {mayDecide && (mayAccept || mayReject) && (
         <>
           {adoption && <p>{words.adoption[adoption]}</p>}
           <TextField
@@ -165,7 +179,7 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
             {adoption === "possible" && (
               <Button label={words.adoption.accept} disabled={busy} onClick={() => decide("accepted", true)} />
             )}
-            {state === "open" && <Button label={words.reject} disabled={busy} onClick={() => decide("rejected")} />}
+            {mayReject && <Button label={words.reject} disabled={busy} onClick={() => decide("rejected")} />}
           </p>
         </>
       )}

@@ -26,7 +26,7 @@ export function Page({ words, route }: PageProps<FeedWords>): VNode {
 }
 
 function listConditions({ conditions, publication }: FeedWords, feed: FeedState, language: string): string[] {
-  const { settings, proposed, overdueSince, waiting, lastNight } = feed;
+  const { settings, proposed, overdueSince, waiting, lastNight, awaitedRecords } = feed;
   const wait = proposed?.ledgerWait;
   const approval =
     wait === undefined ? conditions.unapproved : conditions.awaitsMembers(wait.needed, wait.members.join(", "));
@@ -35,6 +35,7 @@ function listConditions({ conditions, publication }: FeedWords, feed: FeedState,
     proposed !== undefined && (proposed.proposal === undefined ? conditions.lapsed : approval),
     overdueSince !== undefined && conditions.overdue(formatTime(new Date(overdueSince), language)),
     waiting !== undefined && conditions.waiting[waiting.code](waiting.name, waiting.file ?? ""),
+    awaitedRecords !== undefined && conditions.awaited(awaitedRecords),
     Boolean(lastNight?.counts.rejected) && conditions.differs,
     feed.publication?.needsChoice === true && proposed?.settings.publishes === undefined && publication.needsChoice,
   ].filter((text) => text !== false);

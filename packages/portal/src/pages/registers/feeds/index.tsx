@@ -15,9 +15,10 @@ import { casesTitleOf } from "./feed-target.ts";
 
 function describeState(
   { states }: FeedWords,
-  { settings, proposed, openAlarms, overdueSince, lastNight }: FeedState,
+  { settings, proposed, openAlarms, awaitedRecords, overdueSince, lastNight }: FeedState,
 ): string {
   if (openAlarms > 0) return states.alarms(openAlarms);
+  if (awaitedRecords !== undefined) return states.awaited(awaitedRecords);
   if (settings === undefined) return proposed === undefined ? states.stopped : states.unapproved;
   if (lastNight?.state === "unreadable") return states.unreadable;
   if (overdueSince !== undefined) return states.overdue;

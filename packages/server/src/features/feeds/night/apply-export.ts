@@ -1,6 +1,6 @@
 /** The second part of a night: adds the new records, and sorts the differences into corrections and alarms. */
 import type { FeedAlarm, FeedDifference } from "@attestry/core/client";
-import type { Backlog, Comparison, ItemToWrite } from "../model/feed-target.ts";
+import { type Backlog, type Comparison, type ItemToWrite, isWithheld } from "../model/feed-target.ts";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
 import { markImageless } from "./fingerprint-cache.ts";
 import {
@@ -22,6 +22,8 @@ export interface NightRun {
   readonly night: StoredNight;
   /** A later export was taken before. */
   readonly isOlder: boolean;
+  /** It is a full export, and no other was written after it. */
+  readonly isRewritten: boolean;
   readonly backlog: Backlog | undefined;
   /** From `listKnownAlarms`, by their differences. */
   readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
@@ -142,9 +144,12 @@ async function sortDifference(context: NightContext, run: NightRun, candidate: C
   const { scratch, tally } = context;
   const { item, comparison } = candidate;
   const { number } = item.record;
-  const alarm = run.knownAlarms.get(differenceOf(candidate));
-  if (run.isOlder && comparison.isEarlierVersion) return tally.add({ outcome: "outdated", number });
+  const known = run.knownAlarms.get(differenceOf(candidate));
+  // Version 0.5.0 noted no record with an alarm, and withheld no image when one could only be rejected. So it is raised again.
+  const isOldRejection = known?.state === "rejected" && known.recordKey === undefined && isWithheld(comparison);
+  const alarm = isOldRejection ? undefined : known;
   scratch.follow(number, "");
+  if (run.isOlder && comparison.isEarlierVersion) return tally.add({ outcome: "outdated", number });
   if (comparison.isFirstFile && hasFileDifference(comparison.differences)) return addFirstFile(context, candidate);
   if (mayPassAsCorrection(candidate, run.isOlder, alarm)) scratch.push("corrections", candidate);
   else if (alarm !== undefined) await run.onKnownAlarm(alarm, candidate);

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
 
-const rowOf = (item: object, comparison?: object, row?: number) => ({ item, comparison, row }) as DifferingRow;
+const rowOf = (item: object, comparison?: object, row?: number) =>
+  ({ item: { files: [], ...item }, comparison, row }) as DifferingRow;
 const lostName = { part: "entry", name: "grantor", before: "OAK, BEN" };
 
 for (const [name, row, expected] of [
@@ -13,6 +14,7 @@ for (const [name, row, expected] of [
     "withdrawal",
   ],
   ["a missing image", rowOf({ isImageWithheld: true }, { differences: [{ part: "file" }] }), "loss"],
+  ["an empty image", rowOf({ files: [{ size: 0 }] }, { differences: [{ part: "file" }] }), "loss"],
   ["another image", rowOf({}, { differences: [{ part: "file" }] }), "withdrawal"],
   ["a missing name", rowOf({}, { differences: [lostName] }), "loss"],
   ["a missing name and another image", rowOf({}, { differences: [lostName, { part: "file" }] }), "withdrawal"],

@@ -1,5 +1,5 @@
 /** Tells what a damaged export would explain from what only the office, or a forger, can have done. */
-import type { Comparison } from "../model/feed-target.ts";
+import type { Comparison, FeedItem } from "../model/feed-target.ts";
 import type { Candidate } from "./night-context.ts";
 
 /** A row that has vanished is not compared before it gets an alarm of its own. */
@@ -7,18 +7,22 @@ export interface DifferingRow extends Candidate {
   readonly comparison?: Extract<Comparison, { kind: "different" }>;
 }
 
+/** A full disk leaves empty files. */
+const lacksImage = ({ isImageWithheld = false, files }: FeedItem): boolean =>
+  isImageWithheld || files.some(({ size }) => size === 0);
+
 /** Whether the export merely lacks the row, its image or some of its values, as a truncated one does. */
 export function isLoss({ item, row, comparison }: DifferingRow): boolean {
   if (item.isRemoved) return row === undefined;
   return (comparison?.differences ?? []).every(({ part, before, after }) =>
-    part === "file" ? item.isImageWithheld : before !== undefined && after === undefined,
+    part === "file" ? lacksImage(item) : before !== undefined && after === undefined,
   );
 }
 
 /** Whether the office may have deleted, blacked out, hidden or ended something. */
 export function isWithdrawal({ item, row, comparison }: DifferingRow): boolean {
   if (item.isRemoved) return row !== undefined;
-  const hasOtherFile = !item.isImageWithheld && comparison?.differences.some(({ part }) => part === "file");
+  const hasOtherFile = !lacksImage(item) && comparison?.differences.some(({ part }) => part === "file");
   return hasOtherFile === true || comparison?.mayWithdraw === true;
 }
 

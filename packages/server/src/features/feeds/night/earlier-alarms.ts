@@ -1,56 +1,77 @@
 /** What an export shows about earlier alarms. An export that lacks a row, or its image, shows nothing about it. */
-
-import { type FeedPast, listGoneAlarmIds } from "../store/feed-past.ts";
-import { recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
-import { readReviewedMembers } from "../store/group-members.ts";
+import { type FeedPast, isAboutLoss } from "../store/feed-past.ts";
+import { type GroupMember, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
+import { countMembers, putsUnderReview, readMembers } from "../store/group-members.ts";
 import { type NightRun, pageSize } from "./apply-export.ts";
 import { isImageless } from "./fingerprint-cache.ts";
 import type { NightContext } from "./night-context.ts";
 import { saveMembers } from "./raise-alarms.ts";
 
-const readSet = ({ scratch }: NightContext, list: "alarmed-numbers" | "repeated-alarms"): Set<string> =>
-  new Set([...scratch.readPages<string>(list, pageSize)].flat());
-
-function differsNoMore({ scratch }: NightContext, { kind }: StoredAlarm, number: string): boolean {
+/** An older export can only bring back what was lost, and only if it was written anew, as after a truncated one. */
+function differsNoMore({ scratch }: NightContext, run: NightRun, alarm: StoredAlarm, number: string): boolean {
+  if (run.isOlder && !(run.isRewritten && isAboutLoss(alarm))) return false;
   const fingerprint = scratch.readFingerprint(number) ?? "";
-  return scratch.isSeen(number) && fingerprint !== "" && !(kind === "file" && isImageless(fingerprint));
-}
-
-/** Stands in for a lost list, so that deleting it publishes nothing. */
-async function listPossibleMembers({ definition, target, scratch }: NightContext): Promise<string[]> {
-  if (definition.mapping.scope === "full") return Array.from(scratch.listFollowed(), ([number]) => number);
-  const numbers: string[] = [];
-  for await (const number of target.listNumbers()) numbers.push(number);
-  for await (const number of target.listImportedNumbers?.() ?? []) numbers.push(number);
-  return numbers;
-}
-
-/** Drops the members that have another alarm now, or differ no more. Returns the night's `memberPages`. */
-export async function shortenAcceptedGroups(
-  context: NightContext,
-  { night, isOlder }: NightRun,
-  past: FeedPast,
-): Promise<StoredNight["memberPages"]> {
-  const { definition, store } = context;
-  const alarmed = readSet(context, "alarmed-numbers");
-  const pageCounts: Record<string, number> = {};
-  for (const group of past.alarms) {
-    const isEmptied = (): boolean => past.nights.some(({ memberPages }) => memberPages?.[group.id] === 0);
-    if (group.state !== "accepted" || group.memberPages === undefined || isEmptied()) continue;
-    const members = await readReviewedMembers(store, definition.name, group, past);
-    const remaining = (members ?? (await listPossibleMembers(context))).filter(
-      (number) => !alarmed.has(number) && (isOlder || !differsNoMore(context, group, number)),
-    );
-    if (remaining.length === 0 || remaining.length !== members?.length)
-      pageCounts[group.id] = await saveMembers(context, { alarm: group.id, night: night.id }, remaining);
-  }
-  return Object.keys(pageCounts).length > 0 ? pageCounts : undefined;
+  return scratch.isSeen(number) && fingerprint !== "" && !(alarm.kind === "file" && isImageless(fingerprint));
 }
 
 /** The alarms whose differences raise no new one. A rejection holds only until its difference has gone away. */
 export function listKnownAlarms(past: FeedPast): StoredAlarm[] {
-  const gone = listGoneAlarmIds(past);
-  return past.alarms.filter(({ id, state }) => state === "open" || (state === "rejected" && !gone.has(id)));
+  return past.alarms.filter((alarm) => {
+    if (alarm.hasMembers) return alarm.state !== "accepted" && countMembers(alarm, past) === alarm.count;
+    return alarm.state === "open" || (alarm.state === "rejected" && !past.goneIds.has(alarm.id));
+  });
+}
+
+/** Notes the differences that open and rejected groups stand for, so that only the others raise alarms. */
+export async function loadKnownMembers({ store, scratch }: NightContext, past: FeedPast): Promise<void> {
+  for (const group of past.alarms.filter(({ state }) => state !== "accepted"))
+    for (const [, difference] of (await readMembers(store, group, past)) ?? []) scratch.addMember(difference, group.id);
+}
+
+/** Stands in for a lost list, so that deleting it publishes nothing. */
+async function listPossibleMembers({ definition, target, scratch }: NightContext): Promise<GroupMember[]> {
+  if (definition.mapping.scope === "full") return Array.from(scratch.listFollowed(), ([number]) => [number, ""]);
+  const members: GroupMember[] = [];
+  for await (const number of target.listNumbers()) members.push([number, ""]);
+  for await (const number of target.listImportedNumbers?.() ?? []) members.push([number, ""]);
+  return members;
+}
+
+/**
+ * Whether a record's own alarm decides what its group was about. An alarm about a value says nothing about an image,
+ * and whoever rejects the alarm of a truncated export has decided nothing about what the office has withdrawn.
+ */
+export function settlesMember(group: StoredAlarm, { kind, state, isLoss, raisedSize }: StoredAlarm): boolean {
+  if (raisedSize <= group.raisedSize) return false;
+  if (group.kind === "vanished" || (kind === "vanished" && state === "accepted")) return true;
+  if (isLoss && group.isWithdrawal) return state === "accepted" && kind === "file";
+  return kind === group.kind || kind === "file";
+}
+
+/** Drops the members that differ no more, or have an alarm of their own now. Returns the night's `memberCounts`. */
+export async function shortenGroups(
+  context: NightContext,
+  run: NightRun,
+  past: FeedPast,
+): Promise<StoredNight["memberCounts"]> {
+  const { definition, store, hashText } = context;
+  const alarms = await store.listAlarms(definition.name);
+  const counts: Record<string, number> = {};
+  for (const group of past.alarms) {
+    if (countMembers(group, past) === 0 || (group.state === "accepted" && !putsUnderReview(group))) continue;
+    const members = await readMembers(store, group, past);
+    if (members === undefined && !putsUnderReview(group)) continue;
+    const settledKeys = new Set(alarms.flatMap((alarm) => (settlesMember(group, alarm) && alarm.recordKey) || []));
+    const isSettled = (number: string): boolean =>
+      settledKeys.size > 0 && settledKeys.has(recordKeyOf(hashText, definition.name, number));
+    const remaining = (members ?? (await listPossibleMembers(context))).filter(
+      ([number]) => !differsNoMore(context, run, group, number) && !isSettled(number),
+    );
+    if (remaining.length === members?.length) continue;
+    await saveMembers(context, { alarm: group.id, night: run.night.id }, remaining);
+    counts[group.id] = remaining.length;
+  }
+  return Object.keys(counts).length > 0 ? counts : undefined;
 }
 
 /** Undefined for a full export. A small night of changes must not read every earlier alarm. */
@@ -63,21 +84,18 @@ function listExportedKeys({ definition, scratch, hashText }: NightContext): Set<
 /** Returns the night's `goneByAlarm`. */
 export async function findGoneDifferences(
   context: NightContext,
-  { isOlder, knownAlarms }: NightRun,
-  past: FeedPast,
+  run: NightRun,
+  { goneIds }: FeedPast,
 ): Promise<StoredNight["goneByAlarm"]> {
-  if (isOlder) return undefined;
-  const gone = listGoneAlarmIds(past);
-  const repeated = readSet(context, "repeated-alarms");
+  const repeated = new Set([...context.scratch.readPages<string>("repeated-alarms", pageSize)].flat());
   const exportedKeys = listExportedKeys(context);
   const changes: Record<string, boolean> = {};
-  for (const alarm of knownAlarms.values()) {
-    if (gone.has(alarm.id) && repeated.has(alarm.id)) changes[alarm.id] = false;
-    if (gone.has(alarm.id) || repeated.has(alarm.id)) continue;
+  for (const alarm of run.knownAlarms.values()) {
+    if (goneIds.has(alarm.id) && repeated.has(alarm.id) && !run.isOlder) changes[alarm.id] = false;
+    if (goneIds.has(alarm.id) || repeated.has(alarm.id) || alarm.count !== undefined) continue;
     if (alarm.recordKey !== undefined && exportedKeys?.has(alarm.recordKey) === false) continue;
     const number = (await context.store.readAlarmDetails(alarm.id))?.number;
-    const isGroup = alarm.count !== undefined;
-    if (isGroup || (number !== undefined && differsNoMore(context, alarm, number))) changes[alarm.id] = true;
+    if (number !== undefined && differsNoMore(context, run, alarm, number)) changes[alarm.id] = true;
   }
   return Object.keys(changes).length > 0 ? changes : undefined;
 }

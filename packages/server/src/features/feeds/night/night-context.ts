@@ -39,7 +39,9 @@ export function createRemoval({ hashText }: NightContext, number: string, row?: 
   return { item: { record: { number, holders: [] }, files: [], isRemoved: true, fingerprint }, fingerprint, row };
 }
 
-export function refuse({ tally }: NightContext, { item, row }: Candidate, refusal: FeedRefusal): void {
+/** A refused row does not show that the export agrees with its record. */
+export function refuse({ tally, scratch }: NightContext, { item, row }: Candidate, refusal: FeedRefusal): void {
+  scratch.forgetFingerprint(item.record.number);
   const place = row === undefined ? {} : { table: 0, row };
   tally.add({ outcome: "refused", number: item.record.number, refusal: { ...refusal, ...place } });
 }

@@ -1,4 +1,5 @@
 /** What a night must remember of each record, on a disk, so that memory stays flat. */
+import type { FeedAlarm } from "@attestry/core/client";
 import { createFileMatcher, type RowSpool, sortNaturally, toComparablePath } from "@attestry/intake/feed";
 import { openScratchDatabase } from "../sources/scratch-database.ts";
 
@@ -7,12 +8,10 @@ type ListName =
   | "candidates"
   | "found"
   | "corrections"
-  | "changed"
-  | "file"
-  | "vanished"
+  | FeedAlarm["kind"]
+  | `${"withdrawn" | "other"} ${FeedAlarm["kind"]}`
   | "imageless"
   | "still-imageless"
-  | "alarmed-numbers"
   | "repeated-alarms";
 
 export interface NightScratch extends Disposable {
@@ -25,6 +24,8 @@ export interface NightScratch extends Disposable {
    * @param fingerprint of a row, with its files, that needs no change; empty if none is known
    */
   follow(number: string, fingerprint: string): void;
+  /** Forgets the fingerprint of a record, if it is followed. */
+  forgetFingerprint(number: string): void;
   unfollow(number: string): void;
   unfollowAll(): void;
   unfollowUnseen(): void;
@@ -38,6 +39,9 @@ export interface NightScratch extends Disposable {
   isRepeated(number: string): boolean;
   /** The followed records that the export lacks. */
   listUnseen(): Iterable<string>;
+  /** Notes that a group stands for a difference. A later group takes the place of an earlier one. */
+  addMember(difference: string, groupId: string): void;
+  findGroupId(difference: string): string | undefined;
   push(list: ListName, value: unknown): void;
   countOf(list: ListName): number;
   readPages<T>(list: ListName, pageSize: number): Iterable<T[]>;
@@ -50,6 +54,7 @@ export function openNightScratch(): NightScratch {
     create table followed (number text primary key, fingerprint text) without rowid;
     create table seen (number text primary key) without rowid;
     create table repeated (number text primary key) without rowid;
+    create table members (difference text primary key, alarm text) without rowid;
     create table lists (name text, position integer, content text, primary key (name, position))`);
   function prepare(sql: string) {
     const statement = database.prepare(sql);
@@ -67,6 +72,7 @@ export function openNightScratch(): NightScratch {
   const addPart = prepare("insert into parts values (?, ?)");
   const listParts = prepare("select id, content from parts order by id, rowid");
   const follow = prepare("insert or replace into followed values (?, ?)");
+  const forgetFingerprint = prepare("update followed set fingerprint = '' where number = ?");
   const unfollow = prepare("delete from followed where number = ?");
   const readFingerprint = prepare("select fingerprint from followed where number = ?");
   const listFollowed = prepare("select number, fingerprint from followed order by number");
@@ -75,6 +81,8 @@ export function openNightScratch(): NightScratch {
   const markRepeated = prepare("insert or ignore into repeated values (?)");
   const findRepeated = prepare("select number from repeated where number = ?");
   const listUnseen = prepare("select number from followed where number not in seen");
+  const addMember = prepare("insert or replace into members values (?, ?)");
+  const findGroupId = prepare("select alarm from members where difference = ?");
   const push = prepare("insert into lists values (?, ?, ?)");
   const readPage = prepare("select content from lists where name = ? and position >= ? order by position limit ?");
   const counts = new Map<ListName, number>();
@@ -105,6 +113,7 @@ export function openNightScratch(): NightScratch {
       return sortNaturally(paths.filter(createFileMatcher(pattern)));
     },
     follow: (number, fingerprint) => void follow.run(number, fingerprint),
+    forgetFingerprint: (number) => void forgetFingerprint.run(number),
     unfollow: (number) => void unfollow.run(number),
     unfollowAll: () => database.exec("delete from followed"),
     unfollowUnseen: () => database.exec("delete from followed where number not in seen"),
@@ -118,6 +127,8 @@ export function openNightScratch(): NightScratch {
     isSeen: (number) => findSeen.get(number) !== undefined,
     isRepeated: (number) => findRepeated.get(number) !== undefined,
     listUnseen: () => listUnseen.list().map(([number]) => number),
+    addMember: (difference, groupId) => void addMember.run(difference, groupId),
+    findGroupId: findGroupId.get,
     push(list, value) {
       push.run(list, countOf(list), JSON.stringify(value));
       counts.set(list, countOf(list) + 1);

@@ -1,9 +1,11 @@
 /** The last part of a night: raises an alarm for each new difference, or one for all if there are too many to be true. */
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { isWithheld } from "../model/feed-target.ts";
 import {
   type AlarmDetails,
+  type GroupMember,
   type MemberList,
   recordKeyOf,
   type StoredAlarm,
@@ -15,17 +17,29 @@ import { listChangedParts, type NightContext, storeFiles, withoutValues } from "
 
 type AlarmKind = FeedAlarm["kind"];
 
-/** Returns how many pages the list has. */
 export async function saveMembers(
   { store }: NightContext,
   list: MemberList,
-  numbers: readonly string[],
-): Promise<number> {
-  const pageCount = Math.ceil(numbers.length / pageSize);
-  for (let page = 0; page < pageCount; page++)
-    await store.putMembers(list, page, numbers.slice(page * pageSize, (page + 1) * pageSize));
-  return pageCount;
+  members: readonly GroupMember[],
+): Promise<void> {
+  for (let start = 0; start < members.length; start += pageSize)
+    await store.putMembers(list, start / pageSize, members.slice(start, start + pageSize));
 }
+
+/** A row that is marked as deleted has the same difference as one that has vanished, but belongs to another group. */
+function toMember(row: DifferingRow): GroupMember {
+  const { item, comparison, fingerprint } = row;
+  const difference = comparison === undefined ? fingerprint : differenceOf({ ...row, comparison });
+  return [item.record.number, `${isWithdrawal(row) ? "w" : "o"}${difference.slice(0, 32)}`];
+}
+
+/** The rows of one kind that no earlier alarm stands for. Withdrawals are kept apart, so that no damage hides them. */
+interface NewRows {
+  readonly kind: AlarmKind;
+  readonly isWithdrawal: boolean;
+}
+
+const listNameOf = ({ kind, isWithdrawal }: NewRows) => `${isWithdrawal ? "withdrawn" : "other"} ${kind}` as const;
 
 export interface AlarmRaiser {
   /** Notes that a difference has returned. */
@@ -90,12 +104,12 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   }
 
   async function raise(
-    facts: Pick<StoredAlarm, "kind" | "difference" | "count" | "withdrawnCount" | "isLoss">,
+    facts: Pick<StoredAlarm, "kind" | "difference" | "count" | "hasMembers" | "isWithdrawal" | "isLoss">,
     details: AlarmDetails,
-    members: readonly string[] = [],
+    members: readonly GroupMember[] = [],
   ): Promise<StoredAlarm> {
     const id = hashText(`alarm ${night.id} ${facts.difference}`).slice(0, 32);
-    const memberPages = await saveMembers(context, { alarm: id }, members);
+    await saveMembers(context, { alarm: id }, members);
     const alarm: StoredAlarm = {
       ...facts,
       id,
@@ -103,7 +117,6 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       night: night.id,
       raisedAt: night.startedAt,
       raisedSize: store.readLogSize(),
-      ...(memberPages > 0 && { memberPages }),
       ...(details.number !== undefined && { recordKey: keyOf(details.number) }),
     };
     await store.putAlarmDetails(id, details);
@@ -111,38 +124,32 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     return alarm;
   }
 
-  const listPages = (kind: AlarmKind, firstPage: number) =>
-    Iterator.from(scratch.readPages<DifferingRow>(kind, pageSize)).drop(firstPage);
+  const listPages = (rows: NewRows, firstPage: number) =>
+    Iterator.from(scratch.readPages<DifferingRow>(listNameOf(rows), pageSize)).drop(firstPage);
+  const listRows = (rows: NewRows, firstPage: number) => listPages(rows, firstPage).flatMap((page) => page.values());
+  const groupDetails = { differences: [], lastSeenAt: night.startedAt };
 
-  function listNumbers(kind: AlarmKind, firstPage: number, matches: (row: DifferingRow) => boolean): string[] {
-    const rows = listPages(kind, firstPage).flatMap((page) => page.filter(matches));
-    return Array.from(rows, ({ item }) => item.record.number);
-  }
-
-  async function raiseOneForAll(kind: AlarmKind, firstPage: number): Promise<void> {
-    const count = scratch.countOf(kind) - firstPage * pageSize;
+  async function raiseOneForAll(rows: NewRows, firstPage: number): Promise<void> {
     const hasher = createHash("sha256");
-    for (const page of listPages(kind, firstPage)) for (const { fingerprint } of page) hasher.update(fingerprint);
+    for (const { fingerprint } of listRows(rows, firstPage)) hasher.update(fingerprint);
     const difference = hashText(hasher.digest("hex"));
-    const details = { differences: [], lastSeenAt: night.startedAt };
-    let alarm = deps.knownAlarms.get(difference);
-    if (alarm === undefined) await deps.notify(kind, count);
-    else await store.putAlarmDetails(alarm.id, details);
-    const withdrawn = listNumbers(kind, firstPage, isWithdrawal);
-    // Missing rows and images are withdrawn too, once a person says that the export is right.
-    const missing = kind === "changed" ? [] : listNumbers(kind, firstPage, (row) => !isWithdrawal(row));
-    const members = withdrawn.concat(missing);
-    // This restores a lost list.
-    if (alarm?.memberPages !== undefined) await saveMembers(context, { alarm: alarm.id }, members);
-    if (alarm !== undefined) scratch.push("repeated-alarms", alarm.id);
-    alarm ??= await raise({ kind, difference, count, withdrawnCount: withdrawn.length }, details, members);
-    if (alarm.memberPages !== undefined) for (const number of withdrawn) scratch.push("alarmed-numbers", number);
-    for (const page of listPages(kind, firstPage)) for (const candidate of page) addLine(alarm, candidate);
+    const members = Array.from(listRows(rows, firstPage), toMember);
+    // Only this finds a group of version 0.5.0, or one whose list is lost.
+    const known = deps.knownAlarms.get(difference);
+    let alarm = known?.hasMembers && known.isWithdrawal !== rows.isWithdrawal ? undefined : known;
+    if (alarm === undefined) await deps.notify(rows.kind, members.length);
+    else await store.putAlarmDetails(alarm.id, groupDetails);
+    if (alarm?.hasMembers) await saveMembers(context, { alarm: alarm.id }, members);
+    const isAllLost = listRows(rows, firstPage).every(isLoss);
+    const facts = { ...rows, difference, count: members.length, hasMembers: true, isLoss: isAllLost };
+    alarm ??= await raise(facts, groupDetails, members);
+    for (const row of listRows(rows, firstPage)) addLine(alarm, row);
   }
 
-  async function raiseEach(kind: AlarmKind): Promise<void> {
+  async function raiseEach(rows: NewRows): Promise<void> {
+    const { kind } = rows;
     let hasNotified = false;
-    for (const page of listPages(kind, 0).take(1)) {
+    for (const page of listPages(rows, 0).take(1)) {
       const comparisons = await target.compare(page.map(({ item }) => item));
       for (const [index, uncompared] of page.entries()) {
         signal.throwIfAborted();
@@ -151,14 +158,46 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
           if (kind === "vanished") scratch.unfollow(uncompared.item.record.number);
           continue;
         }
-        if (!hasNotified) await deps.notify(kind, scratch.countOf(kind));
+        if (!hasNotified) await deps.notify(kind, scratch.countOf(listNameOf(rows)));
         hasNotified = true;
         const candidate = { ...uncompared, comparison };
-        const facts = { kind, difference: differenceOf(candidate), ...(isLoss(candidate) && { isLoss: true }) };
+        const facts = { kind, difference: differenceOf(candidate), isLoss: isLoss(candidate) };
         addLine(await raise(facts, await describe(candidate)), candidate);
-        if (kind !== "vanished") scratch.push("alarmed-numbers", candidate.item.record.number);
       }
     }
+  }
+
+  async function raiseNew(rows: NewRows): Promise<void> {
+    const count = scratch.countOf(listNameOf(rows));
+    const isAskedFor = alarms.some(
+      ({ kind, state, decidedSize = 0, ...alarm }) =>
+        alarm.count !== undefined && kind === rows.kind && state === "accepted" && decidedSize > deps.previousStartSize,
+    );
+    const isDamaged =
+      isTooMany(count, deps.followedCount) ||
+      isTruncated([...listRows(rows, 0).filter(isLoss)].length, deps.followedCount);
+    if (isDamaged && !isAskedFor) return raiseOneForAll(rows, 0);
+    await raiseEach(rows);
+    // Alarms can never be deleted, so at most one page of them is raised, even at a person's request.
+    if (count > pageSize) await raiseOneForAll(rows, 1);
+  }
+
+  /** Counts the rows that an earlier group stands for, and sets the others aside. */
+  async function sortRows(kind: AlarmKind): Promise<void> {
+    const groupsById = new Map(alarms.flatMap((alarm) => (alarm.hasMembers ? [[alarm.id, alarm]] : [])));
+    const repeatedIds = new Set<string>();
+    for (const page of scratch.readPages<DifferingRow>(kind, pageSize)) {
+      await yieldToRequests();
+      for (const row of page) {
+        const group = groupsById.get(scratch.findGroupId(toMember(row)[1]) ?? "");
+        if (group === undefined) scratch.push(listNameOf({ kind, isWithdrawal: isWithdrawal(row) }), row);
+        else {
+          repeatedIds.add(group.id);
+          addLine(group, row);
+        }
+      }
+    }
+    for (const id of repeatedIds) await store.putAlarmDetails(id, groupDetails);
   }
 
   return {
@@ -174,21 +213,11 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       );
       addLine(alarm, candidate);
       scratch.push("repeated-alarms", alarm.id);
-      if (alarm.kind === "file" || (alarm.kind === "changed" && !candidate.comparison.lacksImage))
-        scratch.push("alarmed-numbers", candidate.item.record.number);
     },
     async raiseAll(kind) {
-      const isAskedFor = alarms.some(
-        ({ count, state, decidedSize = 0, ...alarm }) =>
-          count !== undefined && alarm.kind === kind && state === "accepted" && decidedSize > deps.previousStartSize,
-      );
-      const isDamaged =
-        isTooMany(scratch.countOf(kind), deps.followedCount) ||
-        isTruncated(listNumbers(kind, 0, isLoss).length, deps.followedCount);
-      if (isDamaged && !isAskedFor) return raiseOneForAll(kind, 0);
-      await raiseEach(kind);
-      // Alarms can never be deleted, so at most one page of them is raised, even at a person's request.
-      if (scratch.countOf(kind) > pageSize) await raiseOneForAll(kind, 1);
+      await sortRows(kind);
+      await raiseNew({ kind, isWithdrawal: true });
+      await raiseNew({ kind, isWithdrawal: false });
     },
   };
 }

@@ -132,7 +132,10 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
       signal.throwIfAborted();
       if ("code" in result) {
         const { number, column, ...refusal } = result;
-        if (number !== undefined) scratch.markSeen(number);
+        if (number !== undefined) {
+          scratch.markSeen(number);
+          scratch.forgetFingerprint(number);
+        }
         tally.add({
           outcome: "refused",
           ...(number && { number }),

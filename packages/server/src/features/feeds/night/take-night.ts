@@ -10,7 +10,7 @@ import { type FeedPast, readFeedPast } from "../store/feed-past.ts";
 import type { StoredNight } from "../store/feed-store.ts";
 import { applyCorrections, applyExport, type NightRun, pageSize } from "./apply-export.ts";
 import { isTooMany } from "./classify-difference.ts";
-import { findGoneDifferences, listKnownAlarms, shortenAcceptedGroups } from "./earlier-alarms.ts";
+import { findGoneDifferences, listKnownAlarms, loadKnownMembers, shortenGroups } from "./earlier-alarms.ts";
 import { loadCache, saveCache } from "./fingerprint-cache.ts";
 import { addUnlistedVanished, followFound, saveFound } from "./found-records.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
@@ -39,10 +39,11 @@ async function loadFollowed(context: NightContext, cachePath: string, past: Feed
   const last = past.nights.findLast(({ state }) => state !== "unreadable");
   // A night that was cut off has no cache, and may have written records that the cache before it lacks.
   let isCached = await loadCache(cachePath, last?.cache, context);
-  for (const { id, state, count, decidedSize = 0 } of isCached ? past.alarms : []) {
+  for (const { id, kind, state, count, decidedSize = 0 } of isCached ? past.alarms : []) {
     if (state !== "accepted" || count !== undefined || decidedSize <= (last?.startSize ?? 0)) continue;
     const number = (await store.readAlarmDetails(id))?.number;
     if (number === undefined) isCached = false;
+    else if (kind === "vanished") scratch.unfollow(number);
     else scratch.follow(number, "");
   }
   if (!isCached) scratch.unfollowAll();
@@ -151,7 +152,9 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   const previousStartSize = lastTaken?.startSize ?? 0;
   const { alarms } = past;
   const raiser = createAlarmRaiser(context, { ...deps, night, alarms, knownAlarms, previousStartSize, followedCount });
-  const run: NightRun = { night, isOlder, backlog, knownAlarms, onKnownAlarm: raiser.repeat };
+  const isRewritten =
+    definition.mapping.scope === "full" && past.nights.every(({ exportedAt }) => exportedAt <= night.exportedAt);
+  const run: NightRun = { night, isOlder, isRewritten, backlog, knownAlarms, onKnownAlarm: raiser.repeat };
   await applyExport(context, run, survey.sameFileCount);
   if (!isOlder) await addUnlistedVanished(context, night, lastTaken);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
@@ -160,12 +163,13 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
     for (const page of scratch.readPages("corrections", pageSize))
       for (const candidate of page) scratch.push("changed", candidate);
   else await applyCorrections(context);
+  await loadKnownMembers(context, past);
   for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind);
   return end({
     state: isOlder ? "older" : "taken",
     counts: tally.counts,
     foundPages: await saveFound(context, night.id),
-    memberPages: await shortenAcceptedGroups(context, run, past),
+    memberCounts: await shortenGroups(context, run, past),
     goneByAlarm: await findGoneDifferences(context, run, past),
     cache: await saveCache(deps.cachePath, context),
   });

@@ -124,8 +124,10 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
       "Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000",
     ),
   ),
+  reviewCount: Type.Optional(count("With `count`: how many of those records it keeps under review now")),
+  isLoss: Type.Optional(Type.Boolean({ description: "The export merely lacks a row, an image or values" })),
   isRestored: Type.Optional(
-    Type.Boolean({ description: "A later export has what was missing, so the record is no longer under review" }),
+    Type.Boolean({ description: "Later exports have what was missing. Nothing is under review, or can be accepted" }),
   ),
   number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
   differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),
@@ -179,6 +181,9 @@ export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
   lastNight: Type.Optional(nightSchema),
   overdueSince: Type.Optional({ ...timeSchema, description: "If an export is missing: when the last one was written" }),
   openAlarms: countSchema,
+  awaitedRecords: Type.Optional(
+    count("The records of accepted alarms for many, which are under review until an export brings them again"),
+  ),
   waiting: Type.Optional(
     Type.Object(
       {

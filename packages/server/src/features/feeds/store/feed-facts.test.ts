@@ -17,7 +17,7 @@ function createFacts(alarms: Partial<StoredAlarm>[], details?: Partial<AlarmDeta
     },
     readAlarmDetails: async () => details as AlarmDetails | undefined,
     listNights: async () => [],
-    readMembers: async (_, page) => [["1"], ["2"]][page],
+    readMembers: async (_, page) => [[["1", "a"] as const], [["2", "b"] as const]][page],
     loadHasher: async () => hashText,
     findDefinition: async () => undefined,
   });
@@ -47,18 +47,16 @@ test("an alarm of version 0.5.0 counts by its details, and for every record if t
   assert.deepEqual(await createFacts([{ state: "open" }]).listReviewed(), ["1", "2", "3"]);
 });
 
-test("a group's members count until it is rejected, or is accepted and they have later alarms", async () => {
-  const listReviewed = (state: StoredAlarm["state"], memberPages: number, withdrawnCount = 2): Promise<string[]> =>
-    createFacts([
-      { ...alarmOf("1"), state: "rejected", raisedSize: 1 },
-      { state, count: 300, memberPages, withdrawnCount, raisedSize: 2 },
-      { ...alarmOf("2"), state: "rejected", raisedSize: 3 },
-    ]).listReviewed();
-  assert.deepEqual(await listReviewed("open", 2), ["1", "2"]);
-  assert.deepEqual(await listReviewed("open", 3, 1), ["1"], "the others are only missing");
-  assert.deepEqual(await listReviewed("accepted", 2, 0), ["1"]);
-  assert.deepEqual(await listReviewed("accepted", 3), ["1", "2", "3"], "a page is lost");
-  assert.deepEqual(await listReviewed("rejected", 3), []);
+test("a group's members count if they are withdrawn, or once their loss is accepted", async () => {
+  const listReviewed = (alarm: Partial<StoredAlarm>): Promise<string[]> =>
+    createFacts([{ kind: "file", count: 2, hasMembers: true, ...alarm }]).listReviewed();
+  assert.deepEqual(await listReviewed({ state: "open", isWithdrawal: true }), ["1", "2"]);
+  assert.deepEqual(await listReviewed({ state: "open" }), []);
+  assert.deepEqual(await listReviewed({ state: "accepted" }), ["1", "2"]);
+  assert.deepEqual(await listReviewed({ state: "accepted", kind: "changed" }), []);
+  assert.deepEqual(await listReviewed({ state: "accepted", kind: "changed", isWithdrawal: true }), ["1", "2"]);
+  assert.deepEqual(await listReviewed({ state: "accepted", count: 3 }), ["1", "2", "3"], "a page is lost");
+  assert.deepEqual(await listReviewed({ state: "rejected", isWithdrawal: true }), []);
 });
 
 test("a kind whose mapping is lost counts as guessed", async () => {

@@ -2,9 +2,10 @@
 import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
 import { batchCalls } from "../../../platform/system/batch-calls.ts";
 import type { FeedFacts } from "../../registers/store/state/register-context.ts";
-import { type FeedPast, isRestored, listGoneAlarmIds, readFeedPast } from "./feed-past.ts";
+import { isRestored } from "./alarm-state.ts";
+import { type FeedPast, readFeedPast } from "./feed-past.ts";
 import { type FeedStore, recordKeyOf } from "./feed-store.ts";
-import { readReviewedMembers } from "./group-members.ts";
+import { putsUnderReview, readMembers } from "./group-members.ts";
 
 type RecordTest = (number: string) => boolean;
 type FactStore = Pick<
@@ -26,14 +27,13 @@ interface AlarmFacts {
 
 async function readOpenAlarms(store: FactStore, feed: string, past: FeedPast): Promise<RecordTest> {
   const members = new Set<string>();
-  for (const alarm of past.alarms) {
-    const numbers = await readReviewedMembers(store, feed, alarm, past);
-    if (numbers === undefined) return () => true;
-    for (const number of numbers) members.add(number);
+  for (const group of past.alarms.filter(putsUnderReview)) {
+    const list = await readMembers(store, group, past);
+    if (list === undefined) return () => true;
+    for (const [number] of list) members.add(number);
   }
-  const goneIds = listGoneAlarmIds(past);
   const alarms = past.alarms.filter(
-    (alarm) => alarm.state === "open" && alarm.count === undefined && !isRestored(alarm, goneIds),
+    (alarm) => alarm.state === "open" && alarm.count === undefined && !isRestored(alarm, past),
   );
   if (alarms.length === 0) return (number) => members.has(number);
   const hashText = await store.loadHasher();
@@ -50,9 +50,8 @@ async function readOpenAlarms(store: FactStore, feed: string, past: FeedPast): P
 async function readAlarmFacts(store: FactStore, feed: string): Promise<AlarmFacts> {
   const past = await readFeedPast(store, feed);
   const isUnderReview = await readOpenAlarms(store, feed, past);
-  const goneIds = listGoneAlarmIds(past);
   const withholding = past.alarms.filter(
-    ({ id, state, withholdsImage }) => state === "rejected" && withholdsImage && !goneIds.has(id),
+    ({ id, state, withholdsImage }) => state === "rejected" && withholdsImage && !past.goneIds.has(id),
   );
   if (withholding.length === 0) return { isUnderReview, findImageWithheldAt: () => undefined };
   const hashText = await store.loadHasher();

@@ -5,21 +5,19 @@ import type { FeedStore, StoredAlarm, StoredNight } from "./feed-store.ts";
 export interface FeedPast {
   readonly nights: readonly StoredNight[];
   readonly alarms: readonly StoredAlarm[];
+  /** The single alarms whose differences have gone away, and have not come back. */
+  readonly goneIds: ReadonlySet<string>;
 }
 
 export async function readFeedPast(
   store: Pick<FeedStore, "listNights" | "listAlarms">,
   feed: string,
 ): Promise<FeedPast> {
-  return { nights: await store.listNights(feed), alarms: await store.listAlarms(feed) };
-}
-
-/** The alarms whose differences have gone away, and have not come back. */
-export function listGoneAlarmIds({ nights }: Pick<FeedPast, "nights">): Set<string> {
+  const nights = await store.listNights(feed);
   const isGoneById = new Map(nights.flatMap(({ goneByAlarm }) => Object.entries<boolean>(goneByAlarm ?? {})));
-  return new Set(isGoneById.keys().filter((id) => isGoneById.get(id)));
+  const goneIds = new Set(isGoneById.keys().filter((id) => isGoneById.get(id)));
+  return { nights, alarms: await store.listAlarms(feed), goneIds };
 }
 
-/** Whether a later export has brought back all that an open alarm misses. Its record is then under review no more. */
-export const isRestored = ({ id, state, isLoss = false }: StoredAlarm, goneIds: ReadonlySet<string>): boolean =>
-  state === "open" && isLoss && goneIds.has(id);
+/** Whether the export merely lacked something. Version 0.5.0 noted that only by the kind. */
+export const isAboutLoss = ({ isLoss, kind }: StoredAlarm): boolean => isLoss ?? kind === "vanished";

@@ -43,8 +43,8 @@ export interface StoredNight extends FeedNight {
   readonly cache?: string;
   /** How many pages of numbers `readFound` has for it. */
   readonly foundPages?: number | undefined;
-  /** By alarm, for the accepted groups whose lists it has shortened: how many pages `readMembers` has. */
-  readonly memberPages?: Readonly<Record<string, number>> | undefined;
+  /** By alarm, for the groups whose lists it has shortened: how many records are left. */
+  readonly memberCounts?: Readonly<Record<string, number>> | undefined;
   /** True if the alarm's difference went away in this night, and false if it came back. */
   readonly goneByAlarm?: Readonly<Record<string, boolean>> | undefined;
 }
@@ -55,14 +55,14 @@ export interface StoredAlarm
   readonly difference: string;
   /** From `recordKeyOf`. An alarm of version 0.5.0 has its record only in its details. */
   readonly recordKey?: string;
-  /** The export merely lacks something of the record, as a truncated one would. */
+  /** The export merely lacks something, as a truncated one would. */
   readonly isLoss?: boolean;
   /** It was rejected because it could not be accepted, so its record's image waits for a clerk. */
   readonly withholdsImage?: boolean;
-  /** How many pages `readMembers` has, for a group that can put records under review. Those of version 0.5.0 put none. */
-  readonly memberPages?: number;
-  /** How many of those, from the first, are under review while the group is open. Once it is accepted, all are. */
-  readonly withdrawnCount?: number;
+  /** It is a group with a list of its members. Those of version 0.5.0 have none. */
+  readonly hasMembers?: boolean;
+  /** For a group: the office may have deleted, blacked out, hidden or ended what its members have. */
+  readonly isWithdrawal?: boolean;
   /** The sizes of the log when it was raised, and decided. */
   readonly raisedSize: number;
   readonly decidedSize?: number;
@@ -72,7 +72,10 @@ export interface StoredAlarm
 export const recordKeyOf = (hashText: (text: string) => string, feed: string, number: string): string =>
   hashText(JSON.stringify(["record", feed, number])).slice(0, 32);
 
-/** Names a list of the records that a group keeps under review. */
+/** A record of a group, with a keyed hash of its difference. */
+export type GroupMember = readonly [number: string, difference: string];
+
+/** Names a list of a group's members. */
 export interface MemberList {
   readonly alarm: string;
   /** The night that has shortened it. Undefined for the list with which the alarm was raised. */
@@ -112,8 +115,8 @@ export interface FeedStore {
   readFound(night: string, page: number): Promise<string[] | undefined>;
   putFound(night: string, page: number, numbers: readonly string[]): Promise<void>;
   /** Undefined if the page is lost. */
-  readMembers(list: MemberList, page: number): Promise<string[] | undefined>;
-  putMembers(list: MemberList, page: number, numbers: readonly string[]): Promise<void>;
+  readMembers(list: MemberList, page: number): Promise<GroupMember[] | undefined>;
+  putMembers(list: MemberList, page: number, members: readonly GroupMember[]): Promise<void>;
   readLines(night: string): Promise<FeedLine[] | undefined>;
   /** Oldest first. */
   listAlarms(feed: string): Promise<StoredAlarm[]>;
@@ -220,7 +223,7 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
     readFound: (night, page) => readDetails(foundIdOf(night, page)),
     putFound: (night, page, numbers) => putDetails(foundIdOf(night, page), numbers),
     readMembers: (list, page) => readDetails(membersIdOf(list, page)),
-    putMembers: (list, page, numbers) => putDetails(membersIdOf(list, page), numbers),
+    putMembers: (list, page, members) => putDetails(membersIdOf(list, page), members),
     readLines: readDetails,
     listAlarms: async (feed) =>
       parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),

@@ -1,30 +1,43 @@
-/** Which records a group, which is one alarm for many, keeps under review. */
+/**
+ * The members of a group, which is one alarm for many records. Each night shortens a group's list to the records that
+ * still differ, so a later export ends their review, and a difference that returns raises a new alarm.
+ */
 import type { FeedPast } from "./feed-past.ts";
-import { type FeedStore, recordKeyOf, type StoredAlarm } from "./feed-store.ts";
+import type { FeedStore, GroupMember, StoredAlarm, StoredNight } from "./feed-store.ts";
 
-/** Their numbers. Undefined if the list is lost. */
-export async function readReviewedMembers(
-  store: Pick<FeedStore, "readMembers" | "loadHasher">,
-  feed: string,
+type Nights = Pick<FeedPast, "nights">;
+
+const findShorteningNight = ({ id }: StoredAlarm, { nights }: Nights): StoredNight | undefined =>
+  nights.findLast(({ memberCounts }) => memberCounts?.[id] !== undefined);
+
+/** How many records the list has now. A single alarm has no list, nor has a group of version 0.5.0. */
+export function countMembers(group: StoredAlarm, past: Nights): number {
+  if (!group.hasMembers) return 0;
+  return findShorteningNight(group, past)?.memberCounts?.[group.id] ?? group.count ?? 0;
+}
+
+/** Many missing rows or images point to a truncated export, until a person accepts that the office has withdrawn them. */
+export function putsUnderReview({ state, kind, isWithdrawal = false }: StoredAlarm): boolean {
+  return state === "accepted" ? isWithdrawal || kind !== "changed" : state === "open" && isWithdrawal;
+}
+
+/** How many records the group keeps under review. */
+export const countReviewed = (group: StoredAlarm, past: Nights): number =>
+  putsUnderReview(group) ? countMembers(group, past) : 0;
+
+/** Undefined if the list is lost. */
+export async function readMembers(
+  store: Pick<FeedStore, "readMembers">,
   group: StoredAlarm,
-  { nights, alarms }: FeedPast,
-): Promise<string[] | undefined> {
-  if (group.memberPages === undefined || group.state === "rejected") return [];
-  const shortenedBy = nights.findLast(({ memberPages }) => memberPages?.[group.id] !== undefined);
-  const pageCount = shortenedBy?.memberPages?.[group.id] ?? group.memberPages;
-  const wantedCount = group.state === "open" ? (group.withdrawnCount ?? 0) : Number.POSITIVE_INFINITY;
-  const members: string[] = [];
-  for (let page = 0; page < pageCount && members.length < wantedCount; page++) {
-    const numbers = await store.readMembers({ alarm: group.id, night: shortenedBy?.id }, page);
-    if (numbers === undefined) return undefined;
-    members.push(...numbers);
+  past: Nights,
+): Promise<GroupMember[] | undefined> {
+  const list = { alarm: group.id, night: findShorteningNight(group, past)?.id };
+  const count = countMembers(group, past);
+  const members: GroupMember[] = [];
+  for (let page = 0; members.length < count; page++) {
+    const next = await store.readMembers(list, page);
+    if (next === undefined) return undefined;
+    members.push(...next);
   }
-  if (group.state === "open" || members.length === 0) return members.slice(0, wantedCount);
-  const hashText = await store.loadHasher();
-  // Whoever rejects the alarms of a truncated export has decided nothing about what the office has withdrawn.
-  const settles = ({ kind, state }: StoredAlarm): boolean =>
-    kind !== "vanished" || group.kind === "vanished" || state === "accepted";
-  const laterAlarms = alarms.filter((alarm) => alarm.raisedSize > group.raisedSize && settles(alarm));
-  const alarmedKeys = new Set(laterAlarms.map(({ recordKey }) => recordKey));
-  return members.filter((number) => !alarmedKeys.has(recordKeyOf(hashText, feed, number)));
+  return members;
 }

@@ -27,7 +27,7 @@ import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { DocumentVault } from "../applications/application-documents.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
 import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
-import { awaitsRelease, checkNotWithdrawn } from "../records/audience/withdrawals.ts";
+import { awaitsRelease, checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { ReadScanHash } from "../views/record-standing-view.ts";
@@ -177,6 +177,7 @@ export function createCounter(
       const paper = await draw({
         ...counter,
         ...record,
+        isUnderReview: await isUnderReview(context, storedRecord),
         recordedValues: await readRecordedValues(context, storedRecord),
         versions: await readInstrumentVersions(context, storedRecord),
         listPublicParties: async () =>

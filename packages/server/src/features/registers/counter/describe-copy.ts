@@ -5,6 +5,7 @@ import { publishableGrantsOf } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
 import type { Paper } from "../../../pdf/paper.ts";
 import { certificationOf } from "../../../pdf/profile-certification.ts";
+import { reviewNoticeOf } from "../../../pdf/review-notice.ts";
 import { voidNoticesOf } from "../../../pdf/void-notice.ts";
 import { fieldRows, type PaperInput, portalLinkOf, timeStyleOf } from "./paper-input.ts";
 
@@ -55,6 +56,7 @@ export function describeCopy(
       subtitle: messages.instrument(number),
       notices: [
         ...voidNoticesOf(input.voidedBy, language),
+        ...(input.isUnderReview ? [reviewNoticeOf(language)] : []),
         ...(isRedacted ? [{ tone: "warn", ...messages.redacted } as const] : []),
       ],
       lead: { headline: [], facts: [...facts, [messages.pages, String(pages)]], notes: [] },

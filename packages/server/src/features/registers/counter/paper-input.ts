@@ -17,6 +17,7 @@ export interface PaperInput {
   readonly fieldValues: Readonly<Record<string, string | undefined>>;
   /** The number of the order by which a court has struck the instrument. */
   readonly voidedBy?: string | undefined;
+  readonly isUnderReview?: boolean;
   readonly language: CertificateLanguage;
   /** The notary's public address. Without one that it can vouch for, the paper has no QR code. */
   readonly baseUrl: string | undefined;

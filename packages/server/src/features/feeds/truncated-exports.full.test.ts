@@ -17,6 +17,7 @@ test("a truncated export", async (t) => {
     assert.deepEqual(await send({ ...whole, ...rowsOf(6, { name: "" }) }), { unchanged: 2, alarming: 6 });
     assert.equal((await listPublicImages()).length, 8);
     await decideAll("rejected");
+    await send({ ...whole, 1: { mark: "agrees again" } });
   });
 
   await t.test("takes a few away only until an export has them again", async () => {
@@ -29,8 +30,8 @@ test("a truncated export", async (t) => {
     };
     await send(damaged);
     assert.deepEqual(await listPublicImages(), ["5", "6", "7"]);
-    await send(rowsOf(9));
-    assert.deepEqual(await listPublicImages(), ["1", "2", "5", "6", "7", "8", "9"]);
+    await send(whole);
+    assert.deepEqual(await listPublicImages(), ["1", "2", "5", "6", "7", "8"]);
     assert.deepEqual(await anybody.standing(register, "8"), { record: "8" });
     const alarms = await registrar.listAlarms(register, { state: "open" });
     assert.deepEqual(Object.fromEntries(alarms.map(({ number, isRestored }) => [number, isRestored])), {
@@ -40,21 +41,13 @@ test("a truncated export", async (t) => {
       4: undefined,
       8: true,
     });
+    const vanished = alarms.find(({ number }) => number === "8") ?? assert.fail();
+    await assert.rejects(registrar.decide(register, vanished.id, "accepted", "A slip"), /nothing to accept/);
+  });
+
+  await t.test("takes them away again if they are lost again, and a refused row brings none back", async () => {
     await send({ ...rowsOf(7), 9: {} });
+    assert.equal((await send({ ...rowsOf(9), 8: { day: "no day" } })).refused, 1);
     assert.deepEqual(await listPublicImages(), ["1", "2", "5", "6", "7", "9"]);
   });
-});
-
-test("rejecting an alarm that cannot be accepted publishes no image until a clerk releases it", async (t) => {
-  const { clerk, visitor, send, decideAll } = await startRecorder(t);
-  const shielded = { name: "CEDARS, IDA" };
-  const hidden = [{ page: 1, left: 0, top: 0, width: 0.5, height: 0.5 }];
-  await send({ 1: shielded });
-  await clerk.shield("1", { version: 1, names: [shielded.name] });
-  await clerk.release("1", { version: 2, hidden });
-  await send({ 1: { ...shielded, image: "a number is blacked out" } });
-  await decideAll("rejected");
-  await assert.rejects(visitor.paper("1", "certified-copy"), /not public/);
-  await clerk.release("1", { version: 3, hidden });
-  await visitor.paper("1", "certified-copy");
 });
