@@ -6,7 +6,7 @@
 import { AttestryError } from "@attestry/core";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { awaitsLedgerConsent } from "./ledger-consent.ts";
-import { listProposals } from "./rule-proposals.ts";
+import { listProposals } from "./list-proposals.ts";
 
 export interface StartSettings {
   /** The origin of the notary's public address, if it has one. */

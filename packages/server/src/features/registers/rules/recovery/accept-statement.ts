@@ -11,7 +11,7 @@ import {
   type RecoveryHistory,
 } from "../../records/recovery/recovery-history.ts";
 import type { RegisterContext } from "../../store/state/register-context.ts";
-import { listPendingProposals } from "../rule-proposals.ts";
+import { listPendingProposals } from "../list-proposals.ts";
 
 export interface AcceptedStatement {
   readonly party: RegisterParty;

@@ -19,7 +19,8 @@ import {
 import { loadRecoveryHistory } from "../../records/recovery/read-recoveries.ts";
 import { approversOf, findKeyInForce, holderNameOf, holdersOf } from "../../records/recovery/recovery-history.ts";
 import type { RegisterContext } from "../../store/state/register-context.ts";
-import { listPendingProposals, putInForce } from "../rule-proposals.ts";
+import { putInForce } from "../enact-proposal.ts";
+import { listPendingProposals } from "../list-proposals.ts";
 import { findHolderAddresses } from "./holder-addresses.ts";
 
 /**
