@@ -36,6 +36,8 @@ export type {
   SignedReason as SignedAnswer,
 } from "./register-resources.ts";
 export type { Registration } from "./registration-response.ts";
+export type { RuleChange } from "./rules/describe-rule-changes.ts";
+export type { ParsedProposal } from "./rules/parse-proposal.ts";
 export {
   createVaultClient,
   type NewUpload,

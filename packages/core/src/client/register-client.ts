@@ -8,13 +8,7 @@ import { AttestryError } from "../errors.ts";
 import { v } from "../json/json-schema.ts";
 import type { Approval, Hash, RegisterParty } from "../register/index.ts";
 import { type WrittenApproval, writeApproval } from "../register/written-approval.ts";
-import {
-  membersOfRegisterProfile,
-  membersOfRegisterRecord,
-  membersOfRegisterRules,
-  membersOfRulesChange,
-  membersOfRulesProposal,
-} from "./api-shapes.ts";
+import { membersOfRegisterProfile, membersOfRegisterRecord, membersOfRegisterRules } from "./api-shapes.ts";
 import type {
   ApplicationPage,
   ApplicationQuery,
@@ -45,6 +39,8 @@ import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { checkAgreement, getJson, getList, postJson, toSearchParams } from "./json-requests.ts";
 import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
 import type { CertificateDraft, NewCourtOrder, SignedReason } from "./register-resources.ts";
+import type { ParsedProposal } from "./rules/parse-proposal.ts";
+import { getProposals, postRulesChange } from "./rules-requests.ts";
 
 export interface RegisterClient extends CaseworkClient {
   registers(): Promise<readonly RegisterSummary[]>;
@@ -93,8 +89,12 @@ export interface RegisterClient extends CaseworkClient {
   readOrder(register: string, number: string): Promise<CourtOrder>;
   /** The court ends its order; steps already taken under it remain in force. */
   endOrder(register: string, number: string, withdrawal: SignedReason): Promise<CourtOrder>;
-  /** Lists the proposed changes of rules and office holders that await approvals. */
-  proposals(register: string): Promise<readonly RulesProposal[]>;
+  /**
+   * Lists the proposed changes of rules and office holders that await approvals. Here and in each `RulesChange`, a
+   * proposal's `version`, `changes` and `description` are computed from its text and the notary's rules in force.
+   * @throws VERIFY_REGISTER if an `id` is not that of its text
+   */
+  proposals(register: string): Promise<readonly ParsedProposal[]>;
   /**
    * Proposes the next version of a rule file, or the first one of a new register.
    * @param profile is checked against those rules, and used at once
@@ -303,26 +303,25 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       const answer = await postJson(send, `${orderPath(register, number)}/withdrawal`, encodeSignedReason(withdrawal));
       return (await loadChecks()).checkOrder(answer, register, number);
     },
-    proposals: (register) =>
-      getList(send, registerPath(register, "/rules/proposals"), "proposals", membersOfRulesProposal()),
+    proposals: (register) => getProposals(send, register),
     proposeRules: (register, text, profile) =>
-      postJson(send, registerPath(register, "/rules/proposals"), { text, profile }),
+      postRulesChange(send, register, registerPath(register, "/rules/proposals"), { text, profile }),
     rulesUpdate: async (register) =>
       (await getJson<{ update?: RulesUpdate }>(send, registerPath(register, "/rules/update"), [])).update,
-    proposeRulesUpdate: (register) => postJson(send, registerPath(register, "/rules/update"), {}),
+    proposeRulesUpdate: (register) => postRulesChange(send, register, registerPath(register, "/rules/update"), {}),
     profile: (register) => getJson(send, registerPath(register, "/profile"), membersOfRegisterProfile()),
     proposeProfile: (register, text) => postJson(send, registerPath(register, "/profile"), { text }),
     templates: () => getList(send, "/v1/register-templates", "templates"),
     previewCertificate: async (draft) =>
       decodeBase64((await postJson<{ pdf: string }>(send, "/v1/register-previews", draft)).pdf),
     proposeOfficials: (register, officials, names) =>
-      postJson(send, registerPath(register, "/offices"), { officials, names }),
+      postRulesChange(send, register, registerPath(register, "/offices"), { officials, names }),
     approveRules: (register, id, approval) =>
-      postJson(
+      postRulesChange(
         send,
+        register,
         registerPath(register, `/rules/proposals/${id}/approvals`),
         writeApproval(approval),
-        membersOfRulesChange(),
       ),
     async appoint(register, office, parties) {
       const path = registerPath(register, `/offices/${encodeURIComponent(office)}`);

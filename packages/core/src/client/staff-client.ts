@@ -5,6 +5,7 @@ import type { WrittenApproval } from "../register/written-approval.ts";
 import type { RulesChange, StaffInvitation, StaffMember } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getList, postJson } from "./json-requests.ts";
+import { postRulesChange } from "./rules-requests.ts";
 
 /** One key that comes into an office of a register, or leaves it. */
 export interface OfficeChange {
@@ -83,8 +84,9 @@ export function createStaffClient(options: HttpOptions): StaffClient {
     resetPasskey: (id, days, keep) => postJson(send, pathOf(id, "reset"), { days, keep }),
     remove: (id, keep) => postJson(send, pathOf(id, "leave"), { keep }),
     readmit: (id) => postJson(send, pathOf(id, "readmit"), {}),
-    appoint: (register, changes) => postJson(send, "/v1/staff/appointments", { register, changes }),
-    recover: (register, changes) => postJson(send, "/v1/staff/appointments", { register, changes, isRecovery: true }),
+    appoint: (register, changes) => postRulesChange(send, register, "/v1/staff/appointments", { register, changes }),
+    recover: (register, changes) =>
+      postRulesChange(send, register, "/v1/staff/appointments", { register, changes, isRecovery: true }),
     readInvitation: (secret) => postJson(send, "/auth/invitation", { secret }),
     acceptInvitation: async (secret, name, sign) =>
       postJson(send, "/auth/acceptance", { secret, name, ...(await signChallenge(sign)) }),

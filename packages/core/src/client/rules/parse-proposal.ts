@@ -3,7 +3,7 @@ import { AttestryError } from "../../errors.ts";
 import { describeAmendment } from "../../register/amendment.ts";
 import type { Rules } from "../../register/register-rules.ts";
 import { parseRules } from "../../register/rule-file.ts";
-import type { RulesProposal } from "../api-types.ts";
+import type { RulesChange, RulesProposal } from "../api-types.ts";
 import { describeRuleChanges, type RuleChange } from "./describe-rule-changes.ts";
 import type { RuleWording } from "./format-rule-value.ts";
 
@@ -41,6 +41,23 @@ export function parseProposal(answer: RulesProposal, previousText: string, wordi
     changes: describeAmendment(previous, rules),
     description: describeRuleChanges(previousText, answer.text, wording),
   };
+}
+
+/** As `parseProposal`, for the proposals of that register. */
+export function parseProposals(
+  register: string,
+  answers: readonly RulesProposal[],
+  previousText: string,
+): ParsedProposal[] {
+  parseRulesOf(register, previousText);
+  return answers.map((answer) => parseProposal(answer, previousText));
+}
+
+/** The answer to a proposal or an approval, with its proposal as `parseProposal` reads it. */
+export function parseRulesChange(register: string, answer: RulesChange): RulesChange {
+  if (answer.proposal === undefined) return answer;
+  parseRulesOf(register, answer.inForce.text);
+  return { ...answer, proposal: parseProposal(answer.proposal, answer.inForce.text) };
 }
 
 /** @param id a whole id, or its first digits @throws USAGE */

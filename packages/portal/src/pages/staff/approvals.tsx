@@ -5,7 +5,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../page-props.ts";
-import { ProblemAlert } from "../../parts/problem-alert.tsx";
+import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { canSignAt } from "../../passkeys.ts";
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
@@ -28,7 +28,12 @@ export function Page({ words }: PageProps<typeof en>): VNode {
       <h1>{work.proposalTexts.heading}</h1>
       <p class="intro">{pending.intro}</p>
       <RecoveryNotice canAnswer />
-      {problem && <ProblemAlert error={problem} />}
+      {problem && (
+        <FailureAlert
+          words={{ errors: { VERIFY_REGISTER: work.proposalTexts.errors.VERIFY_REGISTER } }}
+          error={problem}
+        />
+      )}
       <p role="status">
         {reloads > 0 && pending.approved} {withProposals?.length === 0 && pending.none}
       </p>

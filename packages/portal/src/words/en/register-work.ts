@@ -37,12 +37,11 @@ export const words = {
   stillToApprove: "Still to approve",
   proposalTexts: {
     forMembers: "For those agencies’ technical staff",
-    memberCommand: "Each runs this, with its own node and account, first with --dry-run to read the change:",
+    memberCommand: "Each runs this, with its own node and account. It shows the change, and the command that votes:",
     heading: "Changes to rules or office holders",
     version: (version: number): string => `Version ${version} of the rules`,
     expiresOn: "It expires on",
     code: "The code of their key:",
-    unreadable: "This change did not arrive intact, so it cannot be approved. Tell your administrator.",
     joins: "this person is appointed",
     leaves: "this person leaves office",
     additions: additions as typeof additions,
@@ -69,6 +68,8 @@ export const words = {
       NOT_FOUND: "This passkey does not belong to an office holder.",
       POLICY_FORBIDDEN: "This change appoints a passkey that has ended since, so it can no longer be approved.",
       USAGE: "Nothing was signed. Your device did not ask you, or you declined.",
+      VERIFY_REGISTER:
+        "A change of the rules did not arrive intact, so it cannot be approved. Tell your administrator.",
     },
   },
   startApplication: {

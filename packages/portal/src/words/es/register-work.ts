@@ -41,12 +41,11 @@ export const words: typeof en = {
   proposalTexts: {
     forMembers: "Para el personal técnico de esas agencias",
     memberCommand:
-      "Cada una ejecuta esto, con su propio nodo y su propia cuenta, primero con --dry-run para leer el cambio:",
+      "Cada una ejecuta esto, con su propio nodo y su propia cuenta. Muestra el cambio y el comando para votar:",
     heading: "Otras reglas u otras personas en los cargos",
     version: (version) => `Versión ${version} de las reglas`,
     expiresOn: "Vence el",
     code: "El código de su clave:",
-    unreadable: "Este cambio no llegó íntegro, así que no se puede aprobar. Avise a su administrador.",
     joins: "esta persona entra en el cargo",
     leaves: "esta persona deja el cargo",
     additions,
@@ -73,6 +72,8 @@ export const words: typeof en = {
       NOT_FOUND: "Esta llave de acceso no es de nadie que tenga un cargo.",
       POLICY_FORBIDDEN: "Este cambio nombra una llave de acceso que se anuló después, así que ya no se puede aprobar.",
       USAGE: "No se firmó nada. Su dispositivo no le preguntó, o usted no quiso.",
+      VERIFY_REGISTER:
+        "Un cambio de las reglas no llegó íntegro, así que no se puede aprobar. Avise a su administrador.",
     },
   },
   startApplication: {

@@ -25,6 +25,7 @@ test("an officer reads a lost consent first, and cannot approve a text under ano
   const json = { proposals: [{ ...proposal, id: "1".repeat(64) }] };
   await page.route("**/land/rules/proposals", (route) => route.fulfill({ json }));
   await page.reload();
-  await page.getByText("This change did not arrive intact").waitFor();
+  await page.getByText("did not arrive intact").waitFor();
+  await look(page, "rule-changes-not-intact");
   assert.equal(await page.getByRole("button", { name: "Approve with your passkey" }).count(), 0);
 });

@@ -29,10 +29,11 @@ export interface ProposalsProps {
 
 export function Proposals({ words, register }: ProposalsProps): VNode | null {
   const [reloads, setReloads] = useState(0);
-  const { value } = useRemote(async () => {
+  const { value, problem } = useRemote(async () => {
     const [proposals, ruleFile] = await Promise.all([registers.proposals(register), fetchRuleFile(register)]);
     return { proposals, ...ruleFile };
   }, `${register} ${reloads}`);
+  if (problem?.code === "VERIFY_REGISTER") return <FailureAlert words={words.proposalTexts} error={problem} />;
   if (value === undefined) return null;
   const props = { words, ...value, onChange: () => setReloads(reloads + 1) };
   return (
@@ -85,7 +86,7 @@ export function ProposalList({
     const ownUpdate = ifValid(() => (isProposalOf(update, answer) ? update : undefined));
     const ownWords = ownUpdate?.profile === undefined ? words : withProfile(words, parseProfile(ownUpdate.profile));
     const proposal = ifValid(() => parseProposal(answer, rulesText, wordingOf(ownWords)));
-    if (proposal === undefined) return <p role="alert">{proposalTexts.unreadable}</p>;
+    if (proposal === undefined) return <p role="alert">{proposalTexts.errors.VERIFY_REGISTER}</p>;
     const proposedRules = parseRules(proposal.text);
     const shows = publicationOf(proposedRules);
     const isFeed = changesFeed(rules, proposedRules);
