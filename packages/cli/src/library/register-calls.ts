@@ -8,8 +8,11 @@ import {
 } from "@attestry/core/client";
 import {
   checkApplication,
+  checkEffectMatches,
+  checkUndecidedOnLedger,
   describeRequestedEffect,
   describeStep,
+  findLedgerEffect,
   stepOf,
   withEffect,
 } from "@attestry/core/internal/signing";
@@ -17,7 +20,6 @@ import { partyOf } from "@attestry/core/register";
 import { prepareApplication, submitApplication } from "../register/apply.ts";
 import { checkNotWithheld, signAndApprove } from "../register/approve.ts";
 import { describeApplication, fetchRules } from "../register/describe-application.ts";
-import { checkEffectMatches, checkUndecidedOnLedger, findLedgerEffect } from "../register/ledger-effect.ts";
 import { fetchZoneFor } from "../register/parse-until.ts";
 import { signPass } from "../register/party-session.ts";
 import { warnOfNewAddress } from "../register/pass-address.ts";

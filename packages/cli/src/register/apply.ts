@@ -3,7 +3,13 @@
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
 import { impliedEntryOf } from "@attestry/core/internal/register";
-import { describeRequestedEffect, describeStep, stepOf, withEffect } from "@attestry/core/internal/signing";
+import {
+  describeRequestedEffect,
+  describeStep,
+  listEffectInputs,
+  stepOf,
+  withEffect,
+} from "@attestry/core/internal/signing";
 import {
   encodeStep,
   type Hash,
@@ -28,7 +34,6 @@ import { describeRemarks, fetchRules, findBarredOffices, findRecord, isFullRecor
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
 import { type ApplicationDescription, formatApplication } from "./format-application.ts";
-import { listEffectInputs } from "./ledger-effect.ts";
 import { fetchZoneFor } from "./parse-until.ts";
 import { connectApplicant, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";

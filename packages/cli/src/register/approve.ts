@@ -2,11 +2,16 @@
 
 import { AttestryError, isAttestryError, type Signer } from "@attestry/core";
 import type { ApplicationState, RegisterClient } from "@attestry/core/client";
-import { checkAgreement, quoteTerm, stepOf } from "@attestry/core/internal/signing";
+import {
+  checkAgreement,
+  checkEffectMatches,
+  checkUndecidedOnLedger,
+  quoteTerm,
+  stepOf,
+} from "@attestry/core/internal/signing";
 import { signApproval } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { type DescribedApplication, describeApplication } from "./describe-application.ts";
-import { checkEffectMatches, checkUndecidedOnLedger } from "./ledger-effect.ts";
 import { connectParty, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
 import type { Review } from "./review.ts";

@@ -1,7 +1,14 @@
 import type { ApplicationState, RegisterClient, RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { certificateKindsOf, type Profile } from "@attestry/core/internal/register";
-import { checkAgreement, describeStep, stepOf, withEffect } from "@attestry/core/internal/signing";
+import {
+  checkAgreement,
+  describeStep,
+  findLedgerEffect,
+  type LedgerEffect,
+  stepOf,
+  withEffect,
+} from "@attestry/core/internal/signing";
 import { describeVacancies, findVacancies, parseRules, type Rules, type Step } from "@attestry/core/register";
 import type { CurrentRecord } from "./build-change.ts";
 import {
@@ -12,7 +19,6 @@ import {
   formatApplication,
   formatIdentifyingFields,
 } from "./format-application.ts";
-import { findLedgerEffect, type LedgerEffect } from "./ledger-effect.ts";
 import { findProfile } from "./profile-commands.ts";
 import type { ReviewItem } from "./review.ts";
 

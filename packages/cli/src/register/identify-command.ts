@@ -9,7 +9,14 @@ import {
   recordStateOf,
   withinRate,
 } from "@attestry/core/client";
-import { describeRequestedEffect, describeStep, stepOf, withEffect } from "@attestry/core/internal/signing";
+import {
+  checkEffectMatches,
+  describeRequestedEffect,
+  describeStep,
+  listEffectInputs,
+  stepOf,
+  withEffect,
+} from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
@@ -30,7 +37,6 @@ import { checkNotWithheld, showApproval, signAndApprove } from "./approve.ts";
 import { type DescribedApplication, describeApplication, fetchRules } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { waitForIndex } from "./find-command.ts";
-import { checkEffectMatches, listEffectInputs } from "./ledger-effect.ts";
 import { parseParty } from "./parse-party.ts";
 import { connectParty, loadSigner, type ReadingOptions } from "./party-session.ts";
 import { formatApproveCommand } from "./print-application.ts";

@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { AttestryError, encodeBase64Url } from "@attestry/core";
-import { stepOf } from "@attestry/core/internal/signing";
+import { findLedgerEffect, stepOf } from "@attestry/core/internal/signing";
 import { encodeStep, partyOf, signApproval } from "@attestry/core/register";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
@@ -19,7 +19,6 @@ import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 import { approveStep, readApplication } from "../library/index.ts";
 import { fetchRules } from "./describe-application.ts";
-import { findLedgerEffect } from "./ledger-effect.ts";
 
 test("a signer reads a step's effect on the ledger, and signs no other", async (t) => {
   const ledger = createMemoryRegisterLedger();

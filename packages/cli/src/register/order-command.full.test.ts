@@ -9,6 +9,8 @@ import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { localLedger } from "../../../server/src/notary/anchoring/evm/local-ledger.ts";
 import { signerOf, startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
+import { editAnswers } from "../../test-kit/changed/changes.ts";
+import { startChangingProxy } from "../../test-kit/changed/proxy.ts";
 import { runJson, temporaryHome } from "../../test-kit/program.ts";
 
 test("one command freezes a title even on a ledger; a release ends only the freeze that it names", async (t) => {
@@ -26,7 +28,38 @@ test("one command freezes a title even on a ledger; a release ends only the free
   });
 
   const order = ["land", "17/26", "--freeze", "1", "--instrument", "order.pdf", "--key", "judge.pem"];
-  const { code, values, stdout } = await runJson(["register", "order", ...order, "--server", url], { home });
+  const freeze = (...args: string[]) => runJson(["register", "order", ...order, "--server", url, ...args], { home });
+  const [dryRun] = (await freeze("--dry-run")).values;
+  assert.match(JSON.stringify(dryRun.shown), /on the ledger, 1 is then open.*1\/1 held by.*new entry: freeze/);
+
+  await t.test("--expect binds the effect on the ledger", async (t) => {
+    const proxy = await startChangingProxy(t, url);
+    const { apply } = editAnswers("another holder", /GET .*records/, ({ holders }) => {
+      holders[0].party = "ab".repeat(32);
+    });
+    const exchanges = proxy.begin({ change: apply });
+    const refused = await freeze("--expect", dryRun.expect, "--server", proxy.url);
+    assert.match(refused.stdout + refused.stderr, /not what the dry run showed/);
+    assert.ok(exchanges.every(({ sent }) => sent.length === 0));
+  });
+
+  await t.test("a step with another effect than was shown gets no signature, and --expect says so", async (t) => {
+    await registrar.importRecords("land", { records: [{ number: "2", holders: [{ name: "Diaz", share: [1, 1] }] }] });
+    const proxy = await startChangingProxy(t, url);
+    const { apply } = editAnswers("another holder", /GET .*records/, ({ holders }) => {
+      holders[0].party = "ab".repeat(32);
+    });
+    const line = ["register", "order", "land", "1/26", "--freeze", "2", ...order.slice(4), "--server", proxy.url];
+    proxy.begin({ change: apply });
+    const [{ expect }] = (await runJson([...line, "--dry-run"], { home })).values;
+    const exchanges = proxy.begin({ change: apply });
+    const result = await runJson([...line, "--expect", expect], { home });
+    assert.equal(result.code, 1);
+    assert.match(result.stdout + result.stderr, /differs from what was shown/);
+    assert.ok(exchanges.every(({ route }) => !route.includes("approvals")));
+  });
+
+  const { code, values, stdout } = await freeze("--expect", dryRun.expect);
   assert.deepEqual([code, values[0].applications[0].missing ?? []], [0, []], stdout);
   await eventually(
     () => registrar.record("land", "1"),

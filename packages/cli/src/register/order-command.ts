@@ -2,14 +2,17 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import { type ApplicationState, type CourtOrder, type RegisterClient, recordStateOf } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
   checkAgreement,
   describeOrder,
   describeRequestedEffect,
   describeStep,
   freezeChange,
+  listEffectInputs,
   orderOf,
   quoteText,
+  rebuildOrder,
   stepOf,
   withEffect,
 } from "@attestry/core/internal/signing";
@@ -24,6 +27,7 @@ import {
   partyOf,
   type Rules,
   type Step,
+  type StepRequest,
   signApproval,
   stepHash,
 } from "@attestry/core/register";
@@ -38,7 +42,7 @@ import { signAndApprove } from "./approve.ts";
 import { fetchRules } from "./describe-application.ts";
 import { fetchZoneFor, parseOrderEnd } from "./parse-until.ts";
 import { connectApplicant, connectParty, connectReader, type SigningOptions } from "./party-session.ts";
-import { printApplication } from "./print-application.ts";
+import { formatApproveCommand, printApplication } from "./print-application.ts";
 import { addRegisterOptions, addSignerOptions } from "./register-client.ts";
 import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
 
@@ -49,6 +53,7 @@ interface Options extends SigningOptions {
   readonly end?: string;
   readonly until?: string;
   readonly instrument?: readonly string[];
+  readonly expect?: string;
 }
 
 const notes: readonly string[] = [
@@ -74,8 +79,10 @@ export function addOrder(command: Command): void {
   orderCommand.option("--instrument <file...>", "the order's text; its thumbprint is logged");
   addReviewOptions(orderCommand);
   addExamplesHelp(orderCommand, {
-    "attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem": "freezes a title",
-    "attestry register order land 18/26 --release 4711 --instrument order.pdf --key judge.pem": "releases it",
+    "attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem --dry-run":
+      "shows an order that freezes a title, and the command that makes it",
+    "attestry register order land 18/26 --release 4711 --instrument order.pdf --key judge.pem --dry-run":
+      "the same, to release it",
     "attestry register order land 17/26 --end 'set aside on appeal' --key judge.pem --dry-run":
       "shows the order, and the command that ends it",
   });
@@ -118,14 +125,16 @@ async function runOrder(
   const drafts = [...changes].map(
     ([record, [name, change]]): Step => ({ ...stepFields, record, name, change, at: { number: 0, time: 0 } }),
   );
-  review.bind(combineHashes([orderHash(order), ...drafts.map(stepHash)]));
+  const requests = await Array.fromAsync(drafts, (draft) => readRequest(client, rules, draft));
+  review.bind(combineHashes([orderHash(order), ...drafts.map(stepHash), ...requests.flatMap(listEffectInputs)]));
   const description = describeOrder(
     order,
     drafts.map(({ change }) => change),
   );
-  const stepLines = drafts
-    .map((draft) => describeStep(draft))
-    .map(({ title, changes }) => `applies for ${title}: ${changes.join("; ")}`);
+  const stepLines = requests.flatMap((request) => {
+    const { title, changes } = describeStep(request.draft);
+    return [`applies for ${title}: ${changes.join("; ")}`, ...describeRequestedEffect(request)];
+  });
   const documentLines = instruments.map((hash) => `document: SHA-256 ${hash}`);
   review.show({ ...description, action: "make", details: [...description.details, ...stepLines, ...documentLines] });
   if (review.isDryRun) return review.finish();
@@ -134,38 +143,43 @@ async function runOrder(
   const result = await client.order(register, { order, approvals, steps });
   const applications: ApplicationState[] = [];
   for (const application of result.applications) {
-    const effect = await findEffectToSign(client, application, rules, drafts);
-    const needsSignature = effect !== undefined;
-    if (needsSignature)
+    const { step } = stepOf(application);
+    const effect = needsCourtSignature(application) ? findRequestedEffect(step, requests) : undefined;
+    if (effect !== undefined)
       review.show({
         action: `approve application ${application.application}`,
-        ...withEffect(describeStep(stepOf(application).step), effect),
+        ...withEffect(describeStep(step), effect),
       });
-    applications.push(needsSignature ? await signAndApprove(client, application, signer) : application);
+    else if (needsCourtSignature(application)) {
+      const message = `The order is made, but application ${application.application} differs from what was shown, and is not signed. Read it: ${formatApproveCommand(application)} --key KEY.pem --dry-run`;
+      if (options.expect !== undefined) throw new AttestryError("VERIFY_DIGEST", message);
+      output.note(message);
+    }
+    applications.push(effect === undefined ? application : await signAndApprove(client, application, signer));
   }
   return printOrder({ ...result, applications }, output);
 }
 
-/**
- * The step's effect, if the court should also sign it. A ledger's contract does not check orders, so there each step
- * needs the court's signature. Only a step that the court requested is signed.
- */
-async function findEffectToSign(
-  client: RegisterClient,
-  application: ApplicationState,
-  rules: Rules,
-  drafts: readonly Step[],
-): Promise<readonly string[] | undefined> {
-  const { missing = [] } = application;
-  const storedStep = stepOf(application).step;
-  const requestedStep = drafts.find(({ record }) => record === storedStep.record);
-  if (requestedStep === undefined || storedStep.ledger === undefined || !missing.some(({ as }) => as === "order"))
-    return undefined;
-  const record = recordStateOf(await client.record(requestedStep.register, requestedStep.record));
+/** Reads the record that the step's effect on a ledger follows from. */
+async function readRequest(client: RegisterClient, rules: Rules, draft: Step): Promise<StepRequest> {
+  const record =
+    rules.ledger &&
+    (await client.record(draft.register, draft.record).catch(fallbackIf(hasCode("NOT_FOUND"), undefined)));
+  return { rules, record: record && recordStateOf(record), draft: { ...draft, version: record?.version ?? 0 } };
+}
+
+/** A ledger's contract does not check orders, so there each step needs the court's signature. */
+function needsCourtSignature(application: ApplicationState): boolean {
+  return stepOf(application).step.ledger !== undefined && (application.missing ?? []).some(({ as }) => as === "order");
+}
+
+/** The step's effect; undefined unless the court has requested this step, on the record that it has read. */
+function findRequestedEffect(step: Step, requests: readonly StepRequest[]): readonly string[] | undefined {
+  const request = requests.find(({ draft }) => draft.record === step.record);
+  if (request?.record === undefined) return undefined;
   // The applicant of such a step is the notary, which holds the office "keeper".
-  const draft = { ...requestedStep, version: storedStep.version, applicant: storedStep.applicant };
-  const request = { rules, record, others: [], draft };
-  return matchesRequest(storedStep, request) ? describeRequestedEffect(request, storedStep) : undefined;
+  const lodged = { ...request, draft: { ...request.draft, version: step.version, applicant: step.applicant } };
+  return matchesRequest(step, lodged) ? describeRequestedEffect(lodged, step) : undefined;
 }
 
 /** @param selectors select freezes by their entry id or their order; required if the record has several */
@@ -199,14 +213,16 @@ async function endOrder(
   checkText("--end", reason);
   const { client, signer } = await connectParty(options, review.output);
   const served = await client.readOrder(register, number);
-  const order = orderOf(served, register);
+  const sentOrder = orderOf(served, register);
+  const rebuilt = sentOrder === undefined ? await rebuildOrder(client, register, served) : undefined;
+  const order = sentOrder ?? rebuilt?.order;
   if (order === undefined)
     throw new AttestryError(
       "POLICY_FORBIDDEN",
-      `The notary has not sent the signed text of order ${number}, so nothing was signed. It sends that only to a --key in the office "court". A notary of version 0.5.0 or earlier must be upgraded first.`,
+      `The notary has not sent the signed text of order ${number}, and the order's applications do not add up to it, so nothing was signed. It sends that only to a --key in the office "court". A notary of version 0.5.0 or earlier must be upgraded first.`,
     );
   const hash = answerHash({ kind: "withdrawal", about: orderHash(order), reason });
-  const description = describeOrder(order);
+  const description = describeOrder(order, rebuilt?.changes);
   review.bind(hash);
   review.show({
     ...description,

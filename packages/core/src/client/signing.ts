@@ -1,5 +1,5 @@
 /** `@attestry/core/internal/signing`: what a signer is shown of a step or an order. It promises nothing. */
-export { confirmEffect, describeRequestedEffect, withEffect } from "../register/describe-effect.ts";
+export { describeRequestedEffect, withEffect } from "../register/describe-effect.ts";
 export {
   assertAllShown,
   describeOrder,
@@ -11,4 +11,13 @@ export {
   type StepDescription,
 } from "../register/describe-step.ts";
 export { checkAgreement } from "./json-requests.ts";
+export {
+  checkEffectMatches,
+  checkUndecidedOnLedger,
+  findLedgerEffect,
+  judgeLedgerEffect,
+  type LedgerEffect,
+  listEffectInputs,
+} from "./ledger-effect.ts";
+export { rebuildOrder } from "./rebuild-order.ts";
 export { checkApplication, orderOf, stepOf } from "./served-steps.ts";

@@ -1,16 +1,15 @@
 /** Checks, before an approval, that a step's effect on a ledger is the change that the signer reads. */
-import { AttestryError } from "@attestry/core";
-import { type ApplicationState, type RegisterClient, type RegisterRecord, recordStateOf } from "@attestry/core/client";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { confirmEffect, stepOf } from "@attestry/core/internal/signing";
-import {
-  coversDecisions,
-  type Grants,
-  isGranted,
-  isPublicRegister,
-  type Rules,
-  type StepRequest,
-} from "@attestry/core/register";
+import { AttestryError } from "../errors.ts";
+import { fallbackIf, hasCode } from "../fallback.ts";
+import { confirmEffect } from "../register/describe-effect.ts";
+import type { StepRequest } from "../register/matches-request.ts";
+import type { Rules } from "../register/register-rules.ts";
+import type { Step } from "../register/register-step.ts";
+import { coversDecisions, type Grants, isGranted, isPublicRegister } from "../register/visibility.ts";
+import type { ApplicationState, RegisterRecord } from "./api-types.ts";
+import { recordStateOf } from "./record-state.ts";
+import type { RegisterClient } from "./register-client.ts";
+import { stepOf } from "./served-steps.ts";
 
 export interface LedgerEffect {
   readonly status: "confirmed" | "unconfirmed" | "mismatch";
@@ -40,17 +39,23 @@ export async function findLedgerEffect(
   rules: Rules,
 ): Promise<LedgerEffect | undefined> {
   const { step } = stepOf(application);
+  const numbers = step.ledger === undefined || isDecided(application) ? [] : listEffectRecords(step);
+  const served = await Promise.all(
+    numbers.map((number) => client.record(step.register, number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined))),
+  );
+  return judgeLedgerEffect(application, rules, served);
+}
+
+/** As `findLedgerEffect`. @param fetched the step's record and those that it closes, as far as the notary shows them */
+export function judgeLedgerEffect(
+  application: ApplicationState,
+  rules: Rules,
+  fetched: readonly (RegisterRecord | undefined)[],
+): LedgerEffect | undefined {
+  const { step } = stepOf(application);
   if (step.ledger === undefined) return undefined;
   if (isDecided(application)) return decided;
-  const numbers = new Set([
-    ...(step.version === 0 ? [] : [step.record]),
-    ...step.change.flatMap((change) => (change.verb === "close" ? (change.record ?? []) : [])),
-  ]);
-  const served: (RegisterRecord | undefined)[] = await Promise.all(
-    [...numbers].map((number) =>
-      client.record(step.register, number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined)),
-    ),
-  );
+  const served = listEffectRecords(step).map((number) => fetched.find((record) => record?.number === number));
   const records = served.flatMap((record) => (record?.register === step.register ? [recordStateOf(record)] : []));
   const lines = confirmEffect(step, {
     rules,
@@ -59,6 +64,11 @@ export async function findLedgerEffect(
   });
   if (lines !== undefined) return { status: "confirmed", lines };
   return served.some((record) => mayBeHidden(rules, record)) ? hidden : mismatch;
+}
+
+function listEffectRecords({ version, record, change }: Step): string[] {
+  const closed = change.flatMap((item) => (item.verb === "close" ? (item.record ?? []) : []));
+  return [...new Set([...(version === 0 ? [] : [record]), ...closed])];
 }
 
 /** Whether the rules explain that an answer lacks something that the effect depends on. */
