@@ -183,6 +183,14 @@ export const words = {
     heading: "Others must approve too?",
     text: "Send them this address, or let them scan it. It contains the names and details that were entered, so send it to nobody else.",
   },
+  ledgerEffect: {
+    confirmed:
+      "This register is also kept on a ledger. This page has checked that the ledger will get exactly this change.",
+    unconfirmed:
+      "This register is also kept on a ledger. The record is hidden from you, so this page cannot check what the ledger will get. If you should be able to see the record, do not approve, and tell the office.",
+    mismatch:
+      "This application would change the ledger otherwise than it says, so you cannot approve it. If the record or the rules have changed since it was made, it must be made again. Otherwise tell the office.",
+  },
   signedData: {
     heading: "Exactly what is signed",
     text: "Your passkey signs this digital fingerprint. This page computed it on your device, from the data below. A passkey cannot show what it signs, so you rely on this office’s page for that.",

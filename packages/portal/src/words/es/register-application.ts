@@ -189,6 +189,14 @@ export const words: typeof en = {
     heading: "¿Deben aprobarlo también otros?",
     text: "Envíeles esta dirección, o que la escaneen. Contiene los nombres y datos ingresados; no la envíe a nadie más.",
   },
+  ledgerEffect: {
+    confirmed:
+      "Este registro también se lleva en una cadena de bloques. Esta página comprobó que la cadena recibirá exactamente este cambio.",
+    unconfirmed:
+      "Este registro también se lleva en una cadena de bloques. Usted no puede ver la inscripción, así que esta página no puede comprobar qué recibirá la cadena. Si debería poder verla, no apruebe y avise a la oficina.",
+    mismatch:
+      "Esta solicitud cambiaría la cadena de bloques de otra forma que la que indica, así que no puede aprobarla. Si la inscripción o las reglas cambiaron desde que se presentó, hay que presentarla de nuevo. Si no, avise a la oficina.",
+  },
   signedData: {
     heading: "Qué se firma exactamente",
     text: "Su llave de acceso firma esta huella. Esta página la calculó en su dispositivo a partir de los datos de abajo. Una llave de acceso no puede mostrar lo que firma, así que para eso usted confía en la página de esta oficina.",

@@ -1,19 +1,19 @@
 /** The approval: one button, and the passkey that signs the step on this page. */
 
 import { isAttestryError } from "@attestry/core";
-import { type RegisterParty, stepHash } from "@attestry/core/register";
+import type { RegisterParty } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
-import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
+import { canSignAt } from "../../../passkeys.ts";
 import { useAction } from "../../../use-action.ts";
 import type { ApplicationWords } from "../display-context.ts";
 import { signPass } from "../pass.ts";
-import { registers } from "../register-client.ts";
 import { comparisonTextOf } from "../terms.ts";
 import { WrongOriginNotice } from "../wrong-origin-notice.tsx";
+import { approveApplication } from "./approve-application.ts";
 import type { ApplicationData } from "./load-application.ts";
 import { ReasonForm } from "./reason-form.tsx";
 
@@ -43,14 +43,13 @@ export function ApproveSection({
 }: ApproveSectionProps): VNode {
   const { busy, error, run } = useAction();
   const [question, setQuestion] = useState<string>();
-  const { application, step, rules } = applicationData;
+  const { rules } = applicationData;
   const { sign } = words;
   if (!canSignAt(rules.page)) return <WrongOriginNotice words={words.terms.elsewhere} passkeyOrigin={rules.page} />;
   const approve = (answer?: string): Promise<boolean> =>
     run(async () => {
-      const approval = await signWithPasskey(stepHash(step), involvedParties);
       try {
-        await registers.approve(step.register, application.application, approval, answer);
+        await approveApplication(applicationData, involvedParties, answer);
       } catch (refusal) {
         if (!isAttestryError(refusal) || refusal.code !== "POLICY_QUESTION") throw refusal;
         return setQuestion(comparisonTextOf(refusal));

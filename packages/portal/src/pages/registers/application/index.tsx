@@ -41,6 +41,7 @@ import { ApproveSection } from "./approve-section.tsx";
 import { DeclineForm } from "./decline-form.tsx";
 import { DocumentPreview } from "./document-preview.tsx";
 import { InformationRequests, RequestForm } from "./information-requests.tsx";
+import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
 import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
@@ -64,8 +65,7 @@ function ApplicationPage({ words, route }: PageProps<ApplicationWords>): VNode {
   const applicationData = reloadedData ?? value;
   const Body = applicationData?.application.withheld === true ? WithheldView : FullView;
   const reload = async (): Promise<void> => setReloadedData(await loadApplication(register, Number(number)));
-  const awaitsLedger =
-    applicationData?.application.state === "waiting" && applicationData.application.reason === undefined;
+  const awaitsLedger = applicationData !== undefined && isAwaitingLedger(applicationData.application);
   useEffect(() => {
     // harmless: tried again
     if (awaitsLedger) return runEvery("reloading the application", 2000, () => reload().catch(() => {})).stop;
@@ -116,6 +116,10 @@ function ApplicationHeading({
       {words.application(application.application)}, {words.lodged} <Time at={step.at.time} />
     </RecordHeading>
   );
+}
+
+function isAwaitingLedger({ state, reason }: ApplicationData["application"]): boolean {
+  return state === "waiting" && reason === undefined;
 }
 
 function hasFreeText({ state, objections }: ApplicationData["application"]): boolean {
@@ -185,6 +189,9 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const isStranger =
     readCurrentPass() === undefined && !(session && hasPermissionIn(session, step.register, "register:read"));
   const blocker = isPending ? findVisibilityBlocker(applicationData, people, isStranger) : undefined;
+  // While the ledger takes a step, its record may already be the resulting one.
+  const effect = isPending && !isAwaitingLedger(application) ? applicationData.ledgerEffect : undefined;
+  const isMismatch = effect?.status === "mismatch";
   const offersPass = isPending && isStranger && session !== undefined;
   const identifyPrompt = (
     <PassPrompt
@@ -257,7 +264,10 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
           after={resultingRecordsOf(stepPreview)}
         />
       )}
-      {isPending && <UnnamedNotice words={words.unnamed} applicationData={applicationData} people={people} />}
+      <LedgerEffectNotice words={words.ledgerEffect} effect={effect} />
+      {isPending && !isMismatch && (
+        <UnnamedNotice words={words.unnamed} applicationData={applicationData} people={people} />
+      )}
       {offersPass && !blocker && identifyPrompt}
       <ApplicationDocuments
         words={words.documents}
@@ -271,7 +281,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       {rule?.replaces && !blocker && (
         <RelatedApplications words={words} applicationData={applicationData} onSigned={onChanged} />
       )}
-      {isPending && !(blocker === "official" && viewerStatus === "yours") && (
+      {isPending && !isMismatch && !(blocker === "official" && viewerStatus === "yours") && (
         <ApproveSection
           words={words}
           applicationData={applicationData}
@@ -311,7 +321,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
           href={location.href}
         />
       )}
-      <SignedData words={words} step={step} people={people} />
+      <SignedData words={words} step={step} people={people} effect={effect} />
       {!offersPass && identifyPrompt}
     </div>
   );

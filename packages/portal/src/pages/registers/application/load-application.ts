@@ -1,5 +1,5 @@
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
-import { stepOf } from "@attestry/core/internal/signing";
+import { judgeLedgerEffect, type LedgerEffect, stepOf } from "@attestry/core/internal/signing";
 import type { Rules, Step } from "@attestry/core/register";
 import { readOwnPasskeys } from "../../../passkeys.ts";
 import { withDeclaredValues } from "../declaration.ts";
@@ -14,6 +14,8 @@ export interface ApplicationData {
   readonly record: RegisterRecord | undefined;
   /** Other records that the step closes. */
   readonly mergedRecords: readonly RegisterRecord[];
+  /** Computed from these same records; undefined for a step without a ledger. */
+  readonly ledgerEffect: LedgerEffect | undefined;
 }
 
 /** @throws NOT_FOUND, UNAVAILABLE_SERVER */
@@ -31,7 +33,9 @@ export async function loadApplication(register: string, number: number): Promise
   const record =
     currentRecord &&
     (await withDeclaredValues({ ...currentRecord, fields: currentRecord.fields.map(withApplicationValue) }));
-  return { application, step, rules, record, mergedRecords: joined.flatMap((joinedRecord) => joinedRecord ?? []) };
+  const mergedRecords = joined.flatMap((joinedRecord) => joinedRecord ?? []);
+  const ledgerEffect = judgeLedgerEffect(application, rules, [currentRecord, ...mergedRecords]);
+  return { application, step, rules, record, mergedRecords, ledgerEffect };
 }
 
 /** @param linkValues values, such as names, that are in the fragment of the page's URL */

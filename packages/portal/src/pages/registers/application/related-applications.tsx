@@ -1,18 +1,20 @@
 /** Lists the other applications that identify the same person, so that all can be approved at once. */
 
 import { recordStateOf } from "@attestry/core/client";
-import { isSameIdentification, stepHash } from "@attestry/core/register";
+import { isSameIdentification } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
-import { canSignAt, readOwnPasskeys, signWithPasskey } from "../../../passkeys.ts";
+import { canSignAt, readOwnPasskeys } from "../../../passkeys.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { ChangeList } from "../change-list.tsx";
 import type { ApplicationWords } from "../display-context.ts";
 import { registers } from "../register-client.ts";
 import { applicationHref } from "../register-hrefs.ts";
+import { approveApplication } from "./approve-application.ts";
+import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
 
 export interface RelatedApplicationsProps {
@@ -51,10 +53,7 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
     run(async () => {
       const involvedParties = new Set([step.applicant, ...Object.values(rules.officials).flat()]);
       try {
-        for (const item of related) {
-          const approval = await signWithPasskey(stepHash(item.step), involvedParties);
-          await registers.approve(step.register, item.application.application, approval);
-        }
+        for (const item of related) await approveApplication(item, involvedParties);
       } finally {
         setApprovalRounds(approvalRounds + 1);
         await onSigned();
@@ -82,11 +81,19 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
               changes={item.step.change}
               recordBefore={item.record && recordStateOf(item.record)}
             />
+            <LedgerEffectNotice words={words.ledgerEffect} effect={item.ledgerEffect} />
           </li>
         ))}
       </ul>
       {error && <FailureAlert words={words} error={error} />}
-      <Button variant="big" label={relatedApplications.approveAll(related.length)} disabled={busy} onClick={approve} />
+      {related.every((item) => item.ledgerEffect?.status !== "mismatch") && (
+        <Button
+          variant="big"
+          label={relatedApplications.approveAll(related.length)}
+          disabled={busy}
+          onClick={approve}
+        />
+      )}
     </section>
   );
 }

@@ -1,6 +1,6 @@
 /** Shows what is signed, apart from what the office only says. */
 
-import { describeStep } from "@attestry/core/internal/signing";
+import { describeStep, type LedgerEffect, withEffect } from "@attestry/core/internal/signing";
 import { type Step, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -27,9 +27,14 @@ export function WordingNote({ words: { signedData: words, terms }, step, people 
 }
 
 /** Every member of the step, in the lines that `attestry register approve` prints, so that the two can be compared. */
-export function SignedData({ words: { signedData: words }, step, people }: SignedDataProps): VNode {
+export function SignedData({
+  words: { signedData: words },
+  step,
+  people,
+  effect,
+}: SignedDataProps & { readonly effect: LedgerEffect | undefined }): VNode {
   const [isOpen, setOpen] = useState(false);
-  const { title, changes, details } = describeStep(step, [...people.checkedValues.values()]);
+  const { title, changes, details } = withEffect(describeStep(step, [...people.checkedValues.values()]), effect?.lines);
   return (
     <details class="panel" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
