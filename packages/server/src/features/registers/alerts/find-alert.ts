@@ -9,6 +9,7 @@ import { canApprove } from "../applications/describe-application.ts";
 import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
 import { isRecordParty, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
+import { applyRemovals } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -86,7 +87,8 @@ function registeredKindOf(rules: Rules, { name }: Step, awaitsOffice: (state?: s
 async function awaitsViewer(view: RegisterView, application: RegisterApplication): Promise<boolean> {
   const { missing = [] } = (await view.showApplicationSummary(application)) ?? {};
   const signers = signersOf(application.approvals);
-  return view.viewer.parties.some((party) => !signers.includes(party) && canApprove(party, missing, view.rules));
+  const rules = applyRemovals(view.rules, view.viewer.removals);
+  return view.viewer.parties.some((party) => !signers.includes(party) && canApprove(party, missing, rules));
 }
 
 /** A mail shows what the keys may see, so it ends with them. */

@@ -3,6 +3,7 @@
  * confirmation link. Anybody can follow a public record, or a name in a public index. Somebody who shows a pass can
  * follow everything that concerns their key.
  */
+
 import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { MailSubscription } from "@attestry/core/client";
@@ -19,6 +20,7 @@ import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
 import { isOfficial } from "../records/audience/viewer-grants.ts";
 import { findRecordsOfParties } from "../records/find-own-records.ts";
 import type { RegisterStore } from "../store/register-store.ts";
+import { readActingRules } from "../store/state/agreed-rules.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
 import { wholeRegisterTarget } from "../store/state/subscriptions.ts";
@@ -108,7 +110,7 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
     if (!isComplete)
       throw new AttestryError("PUSHBACK", "The notary is still looking for your records. Try again in a minute.");
     const recordTargets = records.map(({ number }) => number);
-    if (isOfficial(context.ruleBook.current(register).rules, { parties })) recordTargets.push(wholeRegisterTarget);
+    if (isOfficial(await readActingRules(context, register), { parties })) recordTargets.push(wholeRegisterTarget);
     return [[...parties.map(partyTargetOf), ...recordTargets], recordTargets.length > 0];
   }
 

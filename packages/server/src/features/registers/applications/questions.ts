@@ -1,8 +1,10 @@
 /** The question that stops an official who approves unusual dates. The answer stays with the application. */
+
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import type { RegisterParty } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { readActingRules } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { describeComparisons, findBrokenComparisons } from "./compare-dates.ts";
@@ -18,7 +20,7 @@ export async function withAnswer(
   answer = "",
 ): Promise<RegisterApplication> {
   const { register, number, step, notes = [] } = application;
-  const { rules } = context.ruleBook.current(register);
+  const rules = await readActingRules(context, register);
   const decidingOffices = rules.steps[step.name]?.needs.flat() ?? [];
   if (!decidingOffices.some((office) => rules.officials[office]?.includes(party))) return application;
   if (notes.some((note) => note.kind === "answer" && note.party === party)) return application;

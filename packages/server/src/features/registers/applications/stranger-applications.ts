@@ -20,7 +20,7 @@ import {
 import { hasApplicantText, knownPartiesOf } from "../records/audience/applicant-text.ts";
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { hasKnownSigner, isOfficial } from "../records/audience/viewer-grants.ts";
-import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
+import { readActingRules } from "../store/state/agreed-rules.ts";
 import { type ApplicationStatus, type RegisterApplication, transition } from "../store/state/application-state.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import { signersOf } from "./approvals.ts";
@@ -30,7 +30,7 @@ const maxApprovals = 64;
 
 /** The officials, and the parties with a right in the step's records. Everybody else is a stranger to the step. */
 export async function readKnownParties(context: ReadContext, step: Step): Promise<Set<RegisterParty>> {
-  const { rules } = context.ruleBook.current(step.register);
+  const rules = await readActingRules(context, step.register);
   return knownPartiesOf(rules, await readRecordsForRights(context, rules, step));
 }
 
@@ -41,7 +41,7 @@ export async function findKnownParty(
   parties: readonly RegisterParty[],
 ): Promise<RegisterParty | undefined> {
   for (const party of parties) {
-    const rules = await withoutRemovedOfficials({ ruleBook, reader }, ruleBook.current(register).rules);
+    const rules = await readActingRules({ ruleBook, reader }, register);
     if (isOfficial(rules, { parties: [party] })) return party;
     if ((await reader.findRecords(register, [`party:${party}`], 1)).knownItems.length > 0) return party;
   }
@@ -53,7 +53,7 @@ export async function isSignedByKnownParty(
   context: ReadContext,
   { step, approvals }: RegisterApplication,
 ): Promise<boolean> {
-  const { rules } = context.ruleBook.current(step.register);
+  const rules = await readActingRules(context, step.register);
   return hasKnownSigner(rules, signersOf(approvals), step, await readRecordsForRights(context, rules, step));
 }
 

@@ -1,45 +1,14 @@
 // The officers have agreed on removals, and the ledger's other members have not voted yet.
 import assert from "node:assert/strict";
-import { type TestContext, test } from "node:test";
-import { AttestryError } from "@attestry/core";
+import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Change, orderHash } from "@attestry/core/register";
-import type { RegisterLedger } from "@attestry/ledger";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { createMemoryRegisterLedger } from "../../../../../ledger/test-kit/memory-register-ledger.ts";
 import { startTestServer } from "../../../../test-kit/notary.ts";
 import { answer, clientOf, createPerson, fillOffices, hashOf, type Person } from "../../../../test-kit/register.ts";
-import { awaitLedger } from "../../../../test-kit/register-sale.ts";
-import type { LedgerConfig } from "../../../notary/anchoring/ledger-config.ts";
+import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
 
 const forbidden = { code: "POLICY_FORBIDDEN" };
-
-async function startOnLedger(t: TestContext) {
-  const memory = createMemoryRegisterLedger();
-  const votes = { lastVersion: Number.POSITIVE_INFINITY };
-  const unapproved = new AttestryError("POLICY_LEDGER", "Members must vote.", { data: { reason: "rules-unapproved" } });
-  const sentApprovals: number[] = [];
-  const ledger: RegisterLedger = {
-    ...memory,
-    follow: (rules) => (rules.version > votes.lastVersion ? Promise.reject(unapproved) : memory.follow(rules)),
-    send(rules, steps, signer) {
-      sentApprovals.push(...steps.map(({ approvals }) => approvals.length));
-      return memory.send(rules, steps, signer);
-    },
-  };
-  const config: LedgerConfig = {
-    name: "memory",
-    kind: "ledger",
-    everyMs: 3_600_000,
-    everyEntries: 1_000_000,
-    registers: Promise.resolve({ openRegister: async () => ledger }),
-    open: () => Promise.reject(new AttestryError("UNAVAILABLE_LEDGER")),
-  };
-  const options = { anchoring: [config], ledgerRegisters: ["land"], publicUrl: "https://titles.example.gov" };
-  const server = await startTestServer(t, options);
-  await awaitLedger(server.url);
-  return { server, options, votes, sentApprovals };
-}
 
 test("a removal counts before the ledger has it", async (t) => {
   const { server, options, votes, sentApprovals } = await startOnLedger(t);
@@ -66,14 +35,21 @@ test("a removal counts before the ledger has it", async (t) => {
   await awaitRules();
   const file = JSON.parse((await anybody.rules("land")).text);
   file.officials.officer.push(colleague.party);
-  file.visibility = { public: ["all but values"], officers: ["all"], offices: { officer: ["names"] } };
+  file.visibility = {
+    public: ["all but values"],
+    officers: ["all"],
+    offices: { officer: ["names"] },
+    applicationParties: ["names"],
+  };
   const setUp = (await administrator.proposeRules("land", JSON.stringify(file))).proposal ?? assert.fail();
   for (const who of [officer, senior]) await signRules(setUp.id, who);
   await awaitRules();
-  for (const number of ["1", "2", "3"]) await ownTitle(number, owner, "A. Moreau");
+  for (const number of ["1", "2", "3", "4", "5"]) await ownTitle(number, owner, "A. Moreau");
   await awaitRegistered(await apply(sale("2", owner, officer), owner, colleague, officer));
   const signedEarlier = await apply(sale("1", owner, buyer), owner, officer);
   const unsigned = await apply(sale("3", owner, buyer), owner, buyer);
+  const inheritance = await apply({ ...sale("5", owner, buyer), name: "inherit" }, buyer, officer);
+  assert.match(JSON.stringify(await clientOf(server, buyer).application("land", inheritance.application)), /Moreau/);
 
   votes.lastVersion = setUp.version;
   const officials = { officer: [colleague.party, successor.party], court: [], senior: [successor.party] };
@@ -94,6 +70,28 @@ test("a removal counts before the ledger has it", async (t) => {
     assert.equal(await readsNames(officer), false);
     assert.equal(await readsNames(colleague), true);
     assert.equal(await readsNames(successor), false, "an appointment still waits");
+  });
+
+  await t.test("it has no work list", async () => {
+    const workOf = async ({ party }: Person) => (await anybody.applications("land", { party })).applications;
+    assert.notDeepEqual(await workOf(colleague), []);
+    assert.deepEqual(await workOf(officer), []);
+  });
+
+  await t.test("its own application is a stranger's, and so is withheld from the public", async () => {
+    const lodged = await apply(sale("4", owner, officer), officer);
+    assert.equal((await anybody.application("land", lodged.application)).withheld, true);
+  });
+
+  await t.test("its application with new text stays unlisted", async () => {
+    const { change, ...step } = sale("4", owner, officer);
+    const text: Change = { verb: "set", field: "slogan", digest: "1".repeat(64) };
+    assert.equal((await apply({ ...step, change: [...change, text] }, officer)).state, "received");
+  });
+
+  await t.test("its earlier approval does not show an owner's name to an heir", async () => {
+    const { application } = inheritance;
+    assert.doesNotMatch(JSON.stringify(await clientOf(server, buyer).application("land", application)), /Moreau/);
   });
 
   await t.test("its earlier approval no longer counts, and a colleague completes the step without it", async () => {

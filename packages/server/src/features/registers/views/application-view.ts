@@ -39,6 +39,7 @@ import {
   viewerGrantsOf,
 } from "../records/audience/viewer-grants.ts";
 import { wasEverFed } from "../records/audience/withdrawals.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { ReasonCode, RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -113,10 +114,11 @@ async function findUnsealedRelation(
   if (!isVisible && sentKind === undefined) return undefined;
   if (readsFreeText) return { viewer, grants, isParty, readsFreeText };
   const touchedRecords = await readRecordsForRights(context, rules, step).catch(skipMismatch([]));
-  const knownParties = knownPartiesOf(rules, touchedRecords);
+  const actingRules = await withoutRemovedOfficials(context, rules);
+  const knownParties = knownPartiesOf(actingRules, touchedRecords);
   const relation: ViewerRelation = { viewer, grants, isParty, readsFreeText, knownParties };
   const isSignedOnlyByStrangers =
-    state !== "registered" && !hasKnownSigner(rules, signersOf(approvals), step, touchedRecords);
+    state !== "registered" && !hasKnownSigner(actingRules, signersOf(approvals), step, touchedRecords);
   if (!isSignedOnlyByStrangers || sentKind === "step" || isOfficial(rules, viewer)) return relation;
   // A step with text that a stranger chose is hidden entirely, since even its placeholder shows the record's number.
   // This holds even if an earlier version of Attestry has listed its application.

@@ -27,6 +27,7 @@ import { readOriginalFacts } from "../records/original-facts.ts";
 import { decryptRecordTexts } from "../records/record-texts.ts";
 import { decryptSuppliedNames } from "../records/supplied-names.ts";
 import type { DocumentNote } from "../store/register-store.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import { isDecided, isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -85,7 +86,8 @@ export async function readVisibleNames(
   );
   const signers = signersOf(approvals);
   const otherSigners = signers.filter((party) => !viewer.parties.includes(party));
-  const isExamining = isExaminer(rules, viewer, step) && hasKnownSigner(rules, otherSigners, step, records);
+  const actingRules = await withoutRemovedOfficials(context, rules);
+  const isExamining = isExaminer(rules, viewer, step) && hasKnownSigner(actingRules, otherSigners, step, records);
   const showsAllNames = ({ holders }: RecordState): boolean =>
     isExamining || holders.some(({ party }) => signers.includes(party) || viewer.parties.includes(party));
   // Some steps have a `ground` in their rule, such as a checked identity or a death. Once an examiner has accepted that
@@ -93,7 +95,7 @@ export async function readVisibleNames(
   const hasGround = rules.steps[step.name]?.ground !== undefined;
   // The first examiner needs the names to judge the ground, and so gets them once the application is in the log.
   const acceptors = isPending(application) ? [...signers, ...viewer.parties] : signers;
-  const isGroundAccepted = hasGround && isExaminer(rules, { parties: acceptors }, step);
+  const isGroundAccepted = hasGround && isExaminer(actingRules, { parties: acceptors }, step);
   const namedParties = isGroundAccepted ? partiesIn(step.change) : [];
   const namesByRecord = records
     .filter((record) => isGroundAccepted || showsAllNames(record) || isRecordParty(viewer, [record]))
@@ -158,7 +160,8 @@ export async function readCertificateFacts(
   const otherSigners = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   if (record === undefined || isSealed(rules, record)) return undefined;
   const entries = await findConfirmedEntries(context, rules, viewer.parties, record);
-  if (!hasKnownSigner(rules, otherSigners, step, [{ ...record, entries }])) return undefined;
+  const actingRules = await withoutRemovedOfficials(context, rules);
+  if (!hasKnownSigner(actingRules, otherSigners, step, [{ ...record, entries }])) return undefined;
   // What every certificate prints: a fact that only some have, such as a cause of death, is not for every official.
   const commonFields = certificates
     .map(({ fields }) => fields)

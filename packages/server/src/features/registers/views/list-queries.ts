@@ -1,6 +1,7 @@
 /**
  * Lists and searches. They skip what the view hides, so that neither a page's length nor its end reveals hidden data.
  */
+
 import { AttestryError } from "@attestry/core";
 import type { ApplicationSummary, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from "@attestry/core/register";
@@ -10,6 +11,7 @@ import { canApprove } from "../applications/describe-application.ts";
 import { isInSameIdentification } from "../applications/identification.ts";
 import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { createTextMatcher } from "../records/match-texts.ts";
+import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -49,7 +51,8 @@ export async function listApplications(
   view: RegisterView,
   { record, party, state, before, with: relatedNumber, own: isOwnOnly = false, q }: ApplicationQuery,
 ): Promise<ApplicationPage> {
-  const { rules, viewer, grants } = view;
+  const { viewer, grants } = view;
+  const rules = await withoutRemovedOfficials(context, view.rules);
   const results: Shown<ApplicationSummary>[] = [];
   if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers"))
     return { applications: [] };

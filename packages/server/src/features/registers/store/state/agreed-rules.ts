@@ -79,8 +79,17 @@ export function listActingHolders(
  * approvals of a rule change, where a vacant office would leave the decision to the administrator.
  */
 export async function withoutRemovedOfficials(context: RulesContext, rules: Rules): Promise<Rules> {
-  const removals = rules.ledger === undefined ? [] : await listRemovals(context, rules.register);
+  return applyRemovals(rules, rules.ledger === undefined ? [] : await listRemovals(context, rules.register));
+}
+
+/** As `withoutRemovedOfficials`, for removals that are known. */
+export function applyRemovals(rules: Rules, removals: readonly Removal[] = []): Rules {
   if (removals.length === 0) return rules;
   const offices = Object.keys(rules.officials).map((office) => [office, listActingHolders(rules, office, removals)]);
   return { ...rules, officials: Object.setPrototypeOf(Object.fromEntries(offices), null) };
+}
+
+/** The rules in force, without the removed officials. */
+export function readActingRules(context: RulesContext, register: string): Promise<Rules> {
+  return withoutRemovedOfficials(context, context.ruleBook.current(register).rules);
 }
