@@ -66,7 +66,7 @@ test("the demo", async (t) => {
     }
     assert.match(await paste("deed", "change"), /changed\.txt: ALTERED/);
     assert.match(readFileSync(join(demo.data, "files/changed.txt"), "utf8"), /^Price: \$85,000$/m);
-    assert.match(await paste("sale", "apply"), /waiting/);
+    assert.match(await paste("sale", "apply"), /To sign exactly this.*--expect.*waiting/s);
     assert.match(await paste("insider", "edit"), /Rows changed: 1/);
     assert.equal((await demo.ask("chapters/insider")).view.isEdited, true);
     assert.match(await paste("insider", "ask"), /Stored now: Victor Crane/);

@@ -12,7 +12,8 @@ const root = join(import.meta.dirname, "../../..");
 const separator = "--- next block ---\n";
 
 /**
- * The pages run one after the other in one shell. In expected output, `…` stands for any text within a line.
+ * The pages run one after the other in one shell. In expected output, `…` stands for any text within a line. After a
+ * `--dry-run`, the reader runs the line with which it ends.
  * @param notes All that the commands print on standard error.
  */
 export async function followPages(
@@ -25,7 +26,7 @@ export async function followPages(
     assert.ok(found.length > 0, `${page} has no commands`);
     return found.map(([, commands = "", expected = ""]) => ({ commands, expected }));
   });
-  const script = steps.map(({ commands }) => `${commands}printf -- '${separator}'\n`).join("");
+  const script = steps.map(({ commands }) => `${withPrintedCommands(commands)}printf -- '${separator}'\n`).join("");
   const { stdout, stderr } = await promisify(execFile)("sh", ["-c", script], { cwd: env["HOME"], env });
   assert.match(stderr, notes);
   const outputs = stdout.split(separator);
@@ -34,6 +35,13 @@ export async function followPages(
     const patterns = lines.map((line) => `^${line.split("…").map(literally).join(".*")}$`);
     assert.match(outputs[at] ?? "", new RegExp(patterns.join("[^]*"), "m"), `${commands}printed:\n${outputs[at]}`);
   }
+}
+
+function withPrintedCommands(commands: string): string {
+  return commands.replace(
+    /^attestry register .* --dry-run$/gm,
+    (line) => `shown=$(${line}); printf '%s\\n' "$shown"; eval "$(printf '%s\\n' "$shown" | tail -n 1)"`,
+  );
 }
 
 /** The data folder with which the tutorial's reader starts the notary in another terminal. */

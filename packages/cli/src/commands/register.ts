@@ -69,8 +69,8 @@ export function configure(command: Command): void {
     "attestry register import land titles.csv --dry-run": "shows which rows of an older register can be imported",
     "attestry register import land titles.csv": "one row per holder: number, holder, share",
     "attestry register show land 4711": "shows its holders, entries and history",
-    "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --instrument deed.pdf":
-      "applies for a transfer and signs with your key",
+    "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --instrument deed.pdf --dry-run":
+      "shows a transfer, and the command that applies for it with your key",
     "attestry register approve land 17 --key buyer.pem --dry-run":
       "shows an application, and the command that signs it",
     "attestry register extract land 4711 --out title.pdf": "writes title.pdf and title.pdf.proof",
@@ -230,25 +230,25 @@ function addApplications(command: Command): void {
   applyCommand.option("--store", "store those documents, for the examiner");
   applyCommand.option("--token-file <file>", "as for show, to find --from by name");
   addExamplesHelp(applyCommand, {
-    "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --add mortgage --for bank.pem --for-name 'Kent Bank' --amount '250,000.00 EUR' --instrument deed.pdf loan.pdf":
+    "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --add mortgage --for bank.pem --for-name 'Kent Bank' --amount '250,000.00 EUR' --instrument deed.pdf loan.pdf --dry-run":
       "a sale with the buyer's mortgage",
-    "attestry register apply land 4711 assign --end 17.0 --add mortgage --for third.pem --instrument assignment.pdf --key bank.pem":
+    "attestry register apply land 4711 assign --end 17.0 --add mortgage --for third.pem --instrument assignment.pdf --key bank.pem --dry-run":
       "a lender assigns its mortgage",
-    "attestry register apply land 4711 file-lien --add lien --for-name 'Tax Office' --amount '900.00 EUR' --instrument bill.pdf":
+    "attestry register apply land 4711 file-lien --add lien --for-name 'Tax Office' --amount '900.00 EUR' --instrument bill.pdf --dry-run":
       "a lien",
-    "attestry register apply land 4711 inherit --to ana.pem --share 1/2 --and '=1/2=Ben Moreau' --instrument will.pdf":
+    "attestry register apply land 4711 inherit --to ana.pem --share 1/2 --and '=1/2=Ben Moreau' --instrument will.pdf --dry-run":
       "two heirs, one of them without a key",
-    "attestry register apply land 4711 split --into 4711a=P1:400 4711b=P2:260 --holds 4711b=buyer.pem --instrument survey.pdf":
+    "attestry register apply land 4711 split --into 4711a=P1:400 4711b=P2:260 --holds 4711b=buyer.pem --instrument survey.pdf --dry-run":
       "sells a part",
-    "attestry register apply land 4711 merge --with 4712 --into 4720=P1:400,P2:260 --instrument survey.pdf":
+    "attestry register apply land 4711 merge --with 4712 --into 4720=P1:400,P2:260 --instrument survey.pdf --dry-run":
       "merges two titles",
-    "attestry register apply births new declare --assign --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem":
+    "attestry register apply births new declare --assign --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem --dry-run":
       "a birth",
-    "attestry register apply land 4711 dealing-on-paper --name 'B. Diaz' --instrument deed.pdf --store --key clerk.pem":
+    "attestry register apply land 4711 dealing-on-paper --name 'B. Diaz' --instrument deed.pdf --store --key clerk.pem --dry-run":
       "a clerk acts for a seller and a buyer who have no keys",
-    "attestry register apply court-orders 17/26 extend --set last-day=2035-03-01 --instrument order.pdf":
+    "attestry register apply court-orders 17/26 extend --set last-day=2035-03-01 --instrument order.pdf --dry-run":
       "extends an order",
-    "attestry register apply court-orders 18/26 make --link freeze=land/4711 --instrument order.pdf --key judge.pem":
+    "attestry register apply court-orders 18/26 make --link freeze=land/4711 --instrument order.pdf --key judge.pem --dry-run":
       "an order that freezes a title",
   });
   applyCommand.addHelpText(

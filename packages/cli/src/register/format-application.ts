@@ -149,7 +149,7 @@ export function describeRequest({ text, askedAt, answeredAt }: ApplicationReques
 /** Tells the user who takes the step that must follow, with the command. */
 export function describeNextStep({ register, steps }: Rules, record: string, step: string): string {
   const offices = steps[step]?.needs.map((need) => need.join(" or ")).join(" and ");
-  return `The office applies for the next step, and its ${offices} approves it: attestry register apply ${register} ${record} ${step} --key KEY.pem`;
+  return `The office applies for the next step, and its ${offices} approves it: attestry register apply ${register} ${record} ${step} --key KEY.pem --dry-run`;
 }
 
 /** Picks the fields that say which land or which child a record is about, each as "name: value". */

@@ -88,11 +88,13 @@ export function addWorkCommands(command: Command): void {
     "Objects to an application: it is on hold until the objection is settled.",
   );
   addExamplesHelp(object, {
-    'attestry register object land 18 --key owner.pem --reason "I did not sell"': "objects to application 18",
+    'attestry register object land 18 --key owner.pem --reason "I did not sell" --dry-run':
+      "shows an objection to application 18, and the command that signs it",
   });
   const withdraw = addAnswerCommand("withdraw", "withdrawal", "Withdraws your application or objection.");
   addExamplesHelp(withdraw, {
-    'attestry register withdraw land 18 --key seller.pem --reason "the sale is off"': "the applicant takes it back",
+    'attestry register withdraw land 18 --key seller.pem --reason "the sale is off" --dry-run':
+      "shows the applicant's withdrawal, and the command that signs it",
   });
   addNotesHelp(withdraw, withdrawNotes);
 }

@@ -4,7 +4,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import { type CharacterRole, characterNames, keyFileOf, loadCharacter } from "../county/county-people.ts";
 import { formatDeed } from "../county/deeds.ts";
 import { mariasHouse } from "../county/fill-land.ts";
-import type { CommandLine } from "../stage/demo-context.ts";
+import type { CommandLine, DemoContext } from "../stage/demo-context.ts";
 import type { Chapter } from "./chapter.ts";
 
 export interface SaleView {
@@ -25,6 +25,13 @@ const sales = [
   ["sam", "maria"],
 ] as const;
 const deedFileFor = (buyer: CharacterRole): string => `files/sale-to-${buyer}.txt`;
+
+/** The dry run of a register's command, and the command with which it ends. A dry run that fails has none. */
+async function readAndSign(context: DemoContext, ...args: string[]): Promise<CommandLine[]> {
+  const dryRun = context.attestryCommand("register", ...args, "--dry-run");
+  const { expect } = ((await dryRun.run()).value ?? {}) as { readonly expect?: string };
+  return expect === undefined ? [dryRun] : [dryRun, context.attestryCommand("register", ...args, "--expect", expect)];
+}
 
 export const saleChapter: Chapter<SaleView> = {
   name: "sale",
@@ -49,32 +56,16 @@ export const saleChapter: Chapter<SaleView> = {
         name === "transfer" && state === "waiting" && !missing.some(({ party }) => party === holders[0]?.party),
     );
     const { party } = await loadCharacter(context, buyer);
-    const approveCommands = (role: CharacterRole): CommandLine[] => [
-      context.attestryCommand(
-        "register",
-        "approve",
-        "land",
-        String(pendingApplication?.application),
-        "--key",
-        keyFileOf(role),
-      ),
-    ];
+    const approveCommands = (role: CharacterRole): Promise<CommandLine[]> =>
+      readAndSign(context, "approve", "land", String(pendingApplication?.application), "--key", keyFileOf(role));
     const transferArgs = ["--from", keyFileOf(seller), "--to", keyFileOf(buyer), "--name", characterNames[buyer]];
     const signingArgs = ["--instrument", deedFileFor(buyer), "--key", keyFileOf(seller)];
-    const applyCommand = context.attestryCommand(
-      "register",
-      "apply",
-      "land",
-      number,
-      "transfer",
-      ...transferArgs,
-      ...signingArgs,
-    );
+    const applyArgs = ["apply", "land", number, "transfer", ...transferArgs, ...signingArgs];
     const { missing = [] } = pendingApplication ?? {};
     const steps = {
-      apply: pendingApplication === undefined && [applyCommand],
-      accept: missing.some((need) => need.party === party) && approveCommands(buyer),
-      register: missing.some((need) => need.as === "officer") && approveCommands("registrar"),
+      apply: pendingApplication === undefined && (await readAndSign(context, ...applyArgs)),
+      accept: missing.some((need) => need.party === party) && (await approveCommands(buyer)),
+      register: missing.some((need) => need.as === "officer") && (await approveCommands("registrar")),
     };
     const owners = holders.map((holder) => holder.name ?? holder.party);
     const people = {

@@ -58,7 +58,8 @@ const es: typeof en = {
 };
 
 const steps = ["apply", "accept", "register"] as const;
-const stateOf = (lines: readonly CommandLineResult[] | undefined): Partial<ApplicationState> => lines?.[0]?.value ?? {};
+const stateOf = (lines: readonly CommandLineResult[] | undefined): Partial<ApplicationState> =>
+  lines?.at(-1)?.value ?? {};
 
 function Body(): VNode {
   const texts = useTexts({ en, es });

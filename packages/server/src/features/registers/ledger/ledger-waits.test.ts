@@ -28,7 +28,8 @@ async function adoptWhileRulesWait(versionOnLedger: number): Promise<void> {
 test("a record that cannot reach the ledger before the first rules names the members, and their command", () =>
   assert.rejects(adoptWhileRulesWait(0), {
     code: "POLICY_LEDGER",
-    message: /Version 3 .* 1 more of the ledger's members: court, state\. .*attestry ledger approve-rules land/,
+    message:
+      /Version 3 .* 1 more of the ledger's members: court, state\. .*attestry ledger approve-rules land .* --dry-run$/,
   }));
 
 test("a refusal under rules that the ledger has is not blamed on the members", () =>

@@ -75,7 +75,7 @@ export function createLedgerWaits(): LedgerWaits {
 }
 
 function describeWait({ register, version, page, draft }: Rules, { members, needed }: MissingApprovals): LedgerWait {
-  const command = `attestry ledger approve-rules ${register} ${formatProposalId(draft)} --notary ${page ?? "NOTARY_URL"} --ledger NODE_URL --key ACCOUNT.key`;
-  const message = `Version ${version} of the rules and officers of "${register}" waits for ${needed} more of the ledger's members: ${members.join(", ")}. Each runs this with its own node and account, first with --dry-run to read the change: ${command}`;
+  const command = `attestry ledger approve-rules ${register} ${formatProposalId(draft)} --notary ${page ?? "NOTARY_URL"} --ledger NODE_URL --key ACCOUNT.key --dry-run`;
+  const message = `Version ${version} of the rules and officers of "${register}" waits for ${needed} more of the ledger's members: ${members.join(", ")}. Each reads the change with its own node and account, and then runs the printed command that votes: ${command}`;
   return { members, needed, command, message };
 }
