@@ -3,7 +3,7 @@ import type { FeedState } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { hasCounterSteps, publicationOf } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
-import { listProposals } from "../../registers/rules/rule-proposals.ts";
+import { listProposals } from "../../registers/rules/list-proposals.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import { skipMismatch } from "../../registers/store/state/skip-mismatch.ts";
 import { type FeedDefinition, toSettings } from "../model/feed-definition.ts";

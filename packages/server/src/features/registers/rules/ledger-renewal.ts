@@ -15,7 +15,8 @@ import { resolveSubmitted } from "../applications/advance-application.ts";
 import type { StoredProposal } from "../store/register-store.ts";
 import { findAgreedProposal } from "../store/state/agreed-rules.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
-import { proposeRenewal, putInForce } from "./rule-proposals.ts";
+import { putInForce } from "./enact-proposal.ts";
+import { proposeRenewal } from "./rule-proposals.ts";
 
 export interface RuleRenewals {
   /**

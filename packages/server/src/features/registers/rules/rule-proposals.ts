@@ -18,9 +18,6 @@ import { enactProposal, transactChange } from "./enact-proposal.ts";
 import { checkLedgerApprovers } from "./ledger-consent.ts";
 import { describeChange, findMissingApprovals, listPendingProposals, registerExists } from "./list-proposals.ts";
 
-export { putInForce } from "./enact-proposal.ts";
-export { listProposals } from "./list-proposals.ts";
-
 /** Maximum pending proposals per register. */
 const maxProposals = 16;
 
