@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
 
 const rowOf = (item: object, comparison?: object, row?: number) =>
-  ({ item: { files: [], ...item }, comparison, row }) as DifferingRow;
+  ({ item: { files: [], ...item }, comparison, row }) as unknown as DifferingRow;
 const lostName = { part: "entry", name: "grantor", before: "OAK, BEN" };
 
 for (const [name, row, expected] of [

@@ -93,7 +93,8 @@ async function readRecordedNames(
   const stored = await view.readRecord(record);
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
-  const concernsAll = setsScan(step) || step.change.some((one) => one.verb === "set" && kindFields.includes(one.field));
+  const concernsAll =
+    setsScan(step) || step.change.some((one) => one.verb === "set" && kindFields.includes(one.field ?? ""));
   const entries = visibleRecord?.entries.filter(({ party = "" }) => concernsAll || addedParties.has(party)) ?? [];
   const kind = visibleRecord?.fields.find((field) => field.name === "kind")?.value;
   const documents = entries.map((entry) => ({ name: entry.name ?? "", role: entry.kind, kind }));
