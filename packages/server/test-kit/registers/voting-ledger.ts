@@ -15,8 +15,6 @@ export interface VotingLedger {
   readonly votes: { lastVersion: number };
   /** For each step that was sent, the number of its approvals. */
   readonly sentApprovals: number[];
-  /** The node answers once `ready` has resolved. */
-  readonly node: { ready: Promise<void>; onRequest(): void };
 }
 
 export async function startOnLedger(t: TestContext, data?: string): Promise<VotingLedger> {
@@ -24,13 +22,10 @@ export async function startOnLedger(t: TestContext, data?: string): Promise<Voti
   const votes = { lastVersion: Number.POSITIVE_INFINITY };
   const unapproved = new AttestryError("POLICY_LEDGER", "Members must vote.", { data: { reason: "rules-unapproved" } });
   const sentApprovals: number[] = [];
-  const node = { ready: Promise.resolve(), onRequest() {} };
   const ledger: RegisterLedger = {
     ...memory,
     async follow(rules) {
       if (rules.version > votes.lastVersion) throw unapproved;
-      node.onRequest();
-      await node.ready;
       return memory.follow(rules);
     },
     send(rules, steps, signer) {
@@ -49,5 +44,5 @@ export async function startOnLedger(t: TestContext, data?: string): Promise<Voti
   const options = { anchoring: [config], ledgerRegisters: ["land"], publicUrl: "https://titles.example.gov" };
   const server = await startTestServer(t, { ...options, ...(data && { data }) });
   await awaitLedger(server.url);
-  return { server, options, votes, sentApprovals, node };
+  return { server, options, votes, sentApprovals };
 }

@@ -16,7 +16,6 @@ import { createEndedAlertsTask } from "./alerts/ended-alerts.ts";
 import { createFollowedNames } from "./alerts/followed-names.ts";
 import { createMailAlerts } from "./alerts/mail-alerts.ts";
 import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./applications/advance-application.ts";
-import { listHeld } from "./applications/held-steps.ts";
 import { createCounter } from "./counter/counter.ts";
 import type { SharesNumbers } from "./counter/record-instrument.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
@@ -156,7 +155,6 @@ export async function openRegisters({
     logger,
     now,
     renewRules: (register) => context.renewRules(register),
-    listHeld: (register, numbers) => listHeld(context, register, numbers),
     async onAccepted(register, number) {
       const step = (await reader.readApplication(register, number))?.step;
       if (step === undefined) return;

@@ -57,7 +57,6 @@ import { assignNumbers } from "./assign-numbers.ts";
 import { checkDates } from "./compare-dates.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
-import { isHeld, resumeHeld } from "./held-steps.ts";
 import { withAnswer } from "./questions.ts";
 import { checkNotRemoved } from "./removed-signers.ts";
 import { evictUnlisted, withSignature } from "./stranger-applications.ts";
@@ -222,10 +221,7 @@ export async function approveApplication(
       partyOf(approval.key),
       answer,
     );
-    const signed = await withSignature(tx, application, writtenApproval);
-    return (await isHeld(tx, application))
-      ? { application: await resumeHeld(tx, signed) }
-      : advanceInIsolation(tx, signed);
+    return advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
   }, step);
   if (outcome.application.state === "submitted") {
     await context.ledgers.idle(ledgerTimeoutMs);

@@ -41,7 +41,7 @@ export interface Evaluator {
   /**
    * Builds the engine's input for a step.
    * @param signed parties, or the result of `toApprovalInput` for their approvals
-   * @param wasAllowed the step is already being sent to the ledger, so later arrivals and removals do not count
+   * @param wasAllowed the step is already being sent to the ledger, so later arrivals and removals cannot block it
    */
   buildDecisionInput(
     step: Step,

@@ -50,8 +50,6 @@ export interface LedgerQueueDeps {
   readonly now: () => number;
   /** Called when the ledger has newer rules than the register. Puts the approved rules in force in the register too. */
   renewRules(register: string): Promise<void>;
-  /** Those of the applications whose steps must no longer be sent, since they rest on a removed official's approval. */
-  listHeld(register: string, applications: readonly number[]): Promise<readonly number[]>;
   /** Re-evaluates an application once its earlier writes are durable. */
   onAccepted(register: string, application: number): Promise<void>;
 }
@@ -74,8 +72,6 @@ const delaysMs = { poll: 200, early: 1000, failure: 5000 } as const;
  * which it was lodged, and the ledger's clock may be some seconds behind ours.
  */
 const maxEarlyAttempts = 10;
-
-const heldMessage = "An official who approved it has been removed from office. Another official must approve.";
 
 const keyOf = (register: string, application: number): string => `${register} ${application}`;
 
@@ -122,10 +118,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     const readVersions = (): Promise<(LedgerVersion | undefined)[]> =>
       Promise.all(steps.map(({ recordAfter }) => ledger.read(recordAfter.name, recordAfter.version)));
     const versions = await readVersions();
-    const unsentSteps = await dropHeld(
-      rules.register,
-      steps.filter((_, index) => versions[index] === undefined),
-    );
+    const unsentSteps = steps.filter((_, index) => versions[index] === undefined);
     if (unsentSteps.length > 0) {
       await ledger
         .send(
@@ -150,23 +143,6 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     }
     if (steps.some(({ applicationNumber }) => queued.has(keyOf(rules.register, applicationNumber))))
       await sleep(isAnyEarly ? delaysMs.early : delaysMs.poll);
-  }
-
-  /** Takes the held steps out of the queue, and returns the others. It is asked last, since a node may answer late. */
-  async function dropHeld(register: string, steps: readonly QueueEntry[]): Promise<readonly QueueEntry[]> {
-    if (steps.length === 0) return steps;
-    const held = await deps.listHeld(
-      register,
-      steps.map(({ applicationNumber }) => applicationNumber),
-    );
-    return steps.filter((entry) => {
-      if (!held.includes(entry.applicationNumber)) return true;
-      const key = keyOf(register, entry.applicationNumber);
-      if (queued.get(key) !== entry) return false; // the step was decided again meanwhile
-      queued.delete(key);
-      problems.set(key, heldMessage);
-      return false;
-    });
   }
 
   /** Asks why the ledger has not accepted a step. Only a step that may have come too early is sent again at once. */
@@ -215,8 +191,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     },
     earliestEndTime(register, application) {
       const key = keyOf(register, application);
-      // The ledger has not refused a held step, and may yet accept one that was sent before.
-      if (!problems.has(key) || problems.get(key) === heldMessage || queued.has(key)) return undefined;
+      if (!problems.has(key) || queued.has(key)) return undefined;
       return (sentAt.get(key) ?? startedAt) + acceptanceWindowSeconds;
     },
     problemOf: (register, application) => problems.get(keyOf(register, application)),

@@ -208,7 +208,6 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
       const admittedAt = await admissions.findTime(request);
       const inspected = admittedAt && (await inspectStep(request, admittedAt));
       queue.remove(request.step.register, request.applicationNumber);
-      queue.setProblem(request.step.register, request.applicationNumber, undefined);
       return inspected && isAccepted(inspected) ? finishAccepted(request, inspected) : "void";
     },
     backfill: async (rules, records) => ledgers.get(rules.register)?.adopt(rules, records, signer),
