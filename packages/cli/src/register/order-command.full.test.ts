@@ -59,6 +59,40 @@ test("one command freezes a title even on a ledger; a release ends only the free
     assert.ok(exchanges.every(({ route }) => !route.includes("approvals")));
   });
 
+  await t.test("a title that changes while the command runs is still frozen, unless --expect binds it", async (t) => {
+    const records = ["3", "4"].map((number) => ({ number, holders: [{ name: "Diaz", share: [1, 1] as const }] }));
+    await registrar.importRecords("land", { records });
+    const title = await registrar.record("land", "3");
+    const earlier = Buffer.from(
+      JSON.stringify({ ...title, holders: [{ ...title.holders[0], party: "ab".repeat(32) }] }),
+    );
+    const proxy = await startChangingProxy(t, url);
+    const make = (number: string, ...args: string[]) =>
+      runJson(["register", "order", "land", number, ...order.slice(4), "--server", proxy.url, ...args], { home });
+    function makeWithEarlierRecord(number: string, ...args: string[]) {
+      const exchanges = proxy.begin({
+        change: ({ target, body }) =>
+          /records\/3\b/.test(target) && exchanges.every(({ sent }) => sent.length === 0) ? earlier : body,
+      });
+      return make(number, ...args);
+    }
+    const awaitFreezes = (number: string, count: number) =>
+      eventually(
+        () => registrar.record("land", number),
+        ({ entries }) => entries.length === count,
+      );
+    await make("3/26", "--freeze", "3");
+    await awaitFreezes("3", 1);
+    assert.equal((await makeWithEarlierRecord("4/26", "--freeze", "3")).code, 0);
+    await awaitFreezes("3", 2);
+
+    const [{ expect }] = (await makeWithEarlierRecord("5/26", "--freeze", "3", "4", "--dry-run")).values;
+    const bound = await makeWithEarlierRecord("5/26", "--freeze", "3", "4", "--expect", expect);
+    assert.equal(bound.code, 1);
+    assert.match(bound.stdout + bound.stderr, / on 3 differs from what was shown/);
+    await awaitFreezes("4", 1);
+  });
+
   const { code, values, stdout } = await freeze("--expect", dryRun.expect);
   assert.deepEqual([code, values[0].applications[0].missing ?? []], [0, []], stdout);
   await eventually(

@@ -142,21 +142,32 @@ async function runOrder(
   const approvals = [await signApproval(orderHash(order), signer)];
   const result = await client.order(register, { order, approvals, steps });
   const applications: ApplicationState[] = [];
+  const unsignedLines: string[] = [];
   for (const application of result.applications) {
     const { step } = stepOf(application);
-    const effect = needsCourtSignature(application) ? findRequestedEffect(step, requests) : undefined;
+    let request = needsCourtSignature(application)
+      ? requests.find(({ draft }) => draft.record === step.record)
+      : undefined;
+    // Another step may have been registered meanwhile. Only `--expect` binds the record that was read before.
+    if (request !== undefined && request.draft.version !== step.version && options.expect === undefined)
+      request = await readRequest(client, rules, request.draft);
+    const effect = request && findRequestedEffect(step, request);
     if (effect !== undefined)
       review.show({
         action: `approve application ${application.application}`,
         ...withEffect(describeStep(step), effect),
       });
-    else if (needsCourtSignature(application)) {
-      const message = `The order is made, but application ${application.application} differs from what was shown, and is not signed. Read it: ${formatApproveCommand(application)} --key KEY.pem --dry-run`;
-      if (options.expect !== undefined) throw new AttestryError("VERIFY_DIGEST", message);
-      output.note(message);
-    }
+    else if (needsCourtSignature(application))
+      unsignedLines.push(
+        `Application ${application.application} on ${step.record} differs from what was shown, and is not signed. Read it: ${formatApproveCommand(application)} --key KEY.pem --dry-run`,
+      );
     applications.push(effect === undefined ? application : await signAndApprove(client, application, signer));
   }
+  if (unsignedLines.length > 0)
+    throw new AttestryError(
+      "VERIFY_DIGEST",
+      ["The order is made, but not carried out in full.", ...unsignedLines].join(" "),
+    );
   return printOrder({ ...result, applications }, output);
 }
 
@@ -174,9 +185,8 @@ function needsCourtSignature(application: ApplicationState): boolean {
 }
 
 /** The step's effect; undefined unless the court has requested this step, on the record that it has read. */
-function findRequestedEffect(step: Step, requests: readonly StepRequest[]): readonly string[] | undefined {
-  const request = requests.find(({ draft }) => draft.record === step.record);
-  if (request?.record === undefined) return undefined;
+function findRequestedEffect(step: Step, request: StepRequest): readonly string[] | undefined {
+  if (request.record === undefined) return undefined;
   // The applicant of such a step is the notary, which holds the office "keeper".
   const lodged = { ...request, draft: { ...request.draft, version: step.version, applicant: step.applicant } };
   return matchesRequest(step, lodged) ? describeRequestedEffect(lodged, step) : undefined;
