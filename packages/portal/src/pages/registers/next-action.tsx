@@ -74,7 +74,7 @@ function describeNextAction(props: NextActionProps, language: string): string {
   const isExplainedBelow =
     (stepLabels.length > 0 && reason === "RESTRICTED") || (reason === "APPROVALS" && approvals.length > 0);
   return [
-    isExplainedBelow ? "" : formatTerm(terms.waits, reason),
+    isExplainedBelow ? "" : formatTerm({ ...terms.refusals, ...terms.waits }, reason),
     stepLabels.length > 0
       ? terms.next.mustEndEntry(new Intl.ListFormat(language, { type: "disjunction" }).format(stepLabels))
       : "",

@@ -187,7 +187,7 @@ export const words = {
     confirmed:
       "This register is also kept on a ledger. This page has checked that the ledger will get exactly this change.",
     unconfirmed:
-      "This register is also kept on a ledger. The record is hidden from you, so this page cannot check what the ledger will get. If you should be able to see the record, do not approve, and tell the office.",
+      "This register is also kept on a ledger. Its rules do not show you the whole record, so this page cannot check what the ledger will get. If you usually see such records in full, ask the office before you approve.",
     mismatch:
       "This application would change the ledger otherwise than it says, so you cannot approve it. If the record or the rules have changed since it was made, it must be made again. Otherwise tell the office.",
   },

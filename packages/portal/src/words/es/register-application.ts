@@ -193,7 +193,7 @@ export const words: typeof en = {
     confirmed:
       "Este registro también se lleva en una cadena de bloques. Esta página comprobó que la cadena recibirá exactamente este cambio.",
     unconfirmed:
-      "Este registro también se lleva en una cadena de bloques. Usted no puede ver la inscripción, así que esta página no puede comprobar qué recibirá la cadena. Si debería poder verla, no apruebe y avise a la oficina.",
+      "Este registro también se lleva en una cadena de bloques. Sus reglas no le muestran la inscripción completa, así que esta página no puede comprobar qué recibirá la cadena. Si suele ver estas inscripciones completas, pregunte a la oficina antes de aprobar.",
     mismatch:
       "Esta solicitud cambiaría la cadena de bloques de otra forma que la que indica, así que no puede aprobarla. Si la inscripción o las reglas cambiaron desde que se presentó, hay que presentarla de nuevo. Si no, avise a la oficina.",
   },

@@ -192,6 +192,10 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   // While the ledger takes a step, its record may already be the resulting one.
   const effect = isPending && !isAwaitingLedger(application) ? applicationData.ledgerEffect : undefined;
   const isMismatch = effect?.status === "mismatch";
+  // The page has said already if the record has changed, and only an approver needs to know what cannot be checked.
+  const needsEffectNotice = isMismatch
+    ? application.reason !== "VERSION"
+    : effect?.status === "confirmed" || viewerStatus !== "done";
   const offersPass = isPending && isStranger && session !== undefined;
   const identifyPrompt = (
     <PassPrompt
@@ -264,7 +268,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
           after={resultingRecordsOf(stepPreview)}
         />
       )}
-      <LedgerEffectNotice words={words.ledgerEffect} effect={effect} />
+      {needsEffectNotice && <LedgerEffectNotice words={words.ledgerEffect} effect={effect} />}
       {isPending && !isMismatch && (
         <UnnamedNotice words={words.unnamed} applicationData={applicationData} people={people} />
       )}
