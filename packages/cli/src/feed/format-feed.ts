@@ -75,7 +75,7 @@ export function formatAlarm(alarm: FeedAlarm): string[] {
     `  Alarm ${id} (${state}${note}), ${subject}: ${kindTexts[kind]}`,
     ...differences.flatMap(formatDifference),
     ...(isRestored
-      ? ["    A later export has what was missing, so nothing is under review. Reject the alarm to close it."]
+      ? ["    Later exports have settled it, so it keeps nothing under review, and cannot be accepted."]
       : []),
     ...(adoption
       ? ["    A parent has changed. If that is an adoption, accept it with --adoption, which seals the original."]
@@ -110,7 +110,7 @@ export function formatFeed({
     ...(counter === "closed"
       ? ["  Its counter gives out no numbers, since they may be those of your own system."]
       : []),
-    ...(awaitedRecords ? [`  Under review until an export brings them again: ${awaitedRecords} records.`] : []),
+    ...(awaitedRecords ? [`  Under review until an export settles them: ${awaitedRecords} records.`] : []),
     ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),
     ...(waiting
       ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]

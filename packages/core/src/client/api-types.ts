@@ -826,11 +826,11 @@ export interface FeedAlarm {
   readonly lastSeenAt?: string;
   /** Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000 */
   readonly count?: number;
-  /** With `count`: how many of those records it keeps under review now */
+  /** With `count`: how many of those records it keeps under review now. Absent for an alarm of version 0.5.0 */
   readonly reviewCount?: number;
   /** The export merely lacks a row, an image or values */
   readonly isLoss?: boolean;
-  /** Later exports have what was missing. Nothing is under review, or can be accepted */
+  /** Later exports have what was missing, or have raised single alarms for it. It puts nothing under review, and cannot be accepted */
   readonly isRestored?: boolean;
   /** Absent if the caller may not know it */
   readonly number?: string;
@@ -975,7 +975,7 @@ export interface FeedState {
   /** If an export is missing: when the last one was written */
   readonly overdueSince?: string;
   readonly openAlarms: number;
-  /** The records of accepted alarms for many, which are under review until an export brings them again */
+  /** The records of accepted alarms for many, which are under review until an export settles them */
   readonly awaitedRecords?: number;
   /** An export that is not complete, as this notary has last seen it */
   readonly waiting?: {

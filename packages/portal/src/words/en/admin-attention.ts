@@ -84,7 +84,7 @@ const codes: CodeWords = {
   "files-unassigned": () => "The upgrade has not found the owner of every stored file yet.",
   "feed-alarm": ({ about, count }) => `Open alarms of the nightly export “${about}”: ${count}.`,
   "feed-awaited": ({ about, count }) =>
-    `Records under review until the nightly export “${about}” brings them again: ${count}.`,
+    `Records under review until the nightly export “${about}” settles them: ${count}.`,
   "feed-differs": ({ about, count }) => `Rejected changes that the nightly export “${about}” still has: ${count}.`,
   "guard-alarm": () => "A guarded database has an open alarm.",
   "date-unconfirmed": () => "Nothing confirms today’s date, so no deadline runs out.",

@@ -47,7 +47,7 @@ export const words = {
     overdue: (time: string): string =>
       `No export has arrived since ${time}. Check that the office’s system still writes it.`,
     awaited: (count: number): string =>
-      `Records under review until an export brings them again: ${count}. If their alarm was accepted by mistake, reject it under “Accepted earlier”.`,
+      `Records under review until an export settles them: ${count}. If exports have only changes or new images, send that export again. If their alarm was accepted by mistake, reject it under “Accepted earlier”.`,
     differs: "The last export still has changes that were rejected. Put them right in the office’s own system.",
     waiting: {
       no_folder: ((name) => `The folder “${name}” does not exist yet.`) as Waiting,
@@ -142,14 +142,14 @@ export const words = {
       vanished:
         "Accepting notes that it was removed, and erases nothing. The public then sees at most its number. Rejecting keeps the record as it is.",
     },
-    many: (count: number): string =>
-      `Records concerned: ${count}. That many may mean a faulty export. Accepting changes none of them: the next night then raises an alarm for each.`,
+    many: (count: number): string => `Records concerned: ${count}.`,
+    manyChoice: "That many may mean a faulty export. If you accept, the next export raises an alarm for each.",
+    manyRestored: "Later exports have what was missing. Whatever they still lack has an alarm of its own.",
     manyUnderReview: (count: number): string =>
       `Under review now: ${count}. Rejecting ends that, and the public gets their earlier images and values again.`,
-    manyNotUnderReview:
-      "They are not under review. Accepting puts them under review until an export brings them again.",
+    manyNotUnderReview: "This alarm puts them under review only once you accept it.",
     filesMissing: "Images or files are missing or empty",
-    restored: "A later export has what was missing, so nothing is under review.",
+    restored: "A later export has what was missing, so this alarm keeps nothing under review.",
     rejectToClose: "Reject the alarm to close it.",
     imageAwaitsClerk:
       "After you reject, the image stays withheld until a clerk releases it on the record’s page. First compare it with the office’s own system, which may have blacked out more.",

@@ -46,7 +46,7 @@ export const words: typeof en = {
     overdue: (time) =>
       `No llega ninguna exportación desde el ${time}. Compruebe que el sistema de la oficina aún la genera.`,
     awaited: (count) =>
-      `Inscripciones en revisión hasta que una exportación las traiga de nuevo: ${count}. Si su alarma se aceptó por error, rechácela en “Aceptadas antes”.`,
+      `Inscripciones en revisión hasta que una exportación las resuelva: ${count}. Si las exportaciones solo traen cambios o imágenes nuevas, envíe esa de nuevo. Si su alarma se aceptó por error, rechácela en “Aceptadas antes”.`,
     differs: "La última exportación aún tiene cambios que se rechazaron. Corríjalos en el sistema de la oficina.",
     waiting: {
       no_folder: (name) => `La carpeta “${name}” aún no existe.`,
@@ -145,14 +145,15 @@ export const words: typeof en = {
       vanished:
         "Si acepta, se anota que fue retirada y no se borra nada. El público verá a lo sumo su número. Si rechaza, la inscripción queda igual.",
     },
-    many: (count) =>
-      `Inscripciones afectadas: ${count}. Tantas pueden indicar una exportación defectuosa. Aceptar no cambia ninguna: la noche siguiente genera una alarma por cada una.`,
+    many: (count) => `Inscripciones afectadas: ${count}.`,
+    manyChoice:
+      "Tantas pueden indicar una exportación defectuosa. Si acepta, la siguiente genera una alarma por cada una.",
+    manyRestored: "Las exportaciones posteriores traen lo que faltaba. Lo que aún les falta tiene su propia alarma.",
     manyUnderReview: (count) =>
       `En revisión ahora: ${count}. Si rechaza, la revisión termina y el público vuelve a recibir las imágenes y los valores anteriores.`,
-    manyNotUnderReview:
-      "No están en revisión. Si acepta, quedan en revisión hasta que una exportación las traiga de nuevo.",
+    manyNotUnderReview: "Esta alarma solo las pone en revisión si usted la acepta.",
     filesMissing: "Faltan imágenes o archivos, o están vacíos",
-    restored: "Una exportación posterior trae lo que faltaba, así que nada está en revisión.",
+    restored: "Una exportación posterior trae lo que faltaba, así que esta alarma no mantiene nada en revisión.",
     rejectToClose: "Rechace la alarma para cerrarla.",
     imageAwaitsClerk:
       "Si rechaza, la imagen queda reservada hasta que un funcionario la publique en la página del documento. Antes compárela con el sistema de la oficina, que puede haber tachado más.",

@@ -104,6 +104,15 @@ test("a group of missing rows or images", async (t) => {
     await decideAll("rejected");
   });
 
+  await t.test("does not stand for the one row that stays away", async () => {
+    await send(rows(8, 13));
+    await send({ ...rows(1, 4), ...rows(6, 13) });
+    assert.deepEqual(await listOpen(), ["5", "7 records"]);
+    assert.ok(!(await listPublicImages()).includes("5"));
+    await decideAll("rejected");
+    await send(rows(1, 14));
+  });
+
   await t.test("does not return once each removal is accepted", async () => {
     await send(rows(7, 14));
     await decideAll("accepted");

@@ -93,9 +93,10 @@ function AlarmList(props: AlarmListProps): VNode {
 
 /** What one alarm for many records means for the public, now and after a decision. */
 function describeGroupReview(words: FeedWords["alarm"], alarm: FeedAlarm): string | undefined {
-  const { kind, state, reviewCount = 0, isRestored } = alarm;
+  const { kind, state, reviewCount, isLoss, isRestored } = alarm;
+  if (reviewCount === undefined || isRestored) return undefined;
   if (reviewCount > 0) return words.manyUnderReview(reviewCount);
-  return state === "accepted" || kind === "changed" || isRestored ? undefined : words.manyNotUnderReview;
+  return isLoss && kind !== "changed" && state !== "accepted" ? words.manyNotUnderReview : undefined;
 }
 
 function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
@@ -137,6 +138,7 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
       </h3>
       <p>
         <Time at={raisedAt} />. {count !== undefined && words.many(count)}{" "}
+        {count !== undefined && mayAccept && words.manyChoice}{" "}
         {count !== undefined && target.kind === "register" && describeGroupReview(words, alarm)}
         {number === undefined && count === undefined && words.hidden}
       </p>
@@ -148,7 +150,7 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
       )}
       {isRestored && (
         <p>
-          {words.restored} {state === "open" && words.rejectToClose}
+          {count === undefined ? words.restored : words.manyRestored} {state === "open" && words.rejectToClose}
         </p>
       )}
       {obstacle && mayDecide && state !== "accepted" && !isRestored && (

@@ -31,8 +31,8 @@ export const feedCodes: Readonly<Record<FeedCode, CodeDefinition>> = {
     { hasOwnNotice: true },
   ),
   "feed-awaited": warn("records are under review until the next export", ({ about, count }) => [
-    `Records of the feed ${about} that stay under review until an export brings them again: ${count}.`,
-    "Have the office's system export them again, with their images. If their alarm was accepted by mistake, reject it.",
+    `Records of the feed ${about} that stay under review until an export settles them: ${count}.`,
+    "The next full export raises an alarm for each. If exports have only changes or new images, send that export again. If their alarm was accepted by mistake, reject it.",
   ]),
   "feed-differs": warn("an export still has a rejected change", ({ about, count }) => [
     `The last export of the feed ${about} still has changes that an officer has rejected: ${count}.`,

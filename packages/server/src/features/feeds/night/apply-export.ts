@@ -140,14 +140,21 @@ async function addFirstFile(context: NightContext, candidate: ComparedCandidate)
     context.tally.add({ outcome: "added", number: candidate.item.record.number });
 }
 
+/** Whether an earlier alarm with the row's difference spares it a new one. */
+export function standsFor({ state, isLoss, recordKey }: StoredAlarm, row: ComparedCandidate): boolean {
+  if (state !== "rejected") return true;
+  // Whoever rejects a missing row has not decided about one that is marked as deleted.
+  if (isLoss && row.item.isRemoved && row.row !== undefined) return false;
+  // Version 0.5.0, whose alarms have no `recordKey`, withheld no image when an alarm could only be rejected.
+  return recordKey !== undefined || !isWithheld(row.comparison);
+}
+
 async function sortDifference(context: NightContext, run: NightRun, candidate: ComparedCandidate): Promise<void> {
   const { scratch, tally } = context;
   const { item, comparison } = candidate;
   const { number } = item.record;
   const known = run.knownAlarms.get(differenceOf(candidate));
-  // Version 0.5.0 noted no record with an alarm, and withheld no image when one could only be rejected. So it is raised again.
-  const isOldRejection = known?.state === "rejected" && known.recordKey === undefined && isWithheld(comparison);
-  const alarm = isOldRejection ? undefined : known;
+  const alarm = known !== undefined && standsFor(known, candidate) ? known : undefined;
   scratch.follow(number, "");
   if (run.isOlder && comparison.isEarlierVersion) return tally.add({ outcome: "outdated", number });
   if (comparison.isFirstFile && hasFileDifference(comparison.differences)) return addFirstFile(context, candidate);
@@ -246,16 +253,21 @@ export async function applyExport(context: NightContext, run: NightRun, cachedFi
   await applyImageless(context, run, sameFileCount);
 }
 
-export async function applyCorrections(context: NightContext): Promise<void> {
+/** @param mustWait whether a marked row is treated like an unmarked one */
+export async function applyCorrections(
+  context: NightContext,
+  mustWait: (candidate: ComparedCandidate) => boolean,
+): Promise<void> {
   const { scratch, tally } = context;
   for (const page of scratch.readPages<ComparedCandidate>("corrections", pageSize))
     for (const candidate of page) {
       const { item, comparison } = candidate;
-      if (!(await changeRecord(context, candidate))) continue;
-      tally.add({
-        outcome: "corrected",
-        number: item.record.number,
-        changed: listChangedParts(comparison.differences),
-      });
+      if (mustWait(candidate)) scratch.push("changed", candidate);
+      else if (await changeRecord(context, candidate))
+        tally.add({
+          outcome: "corrected",
+          number: item.record.number,
+          changed: listChangedParts(comparison.differences),
+        });
     }
 }

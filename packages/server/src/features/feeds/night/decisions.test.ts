@@ -8,6 +8,7 @@ import {
   type ComparedCandidate,
   type Different,
   mayPassAsCorrection,
+  standsFor,
 } from "./apply-export.ts";
 import { hasManyNewRecords, isOlderExport } from "./take-night.ts";
 
@@ -34,6 +35,16 @@ test("a mark excuses changed values, and nothing else", () => {
   for (const [name, candidate] of Object.entries(others)) assert.ok(!mayPassAsCorrection(candidate, false), name);
   assert.ok(!mayPassAsCorrection(markedChange(), true), "an older export");
   assert.ok(!mayPassAsCorrection(markedChange(), false, { state: "open" } as StoredAlarm), "an alarm");
+});
+
+test("a rejection stands for its difference, unless the person has decided something else", () => {
+  const rejected = { state: "rejected", recordKey: "a" } as StoredAlarm;
+  const vanished = { ...markedChange(), item: { ...item, isRemoved: true } };
+  assert.equal(standsFor({ ...rejected, isLoss: true }, vanished), true);
+  assert.equal(standsFor({ ...rejected, isLoss: true }, { ...vanished, row: 7 }), false, "now marked as deleted");
+  const shielded = markedChange({ obstacle: "erased" });
+  assert.equal(standsFor(rejected, shielded), true);
+  assert.equal(standsFor({ state: "rejected" } as StoredAlarm, shielded), false, "rejected in version 0.5.0");
 });
 
 test("a changed file names the alarm, whatever else has changed", () => {

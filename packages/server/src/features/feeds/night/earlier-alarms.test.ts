@@ -16,6 +16,12 @@ for (const [name, group, alarm, expected] of [
   ["another image, by a removal", blackedOut, { kind: "vanished", isLoss: true, state: "accepted" }, true],
   ["a masked name, by its own alarm", masked, { kind: "changed" }, true],
   ["a masked name, by a missing one", masked, { kind: "changed", isLoss: true }, false],
+  [
+    "a deleted row, by a missing one",
+    { kind: "vanished", isWithdrawal: true },
+    { kind: "vanished", isLoss: true },
+    false,
+  ],
   ["a missing row, by its own alarm", { kind: "vanished" }, { kind: "vanished", isLoss: true }, true],
 ] as const)
   test(`a group about ${name}: ${expected ? "settled" : "not settled"}`, () => {

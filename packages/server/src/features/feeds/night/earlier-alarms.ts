@@ -1,15 +1,19 @@
 /** What an export shows about earlier alarms. An export that lacks a row, or its image, shows nothing about it. */
+import { inChunks } from "../../../platform/system/yield-to-requests.ts";
 import { type FeedPast, isAboutLoss } from "../store/feed-past.ts";
 import { type GroupMember, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
 import { countMembers, putsUnderReview, readMembers } from "../store/group-members.ts";
 import { type NightRun, pageSize } from "./apply-export.ts";
 import { isImageless } from "./fingerprint-cache.ts";
+import { saveMembers } from "./group-lists.ts";
 import type { NightContext } from "./night-context.ts";
-import { saveMembers } from "./raise-alarms.ts";
 
-/** An older export can only bring back what was lost, and only if it was written anew, as after a truncated one. */
+/**
+ * An older export can only bring back what was lost, and only if it was written anew, as after a truncated one. It may be
+ * an old folder that was copied again, so it does not overrule a person.
+ */
 function differsNoMore({ scratch }: NightContext, run: NightRun, alarm: StoredAlarm, number: string): boolean {
-  if (run.isOlder && !(run.isRewritten && isAboutLoss(alarm))) return false;
+  if (run.isOlder && !(run.isRewritten && isAboutLoss(alarm) && alarm.state !== "accepted")) return false;
   const fingerprint = scratch.readFingerprint(number) ?? "";
   return scratch.isSeen(number) && fingerprint !== "" && !(alarm.kind === "file" && isImageless(fingerprint));
 }
@@ -20,12 +24,6 @@ export function listKnownAlarms(past: FeedPast): StoredAlarm[] {
     if (alarm.hasMembers) return alarm.state !== "accepted" && countMembers(alarm, past) === alarm.count;
     return alarm.state === "open" || (alarm.state === "rejected" && !past.goneIds.has(alarm.id));
   });
-}
-
-/** Notes the differences that open and rejected groups stand for, so that only the others raise alarms. */
-export async function loadKnownMembers({ store, scratch }: NightContext, past: FeedPast): Promise<void> {
-  for (const group of past.alarms.filter(({ state }) => state !== "accepted"))
-    for (const [, difference] of (await readMembers(store, group, past)) ?? []) scratch.addMember(difference, group.id);
 }
 
 /** Stands in for a lost list, so that deleting it publishes nothing. */
@@ -43,9 +41,9 @@ async function listPossibleMembers({ definition, target, scratch }: NightContext
  */
 export function settlesMember(group: StoredAlarm, { kind, state, isLoss, raisedSize }: StoredAlarm): boolean {
   if (raisedSize <= group.raisedSize) return false;
-  if (group.kind === "vanished" || (kind === "vanished" && state === "accepted")) return true;
+  if (kind === "vanished" && state === "accepted") return true;
   if (isLoss && group.isWithdrawal) return state === "accepted" && kind === "file";
-  return kind === group.kind || kind === "file";
+  return kind === group.kind || kind === "file" || group.kind === "vanished";
 }
 
 /** Drops the members that differ no more, or have an alarm of their own now. Returns the night's `memberCounts`. */
@@ -54,7 +52,7 @@ export async function shortenGroups(
   run: NightRun,
   past: FeedPast,
 ): Promise<StoredNight["memberCounts"]> {
-  const { definition, store, hashText } = context;
+  const { definition, store, scratch, hashText } = context;
   const alarms = await store.listAlarms(definition.name);
   const counts: Record<string, number> = {};
   for (const group of past.alarms) {
@@ -64,9 +62,16 @@ export async function shortenGroups(
     const settledKeys = new Set(alarms.flatMap((alarm) => (settlesMember(group, alarm) && alarm.recordKey) || []));
     const isSettled = (number: string): boolean =>
       settledKeys.size > 0 && settledKeys.has(recordKeyOf(hashText, definition.name, number));
-    const remaining = (members ?? (await listPossibleMembers(context))).filter(
-      ([number]) => !differsNoMore(context, run, group, number) && !isSettled(number),
-    );
+    // A record that was erased here is expected to vanish, and gets no alarm of its own.
+    const isUnfollowed = (number: string): boolean =>
+      group.kind === "vanished" && definition.mapping.scope === "full" && scratch.readFingerprint(number) === undefined;
+    const remaining: GroupMember[] = [];
+    for await (const page of inChunks(members ?? (await listPossibleMembers(context)), pageSize))
+      remaining.push(
+        ...page.filter(
+          ([number]) => !(differsNoMore(context, run, group, number) || isSettled(number) || isUnfollowed(number)),
+        ),
+      );
     if (remaining.length === members?.length) continue;
     await saveMembers(context, { alarm: group.id, night: run.night.id }, remaining);
     counts[group.id] = remaining.length;
@@ -92,7 +97,8 @@ export async function findGoneDifferences(
   const changes: Record<string, boolean> = {};
   for (const alarm of run.knownAlarms.values()) {
     if (goneIds.has(alarm.id) && repeated.has(alarm.id) && !run.isOlder) changes[alarm.id] = false;
-    if (goneIds.has(alarm.id) || repeated.has(alarm.id) || alarm.count !== undefined) continue;
+    if (goneIds.has(alarm.id) || repeated.has(alarm.id) || alarm.hasMembers) continue;
+    if (alarm.count !== undefined && !run.isOlder) changes[alarm.id] = true; // a group of version 0.5.0
     if (alarm.recordKey !== undefined && exportedKeys?.has(alarm.recordKey) === false) continue;
     const number = (await context.store.readAlarmDetails(alarm.id))?.number;
     if (number !== undefined && differsNoMore(context, run, alarm, number)) changes[alarm.id] = true;

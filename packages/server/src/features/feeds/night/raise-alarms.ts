@@ -3,35 +3,21 @@ import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { isWithheld } from "../model/feed-target.ts";
+import type { FeedPast } from "../store/feed-past.ts";
 import {
   type AlarmDetails,
   type GroupMember,
-  type MemberList,
   recordKeyOf,
   type StoredAlarm,
   type StoredNight,
 } from "../store/feed-store.ts";
+import { countMembers } from "../store/group-members.ts";
 import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
 import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
+import { findGroupId, saveMembers, toMember } from "./group-lists.ts";
 import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
 
 type AlarmKind = FeedAlarm["kind"];
-
-export async function saveMembers(
-  { store }: NightContext,
-  list: MemberList,
-  members: readonly GroupMember[],
-): Promise<void> {
-  for (let start = 0; start < members.length; start += pageSize)
-    await store.putMembers(list, start / pageSize, members.slice(start, start + pageSize));
-}
-
-/** A row that is marked as deleted has the same difference as one that has vanished, but belongs to another group. */
-function toMember(row: DifferingRow): GroupMember {
-  const { item, comparison, fingerprint } = row;
-  const difference = comparison === undefined ? fingerprint : differenceOf({ ...row, comparison });
-  return [item.record.number, `${isWithdrawal(row) ? "w" : "o"}${difference.slice(0, 32)}`];
-}
 
 /** The rows of one kind that no earlier alarm stands for. Withdrawals are kept apart, so that no damage hides them. */
 interface NewRows {
@@ -50,8 +36,7 @@ export interface AlarmRaiser {
 
 export interface AlarmDeps {
   readonly night: StoredNight;
-  /** All of the feed's, oldest first. */
-  readonly alarms: readonly StoredAlarm[];
+  readonly past: FeedPast;
   /** As in `NightRun`. */
   readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
   /** The size of the log when the last night before this one began. */
@@ -63,7 +48,8 @@ export interface AlarmDeps {
 
 export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): AlarmRaiser {
   const { definition, target, store, scratch, tally, hashText, signal } = context;
-  const { night, alarms } = deps;
+  const { night, past, followedCount } = deps;
+  const { alarms } = past;
   const keyOf = (number: string): string => recordKeyOf(hashText, definition.name, number);
 
   /** Whether the row had an alarm before the record's past was sealed, and so may name the former parents. */
@@ -134,12 +120,12 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     for (const { fingerprint } of listRows(rows, firstPage)) hasher.update(fingerprint);
     const difference = hashText(hasher.digest("hex"));
     const members = Array.from(listRows(rows, firstPage), toMember);
-    // Only this finds a group of version 0.5.0, or one whose list is lost.
+    // Only this finds a group whose list is lost.
     const known = deps.knownAlarms.get(difference);
-    let alarm = known?.hasMembers && known.isWithdrawal !== rows.isWithdrawal ? undefined : known;
+    let alarm = known?.isWithdrawal === rows.isWithdrawal ? known : undefined;
     if (alarm === undefined) await deps.notify(rows.kind, members.length);
     else await store.putAlarmDetails(alarm.id, groupDetails);
-    if (alarm?.hasMembers) await saveMembers(context, { alarm: alarm.id }, members);
+    if (alarm !== undefined) await saveMembers(context, { alarm: alarm.id }, members);
     const isAllLost = listRows(rows, firstPage).every(isLoss);
     const facts = { ...rows, difference, count: members.length, hasMembers: true, isLoss: isAllLost };
     alarm ??= await raise(facts, groupDetails, members);
@@ -170,34 +156,68 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   async function raiseNew(rows: NewRows): Promise<void> {
     const count = scratch.countOf(listNameOf(rows));
     const isAskedFor = alarms.some(
-      ({ kind, state, decidedSize = 0, ...alarm }) =>
-        alarm.count !== undefined && kind === rows.kind && state === "accepted" && decidedSize > deps.previousStartSize,
+      ({ kind, state, decidedSize = 0, isWithdrawal = rows.isWithdrawal, ...alarm }) =>
+        alarm.count !== undefined &&
+        kind === rows.kind &&
+        isWithdrawal === rows.isWithdrawal &&
+        state === "accepted" &&
+        decidedSize > deps.previousStartSize,
     );
     const isDamaged =
-      isTooMany(count, deps.followedCount) ||
-      isTruncated([...listRows(rows, 0).filter(isLoss)].length, deps.followedCount);
+      isTooMany(count, followedCount) || isTruncated([...listRows(rows, 0).filter(isLoss)].length, followedCount);
     if (isDamaged && !isAskedFor) return raiseOneForAll(rows, 0);
     await raiseEach(rows);
     // Alarms can never be deleted, so at most one page of them is raised, even at a person's request.
     if (count > pageSize) await raiseOneForAll(rows, 1);
   }
 
-  /** Counts the rows that an earlier group stands for, and sets the others aside. */
-  async function sortRows(kind: AlarmKind): Promise<void> {
-    const groupsById = new Map(alarms.flatMap((alarm) => (alarm.hasMembers ? [[alarm.id, alarm]] : [])));
-    const repeatedIds = new Set<string>();
+  async function* readRows(kind: AlarmKind): AsyncGenerator<DifferingRow> {
     for (const page of scratch.readPages<DifferingRow>(kind, pageSize)) {
       await yieldToRequests();
-      for (const row of page) {
-        const group = groupsById.get(scratch.findGroupId(toMember(row)[1]) ?? "");
-        if (group === undefined) scratch.push(listNameOf({ kind, isWithdrawal: isWithdrawal(row) }), row);
-        else {
-          repeatedIds.add(group.id);
-          addLine(group, row);
-        }
-      }
+      yield* page;
     }
-    for (const id of repeatedIds) await store.putAlarmDetails(id, groupDetails);
+  }
+
+  /** A group of version 0.5.0 has no list. It stands for exactly the rows of its kind that it was raised with. */
+  async function findOldGroup(kind: AlarmKind): Promise<StoredAlarm | undefined> {
+    if (!alarms.some(({ count, hasMembers }) => count !== undefined && !hasMembers)) return undefined;
+    const hasher = createHash("sha256");
+    for await (const { fingerprint } of readRows(kind)) hasher.update(fingerprint);
+    const group = deps.knownAlarms.get(hashText(hasher.digest("hex")));
+    return group?.hasMembers ? undefined : group;
+  }
+
+  /**
+   * By id, the earlier groups that still stand for their rows. If an export has brought back all but a few of what a
+   * truncated one lacked, the office may have withdrawn those few. So they get alarms of their own.
+   */
+  async function findStandingGroups(kind: AlarmKind): Promise<Map<string, StoredAlarm>> {
+    const counts = new Map<string | undefined, number>();
+    for await (const row of readRows(kind)) {
+      const id = findGroupId(context, row);
+      counts.set(id, (counts.get(id) ?? 0) + 1);
+    }
+    const standing = alarms.filter((group) => {
+      const count = counts.get(group.id) ?? 0;
+      const isDamaged = isTooMany(count, followedCount) || (group.isLoss && isTruncated(count, followedCount));
+      return count > 0 && (group.isWithdrawal || count >= countMembers(group, past) || isDamaged);
+    });
+    return new Map(standing.map((group) => [group.id, group]));
+  }
+
+  /** Counts the rows that an earlier group stands for, and sets the others aside. */
+  async function sortRows(kind: AlarmKind): Promise<void> {
+    const oldGroup = await findOldGroup(kind);
+    const groups = oldGroup === undefined ? await findStandingGroups(kind) : new Map([[oldGroup.id, oldGroup]]);
+    for await (const row of readRows(kind)) {
+      const group = oldGroup ?? groups.get(findGroupId(context, row) ?? "");
+      if (group === undefined) scratch.push(listNameOf({ kind, isWithdrawal: isWithdrawal(row) }), row);
+      else addLine(group, row);
+    }
+    for (const id of groups.keys()) {
+      await store.putAlarmDetails(id, groupDetails);
+      scratch.push("repeated-alarms", id);
+    }
   }
 
   return {

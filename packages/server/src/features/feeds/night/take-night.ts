@@ -9,10 +9,11 @@ import type { Waiting } from "../sources/find-exports.ts";
 import { type FeedPast, readFeedPast } from "../store/feed-past.ts";
 import type { StoredNight } from "../store/feed-store.ts";
 import { applyCorrections, applyExport, type NightRun, pageSize } from "./apply-export.ts";
-import { isTooMany } from "./classify-difference.ts";
-import { findGoneDifferences, listKnownAlarms, loadKnownMembers, shortenGroups } from "./earlier-alarms.ts";
+import { type DifferingRow, isTooMany } from "./classify-difference.ts";
+import { findGoneDifferences, listKnownAlarms, shortenGroups } from "./earlier-alarms.ts";
 import { loadCache, saveCache } from "./fingerprint-cache.ts";
 import { addUnlistedVanished, followFound, saveFound } from "./found-records.ts";
+import { findGroupId, loadKnownMembers } from "./group-lists.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
 import { openNightScratch } from "./night-scratch.ts";
 import { createNightTally } from "./night-tally.ts";
@@ -150,20 +151,22 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   else if (await hasManyNewRecords(context, survey)) backlog = "large-night";
   const knownAlarms = new Map(listKnownAlarms(past).map((alarm) => [alarm.difference, alarm]));
   const previousStartSize = lastTaken?.startSize ?? 0;
-  const { alarms } = past;
-  const raiser = createAlarmRaiser(context, { ...deps, night, alarms, knownAlarms, previousStartSize, followedCount });
+  const raiser = createAlarmRaiser(context, { ...deps, night, past, knownAlarms, previousStartSize, followedCount });
   const isRewritten =
     definition.mapping.scope === "full" && past.nights.every(({ exportedAt }) => exportedAt <= night.exportedAt);
   const run: NightRun = { night, isOlder, isRewritten, backlog, knownAlarms, onKnownAlarm: raiser.repeat };
   await applyExport(context, run, survey.sameFileCount);
   if (!isOlder) await addUnlistedVanished(context, night, lastTaken);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
-  // changes, marked rows are treated like all other changes.
-  if (isTooMany(scratch.countOf("changed"), followedCount))
-    for (const page of scratch.readPages("corrections", pageSize))
-      for (const candidate of page) scratch.push("changed", candidate);
-  else await applyCorrections(context);
+  // new changes, marked rows are treated like all other changes.
   await loadKnownMembers(context, past);
+  const isNew = (row: DifferingRow): boolean => findGroupId(context, row) === undefined;
+  const changedPages = Iterator.from(scratch.readPages<DifferingRow>("changed", pageSize));
+  const isDamaged = isTooMany(
+    changedPages.reduce((sum, page) => sum + page.filter(isNew).length, 0),
+    followedCount,
+  );
+  await applyCorrections(context, (row) => isDamaged || !isNew(row));
   for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind);
   return end({
     state: isOlder ? "older" : "taken",

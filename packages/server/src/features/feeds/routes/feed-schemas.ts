@@ -124,10 +124,15 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
       "Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000",
     ),
   ),
-  reviewCount: Type.Optional(count("With `count`: how many of those records it keeps under review now")),
+  reviewCount: Type.Optional(
+    count("With `count`: how many of those records it keeps under review now. Absent for an alarm of version 0.5.0"),
+  ),
   isLoss: Type.Optional(Type.Boolean({ description: "The export merely lacks a row, an image or values" })),
   isRestored: Type.Optional(
-    Type.Boolean({ description: "Later exports have what was missing. Nothing is under review, or can be accepted" }),
+    Type.Boolean({
+      description:
+        "Later exports have what was missing, or have raised single alarms for it. It puts nothing under review, and cannot be accepted",
+    }),
   ),
   number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
   differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),
@@ -182,7 +187,7 @@ export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
   overdueSince: Type.Optional({ ...timeSchema, description: "If an export is missing: when the last one was written" }),
   openAlarms: countSchema,
   awaitedRecords: Type.Optional(
-    count("The records of accepted alarms for many, which are under review until an export brings them again"),
+    count("The records of accepted alarms for many, which are under review until an export settles them"),
   ),
   waiting: Type.Optional(
     Type.Object(

@@ -5,7 +5,7 @@ import type { FeedStore, StoredAlarm, StoredNight } from "./feed-store.ts";
 export interface FeedPast {
   readonly nights: readonly StoredNight[];
   readonly alarms: readonly StoredAlarm[];
-  /** The single alarms whose differences have gone away, and have not come back. */
+  /** The alarms without a list whose differences have gone away, and have not come back. */
   readonly goneIds: ReadonlySet<string>;
 }
 

@@ -1,0 +1,36 @@
+/** How a night writes the list of a group's members, and finds a row in the lists of earlier groups. */
+import { inChunks } from "../../../platform/system/yield-to-requests.ts";
+import type { FeedPast } from "../store/feed-past.ts";
+import type { GroupMember, MemberList } from "../store/feed-store.ts";
+import { readMembers } from "../store/group-members.ts";
+import { differenceOf, pageSize } from "./apply-export.ts";
+import { type DifferingRow, isWithdrawal } from "./classify-difference.ts";
+import type { NightContext } from "./night-context.ts";
+
+/** A row that is marked as deleted has the same difference as one that has vanished, but belongs to another group. */
+export function toMember(row: DifferingRow): GroupMember {
+  const { item, comparison, fingerprint } = row;
+  const difference = comparison === undefined ? fingerprint : differenceOf({ ...row, comparison });
+  return [item.record.number, `${isWithdrawal(row) ? "w" : "o"}${difference.slice(0, 32)}`];
+}
+
+export async function saveMembers(
+  { store }: NightContext,
+  list: MemberList,
+  members: readonly GroupMember[],
+): Promise<void> {
+  for (let start = 0; start < members.length; start += pageSize)
+    await store.putMembers(list, start / pageSize, members.slice(start, start + pageSize));
+}
+
+/** Notes the differences that open and rejected groups stand for. */
+export async function loadKnownMembers({ store, scratch }: NightContext, past: FeedPast): Promise<void> {
+  for (const group of past.alarms.filter(({ state }) => state !== "accepted"))
+    for await (const members of inChunks((await readMembers(store, group, past)) ?? [], pageSize))
+      for (const [, difference] of members) scratch.addMember(difference, group.id);
+}
+
+/** Call it after `loadKnownMembers`. */
+export function findGroupId({ scratch }: NightContext, row: DifferingRow): string | undefined {
+  return scratch.findGroupId(toMember(row)[1]);
+}
