@@ -1,7 +1,6 @@
 /** The last part of a night: raises an alarm for each new difference, or one for all if there are too many to be true. */
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { isWithheld } from "../model/feed-target.ts";
 import type { FeedPast } from "../store/feed-past.ts";
 import {
@@ -11,10 +10,10 @@ import {
   type StoredAlarm,
   type StoredNight,
 } from "../store/feed-store.ts";
-import { countMembers } from "../store/group-members.ts";
 import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
 import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
-import { findGroupId, saveMembers, toMember } from "./group-lists.ts";
+import { saveMembers, toMember } from "./group-lists.ts";
+import { matchGroups, readRows } from "./match-groups.ts";
 import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
 
 type AlarmKind = FeedAlarm["kind"];
@@ -171,50 +170,15 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     if (count > pageSize) await raiseOneForAll(rows, 1);
   }
 
-  async function* readRows(kind: AlarmKind): AsyncGenerator<DifferingRow> {
-    for (const page of scratch.readPages<DifferingRow>(kind, pageSize)) {
-      await yieldToRequests();
-      yield* page;
-    }
-  }
-
-  /** A group of version 0.5.0 has no list. It stands for exactly the rows of its kind that it was raised with. */
-  async function findOldGroup(kind: AlarmKind): Promise<StoredAlarm | undefined> {
-    if (!alarms.some(({ count, hasMembers }) => count !== undefined && !hasMembers)) return undefined;
-    const hasher = createHash("sha256");
-    for await (const { fingerprint } of readRows(kind)) hasher.update(fingerprint);
-    const group = deps.knownAlarms.get(hashText(hasher.digest("hex")));
-    return group?.hasMembers ? undefined : group;
-  }
-
-  /**
-   * By id, the earlier groups that still stand for their rows. If an export has brought back all but a few of what a
-   * truncated one lacked, the office may have withdrawn those few. So they get alarms of their own.
-   */
-  async function findStandingGroups(kind: AlarmKind): Promise<Map<string, StoredAlarm>> {
-    const counts = new Map<string | undefined, number>();
-    for await (const row of readRows(kind)) {
-      const id = findGroupId(context, row);
-      counts.set(id, (counts.get(id) ?? 0) + 1);
-    }
-    const standing = alarms.filter((group) => {
-      const count = counts.get(group.id) ?? 0;
-      const isDamaged = isTooMany(count, followedCount) || (group.isLoss && isTruncated(count, followedCount));
-      return count > 0 && (group.isWithdrawal || count >= countMembers(group, past) || isDamaged);
-    });
-    return new Map(standing.map((group) => [group.id, group]));
-  }
-
   /** Counts the rows that an earlier group stands for, and sets the others aside. */
   async function sortRows(kind: AlarmKind): Promise<void> {
-    const oldGroup = await findOldGroup(kind);
-    const groups = oldGroup === undefined ? await findStandingGroups(kind) : new Map([[oldGroup.id, oldGroup]]);
-    for await (const row of readRows(kind)) {
-      const group = oldGroup ?? groups.get(findGroupId(context, row) ?? "");
+    const { groups, findGroup } = await matchGroups(context, deps, kind);
+    for await (const row of readRows(context, kind)) {
+      const group = findGroup(row);
       if (group === undefined) scratch.push(listNameOf({ kind, isWithdrawal: isWithdrawal(row) }), row);
       else addLine(group, row);
     }
-    for (const id of groups.keys()) {
+    for (const { id } of groups) {
       await store.putAlarmDetails(id, groupDetails);
       scratch.push("repeated-alarms", id);
     }

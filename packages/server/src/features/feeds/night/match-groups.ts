@@ -1,0 +1,69 @@
+/** Finds the earlier groups that stand for a night's differences, so that those raise no new alarm. */
+import { createHash } from "node:crypto";
+import type { FeedAlarm } from "@attestry/core/client";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import type { FeedPast } from "../store/feed-past.ts";
+import type { StoredAlarm } from "../store/feed-store.ts";
+import { countMembers } from "../store/group-members.ts";
+import { pageSize } from "./apply-export.ts";
+import { type DifferingRow, isTooMany, isTruncated } from "./classify-difference.ts";
+import { findGroupId } from "./group-lists.ts";
+import type { NightContext } from "./night-context.ts";
+
+interface MatchDeps {
+  readonly past: FeedPast;
+  /** As in `NightRun`. */
+  readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
+  readonly followedCount: number;
+}
+
+interface MatchedGroups {
+  readonly groups: readonly StoredAlarm[];
+  findGroup(row: DifferingRow): StoredAlarm | undefined;
+}
+
+export async function* readRows({ scratch }: NightContext, kind: FeedAlarm["kind"]): AsyncGenerator<DifferingRow> {
+  for (const page of scratch.readPages<DifferingRow>(kind, pageSize)) {
+    await yieldToRequests();
+    yield* page;
+  }
+}
+
+/** A group of version 0.5.0 has no list. It stands for exactly the rows of its kind that it was raised with. */
+async function findOldGroup(
+  context: NightContext,
+  { past, knownAlarms }: MatchDeps,
+  kind: FeedAlarm["kind"],
+): Promise<StoredAlarm | undefined> {
+  if (!past.alarms.some(({ count, hasMembers }) => count !== undefined && !hasMembers)) return undefined;
+  const hasher = createHash("sha256");
+  for await (const { fingerprint } of readRows(context, kind)) hasher.update(fingerprint);
+  const group = knownAlarms.get(context.hashText(hasher.digest("hex")));
+  return group?.hasMembers ? undefined : group;
+}
+
+/**
+ * Matches the scratch's list of that kind. If an export has brought back all but a few of what a truncated one lacked, the
+ * office may have withdrawn those few. So their group no longer stands for them.
+ */
+export async function matchGroups(
+  context: NightContext,
+  deps: MatchDeps,
+  kind: FeedAlarm["kind"],
+): Promise<MatchedGroups> {
+  const { past, followedCount } = deps;
+  const oldGroup = await findOldGroup(context, deps, kind);
+  if (oldGroup !== undefined) return { groups: [oldGroup], findGroup: () => oldGroup };
+  const counts = new Map<string | undefined, number>();
+  for await (const row of readRows(context, kind)) {
+    const id = findGroupId(context, row);
+    counts.set(id, (counts.get(id) ?? 0) + 1);
+  }
+  const groups = past.alarms.filter((group) => {
+    const count = counts.get(group.id) ?? 0;
+    const isDamaged = isTooMany(count, followedCount) || (group.isLoss && isTruncated(count, followedCount));
+    return count > 0 && (group.isWithdrawal || count >= countMembers(group, past) || isDamaged);
+  });
+  const groupsById = new Map(groups.map((group) => [group.id, group]));
+  return { groups, findGroup: (row) => groupsById.get(findGroupId(context, row) ?? "") };
+}
