@@ -1,4 +1,4 @@
-/** `attestry demo` through the program. The tour in a browser and in a shell is in `demo.full.test.ts`. */
+/** `attestry demo` through the program. The tour in a browser and in a shell is in `demo.release.test.ts`. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
@@ -52,7 +52,7 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.equal((await take("insider/ask"))[0].code, 0);
     await take("insider/edit");
     const { view } = await demo.ask("chapters/insider");
-    // The chapter's audit needs the whole office, and so the built portal. `demo.full.test.ts` runs it.
+    // The chapter's audit needs the whole office, and so the built portal. `demo.release.test.ts` runs it.
     const show = ["register", "show", "land", view.record, "--server", demo.url, "--data", demo.data];
     assert.equal((await runJson(show, { home })).values[0].error.code, "UNAVAILABLE_MISMATCH");
     assert.equal((await demo.ask("map")).marks[view.record], "refused");
