@@ -46,6 +46,7 @@ const copiesFolder = "It takes a copy of the data folder for a copy of the whole
 export const leftOutFiles: Readonly<Record<string, string>> = {
   "features/registers/views/find-neighbours.test.ts": opensSqlite,
   "features/feeds/tampering.test.ts": opensSqlite,
+  "features/feeds/imported-records.test.ts": "It deletes a cache that only the notary which took the night has.",
   "features/staff/ended-passkey-doors.test.ts": opensSqlite,
   "features/staff/recovery-restore.test.ts": "It restores a backup into a data folder.",
 };
