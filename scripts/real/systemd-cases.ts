@@ -99,13 +99,10 @@ export const cases: Readonly<Record<string, Case>> = {
       await guest.powerOff();
       await guest.boot();
       await guest.runUntilSuccess(health);
-      // The stop has left a proof in the backup. The notary serves, and registers nothing until it has withdrawn that.
-      assert.match(await guest.run(checksApi), /backup-awaited/);
       assert.match(String(await runOwnJob(guest, "backup")), /not mounted/);
       assert.match(await guest.runFailing(`attestry backup ${dataOption}`), /not mounted/);
       assert.match(await guest.run(installCommand), /not mounted/);
       assert.equal(await guest.run("ls -A /mnt/backup; mount /mnt/backup"), "");
-      await guest.runUntilSuccess(`${checksApi} > /tmp/checks && ! grep -q backup-awaited /tmp/checks`);
       assert.equal(await runOwnJob(guest, "backup"), undefined);
       await guest.run(`${restart}; umount /mnt/backup; mv /etc/fstab /etc/fstab.off`);
       const failure = await runOwnJob(guest, "backup");

@@ -60,10 +60,7 @@ function* describeMissing(result: RestoreResult): Generator<string> {
   for (const { index, subject, path } of lostProofs) yield `  entry ${index}: ${path} (${subject})`;
   if (hasOldKeys)
     yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/keys.md).";
-  if (result.stoppedAt !== undefined) {
-    yield `✓ The notary stopped cleanly at ${result.stoppedAt}, so nothing is missing.`;
-    yield "  If an administrator let it go on without its backup after that, restore again with --successor ORIGIN.";
-  } else if (!hasExternalSources && !result.snapshot.isFinal)
+  if (!hasExternalSources && !result.snapshot.isFinal)
     yield "Not checked: what was registered after the backup. Once it runs, the notary asks its witnesses, partner offices and ledgers.";
 }
 
@@ -73,7 +70,6 @@ function* describeRecords({
   snapshot,
   hasLeftObjectStore,
   recordsPlace,
-  stoppedAt,
 }: RestoreResult): Generator<string> {
   if (hasLeftObjectStore) yield "The copy has its own stored records: its vault.json no longer names the object store.";
   if (recordsPlace === "database" && snapshot.records > 0)
@@ -83,7 +79,7 @@ function* describeRecords({
     yield "object" in erasure
       ? `  ${erasure.subject ?? "an upload"}. Record that again: attestry vault erase ${erasure.object} --order ORDER --purpose TEXT`
       : `  values of record ${erasure.record} in the register ${erasure.register}, by order ${erasure.order}. The record is refused until you erase them again: attestry register erase ${erasure.register} ${erasure.record}`;
-  if (!snapshot.isFinal && stoppedAt === undefined) yield `Anything erased or shielded after ${erasuresUntil} is back.`;
+  if (!snapshot.isFinal) yield `Anything erased or shielded after ${erasuresUntil} is back.`;
 }
 
 function* describeReopening(data: string): Generator<string> {
@@ -122,7 +118,5 @@ function* describeNextSteps(result: RestoreResult, { data, database }: RestoreOp
     if (database === undefined) yield `A successor can also begin in this folder. Start the copy: ${startCommand}`;
   }
   if ((registers || database === undefined) && result.needsConfirmation)
-    yield* result.stoppedAt === undefined || successor !== undefined
-      ? describeConfirmation(data, result.snapshot.time)
-      : describeReopening(data);
+    yield* describeConfirmation(data, result.snapshot.time);
 }

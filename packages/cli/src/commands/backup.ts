@@ -62,8 +62,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     keep: options.keep === undefined ? plan?.keep : parseWholeNumber(options.keep, "--keep", 1, 1_000_000),
     reread: options.reread,
     isFinal: options.final,
-    // Only in the notary's own location: it registers nothing until it has withdrawn the proof there.
-    provesStop: plan && plan.intervalSeconds !== undefined,
+    isFollowed: plan && plan.intervalSeconds !== undefined,
     scratch: options.scratch ?? plan?.scratch,
     onObject: () => progress.addFiles(1),
   };

@@ -36,10 +36,7 @@ export function configure(command: Command): void {
       "After a restore, the notary serves only proofs and verdicts. This lists who would be let in again and what must " +
         "be repeated, and then confirms it. The portal does the same: attestry token link (docs/restore.md).",
     )
-    .option(
-      "--decide",
-      "first begin a successor log, as the portal does, unless a clean stop proves that nothing is missing",
-    )
+    .option("--decide", "first begin a successor log, as the portal does, since entries may be missing")
     .addOption(
       new Option(
         "--confirm <scope>",

@@ -28,7 +28,7 @@ export interface AccessClient {
   startBackup(): Promise<BackupState>;
   /** Starts a trial of a restore in the background. */
   startRestoreTrial(): Promise<BackupState>;
-  /** Lets the notary take entries although its backup, which it cannot reach, still says that it has stopped. */
+  /** @deprecated Only a notary of version 0.5 waits for its backup. */
   goOnWithoutBackup(): Promise<BackupState>;
   listTokens(): Promise<readonly AccessToken[]>;
   /** `token` is the secret; the notary shows it this once. */

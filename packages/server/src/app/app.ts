@@ -33,7 +33,6 @@ import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/auditing.ts";
 import type { Succession } from "./backup/assess-copy.ts";
 import type { Backups } from "./backup/backups.ts";
-import type { StopHold } from "./backup/stop-hold.ts";
 import type { CheckWatch } from "./checks/watch-checks.ts";
 import type { Networks } from "./networks.ts";
 import { describeOffice, type OfficeInfo } from "./office.ts";
@@ -99,7 +98,6 @@ export interface AppOptions extends AppSettings {
   readonly auditing?: Auditing;
   /** The notary's own backups; without it their routes do not exist. */
   readonly backups?: Backups;
-  readonly stopHold?: StopHold;
   /** Lets the notary go on as its own successor. */
   readonly succession?: Succession;
   /** The alarms about stored data, which the status shows. */

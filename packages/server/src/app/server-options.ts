@@ -13,7 +13,7 @@ import type { CheckTimes, CheckWatch } from "./checks/watch-checks.ts";
 import type { PublicTimeStampOptions } from "./public-time-stamps.ts";
 
 export interface ServerOptions
-  extends Omit<NotaryOptions, "agency" | "signPdf" | "findHold">,
+  extends Omit<NotaryOptions, "agency" | "signPdf">,
     AppSettings,
     Omit<PublicTimeStampOptions, "serveOnly"> {
   /** The address to listen on. Default 127.0.0.1. */

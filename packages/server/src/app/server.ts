@@ -113,7 +113,6 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     ...features,
     auditing,
     backups,
-    stopHold: baseServices.stopHold,
     alarms,
     notices,
     succession,
@@ -129,8 +128,8 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     .refresh()
     .then(notary.readGaps)
     .catch((err: unknown) => logger.error({ err }, "the state of restores cannot be read"));
-  // A notary that awaits the decision on its restore, or its backup's location, registers nothing. So its own work waits too.
-  const isWaiting = notary.pause.isWaiting();
+  // A notary that awaits the decision on its restore registers nothing. So its own work waits too.
+  const isWaiting = notary.pause.isUndecided();
   const setAddress = async (): Promise<readonly string[]> =>
     serveOnly ? [] : ((await registers?.setListenUrl(url)) ?? []);
   const addressWarnings = isWaiting ? [] : await setAddress();

@@ -11,7 +11,6 @@ import { createNotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";
-import { createStopHold, type StopHold } from "./backup/stop-hold.ts";
 import { prepareSharedKeys, type SharedKeys } from "./keys/shared/shared-keys.ts";
 import { parseTimeZone } from "./office.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
@@ -26,7 +25,6 @@ export interface BaseServices {
   readonly notices: Awaited<ReturnType<typeof loadNotices>>;
   readonly alarms: ReturnType<typeof loadAlarms>;
   readonly backups: ReturnType<typeof createBackups>;
-  readonly stopHold: StopHold;
   readonly authority: ReturnType<typeof createNotaryAuthority>;
   readonly pdfSigning: PdfSigning | undefined;
   /** Undefined without a shared database. */
@@ -50,18 +48,6 @@ export async function startBaseServices(
   const agency = options.agency ?? readAgency(folder.agency);
   checkRestoreFinished(folder.folder);
   await adjustDiskReserve(folder.folder);
-  let resumeWork: (() => void) | undefined;
-  const stopHold = createStopHold({
-    data: folder.folder,
-    credentials: {
-      connectionString:
-        options.backups?.connectionString ?? (process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined),
-    },
-    onRelease: () => resumeWork?.(),
-    logger,
-  });
-  cleanup.defer(stopHold.close);
-  await stopHold.withdraw();
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => {
     if (options.pdfProblem !== undefined) throw cannotSignError();
@@ -72,10 +58,8 @@ export async function startBaseServices(
   const { database, passphrase, publicUrl, pdfCertificate } = options;
   const startSharingKeys =
     database === undefined ? undefined : await prepareSharedKeys({ folder, database, passphrase });
-  const notaryOptions = { ...options, agency, timeZone, signPdf, findHold: stopHold.findRefusal };
+  const notaryOptions = { ...options, agency, timeZone, signPdf };
   const notary = cleanup.adopt(await openNotary(notaryOptions), (resource) => resource.close());
-  resumeWork = notary.pause.update;
-  await stopHold.withdraw(); // another process may have left a proof before this one got the folder's lock
   const { peers } = notary;
   const notices = await loadNotices({
     folder,
@@ -124,5 +108,5 @@ export async function startBaseServices(
   });
   const authority = createNotaryAuthority({ ...authorityOptions, getKeysVersion: () => sharedKeys?.timeStampDigest });
   pdfSigning = pdfCertificate && (await createPdfSigning(pdfCertificate, { authority, now, logger }));
-  return { folder, agency, notary, notices, alarms, backups, stopHold, authority, pdfSigning, sharedKeys, now, logger };
+  return { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, sharedKeys, now, logger };
 }

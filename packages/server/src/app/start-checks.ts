@@ -60,7 +60,6 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       backupState: backups.state(),
       changeTimes: backups.readRunnerChangeTimes(),
       incrementState: backups.incrementState(),
-      stopHoldState: deps.stopHold.state(),
       deliveryRecord: notices.getDeliveryRecord(),
       backupIntervalSeconds: options.backups?.intervalSeconds,
       auditIntervalSeconds: options.auditEvery,

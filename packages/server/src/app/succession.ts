@@ -44,8 +44,9 @@ export async function runWithSuccessors(
     const { notary } = await started;
     if (nextOrigin !== undefined) return nextOrigin;
     if (isClosing) throw new AttestryError("UNAVAILABLE_STOPPING");
-    const { finding = "whole", obstacle } = (await assess()) ?? {};
-    if (finding === "whole") return notary.origin;
+    const decision = await assess();
+    if (decision === undefined) return notary.origin;
+    const { obstacle } = decision;
     if (obstacle !== undefined) throw new AttestryError("CONFLICT_LOCKED", messageByObstacle[obstacle]);
     const restrictedMode = notary.restrictedMode.current();
     // A copy that did not know that it was old may lack withdrawals that nobody has been asked about.

@@ -95,7 +95,6 @@ async function assembleNotary(
   let restores: PendingRestores | undefined; // loaded once the log's state can be read
   const pause = createLogPause({
     folder: folder.folder,
-    findHold: options.findHold,
     listRestores: () => restores?.list(),
     isNextIndexTaken: () => continuity.refusal === undefined && getLogSize() < (continuity.missingHead?.size ?? 0),
   });

@@ -115,8 +115,6 @@ export interface NotaryOptions {
   readonly serveOnly?: boolean | undefined;
   /** For a notary that starts again within its process: `RestrictedMode.since` of its earlier run, so that sessions last. */
   readonly closedSince?: number | undefined;
-  /** Why the log must take no entry for now. When that ends, call `pause.update`. */
-  readonly findHold?: (() => Error | undefined) | undefined;
   /** The agency that certificates and extracts name. */
   readonly agency?: Letterhead | undefined;
   /** The IANA name of the agency's time zone, for pages, papers and mails. Default: UTC, and in pages the reader's. */

@@ -93,13 +93,7 @@ export function Remedy(props: ChecklistItemProps): VNode {
           action={toAction(() => context.access.choosePublicTimeStamps(!areStampsOn))}
         />
       )}
-      {code === "backup-awaited" && (
-        <>
-          <p>{words.waiver.risk}</p>
-          <ActionButton {...props} label={words.waiver.label} action={toAction(context.access.goOnWithoutBackup)} />
-        </>
-      )}
-      {check === "backup" && code !== "backup-awaited" && (
+      {check === "backup" && (
         <ActionButton {...props} label={words.backUp} action={toAction(context.access.startBackup)} />
       )}
       {check === "restore" && (

@@ -19,7 +19,6 @@ interface DecisionStepProps {
 export function DecisionStep({ context, client, decision, isOpen }: DecisionStepProps): VNode {
   const words = context.words.restore.decision;
   const { finding, missingEntries, sightings, treeSize, obstacle, problem } = decision;
-  if (finding === "whole") return <p>{words.whole}</p>;
   return (
     <>
       <p>

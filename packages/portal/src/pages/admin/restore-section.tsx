@@ -29,18 +29,13 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
     return problem ? <FailureAlert words={context.words} error={problem} /> : <p>{context.words.loading}</p>;
   const { closed, backupTime, grants, decision, gap } = review;
   const intro = backupTime !== undefined && <p>{words.intro(formatTime(new Date(backupTime), language))}</p>;
-  const decisionStep = decision !== undefined && (
-    <>
-      <h3>{words.decision.heading}</h3>
-      <DecisionStep context={context} client={client} decision={decision} isOpen={closed === undefined} />
-    </>
-  );
   // The log takes no entry before the decision, so no other step could be carried out.
-  if (decision !== undefined && decision.finding !== "whole")
+  if (decision !== undefined)
     return (
       <>
         {intro}
-        {decisionStep}
+        <h3>{words.decision.heading}</h3>
+        <DecisionStep context={context} client={client} decision={decision} isOpen={closed === undefined} />
       </>
     );
   if (closed === "behind")
@@ -70,8 +65,7 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
   return (
     <>
       {intro}
-      {decisionStep}
-      {decision === undefined && gap?.isRepeated === false && <p>{words.decision.done}</p>}
+      {gap?.isRepeated === false && <p>{words.decision.done}</p>}
       {problem && <FailureAlert words={context.words} error={problem} />}
       <SuccessNotice context={context} successCount={reloads} />
       <LastNumbers context={context} />

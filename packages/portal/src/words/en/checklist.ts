@@ -58,9 +58,6 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
   "backup-lagging": ({ time }) => `The backup is behind: work since ${time} may not be in it.`,
-  "backup-awaited": () =>
-    "Nothing can be registered, since the notary has not reached its backup since it started. It goes on by itself as soon as it does.",
-  "backup-waived": () => "The notary works without its backup.",
   "backup-failed": ({ time }) => `The backup of ${time} failed.`,
   "trust-published": ({ time }) => `An administrator noted on ${time} that its fingerprint is announced.`,
   "trust-unpublished": () =>
@@ -147,10 +144,6 @@ export const checklist = {
   test: "Send a test message",
   tested: "It was accepted for delivery. See whether it arrives.",
   backUp: "Back up now",
-  waiver: {
-    label: "Go on without the backup",
-    risk: "If you go on without it, the backup lacks the new work, but still says that it is complete. Should you have to restore it before the notary has reached it again, add --successor and a new name to the command. Write that on the recovery sheet.",
-  },
   tryRestore: "Try a restore",
   started: "It is running. The result appears here.",
   errors: {

@@ -8,7 +8,6 @@ export const restore = {
     `The notary was restored from the backup of ${time}. It knows nothing of what was done since, so ask the staff.`,
   decision: {
     heading: "Is anything missing?",
-    whole: "No. The old notary was stopped in good order, and this copy has everything. The log keeps its name.",
     unknown: "Nothing proves that the backup has everything.",
     missing: (count: number | undefined): string =>
       count === undefined

@@ -62,9 +62,6 @@ export const checklist: typeof en = {
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
     "backup-lagging": ({ time }) =>
       `La copia de seguridad va atrasada: puede faltarle el trabajo hecho desde el ${time}.`,
-    "backup-awaited": () =>
-      "No se puede registrar nada, porque el sistema no ha podido acceder a su copia de seguridad desde que arrancó. Continuará por sí solo en cuanto lo consiga.",
-    "backup-waived": () => "El sistema trabaja sin su copia de seguridad.",
     "backup-failed": ({ time }) => `La copia del ${time} falló.`,
     "trust-published": ({ time }) => `Un administrador anotó el ${time} que su huella está anunciada.`,
     "trust-unpublished": () =>
@@ -146,10 +143,6 @@ export const checklist: typeof en = {
   test: "Enviar un mensaje de prueba",
   tested: "Se aceptó para su entrega. Compruebe que llega.",
   backUp: "Hacer una copia ahora",
-  waiver: {
-    label: "Continuar sin la copia de seguridad",
-    risk: "Si continúa sin ella, a la copia le faltará el trabajo nuevo, pero seguirá diciendo que está completa. Si tiene que restaurarla antes de que el sistema vuelva a acceder a ella, agregue --successor y un nombre nuevo al comando. Anótelo en la hoja de recuperación.",
-  },
   tryRestore: "Probar una restauración",
   started: "Está en curso. El resultado aparecerá aquí.",
   errors: {

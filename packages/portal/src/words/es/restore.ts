@@ -10,8 +10,6 @@ export const restore: typeof en = {
     `El servicio se restauró de la copia de seguridad del ${time}. No sabe nada de lo que se hizo después, así que pregunte al personal.`,
   decision: {
     heading: "¿Falta algo?",
-    whole:
-      "No. El servicio anterior se detuvo correctamente, y esta copia lo tiene todo. La bitácora conserva su nombre.",
     unknown: "Nada demuestra que la copia de seguridad lo tenga todo.",
     missing: (count) => {
       if (count === undefined) return "Faltan entradas.";

@@ -1,12 +1,11 @@
 /**
  * Decides whether a running copy can go on under its log's name (docs/restore.md).
  *
- * Only a clean stop proves that nothing is missing. A witness, a partner or a ledger can prove a loss, and nothing else:
+ * Nothing proves that a restored copy is whole. A witness, a partner or a ledger can prove a loss, and nothing else:
  * the notary acknowledges an entry even if no witness has cosigned it in time, and anchors it later still.
  */
 import type { RestoreDecision } from "@attestry/core/client";
 import type { Notary, NotaryOptions } from "../../notary/notary.ts";
-import { isUndecided } from "../../notary/restricted-mode/pending-restores.ts";
 import { readRetirementReason, restoredRetirementPrefix } from "../../platform/folder/restore-markers.ts";
 import { mayResignHeads } from "./resign-heads.ts";
 
@@ -35,7 +34,6 @@ export async function assessCopy(notary: Notary, settings: CopySettings): Promis
   const sightings = await notary.askOthers();
   const { missingHead } = notary;
   const treeSize = notary.status.head.size;
-  if (!isInDoubt() && !restores.some(isUndecided)) return { finding: "whole", sightings, treeSize };
   const obstacle = await findObstacle(notary, settings);
   return {
     finding: missingHead === undefined ? "unknown" : "missing",

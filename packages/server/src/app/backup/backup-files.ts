@@ -10,7 +10,6 @@ import { backupFailureFileName, restoreTrialFileName } from "../../platform/fold
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
 import { addressLockFileName, addressNoteFileName } from "../../platform/own-notary/address-note.ts";
-import { stopNoteFileName } from "./clean-stop.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
 import { backupSharesFileName } from "./missing-share.ts";
@@ -45,7 +44,7 @@ const excludedPaths = new Set([
   backupFailureFileName,
   restoreTrialFileName,
   backupSharesFileName,
-  stopNoteFileName,
+  "backup.stopped", // left by version 0.5
   knownSnapshotsFileName,
 ]);
 const temporaryPattern = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;

@@ -14,8 +14,6 @@ export interface BackupOptions extends BackupLocation {
   readonly isFinal?: boolean | undefined;
   /** Whether the notary adds increments to the snapshots in this location. Default: as for the last snapshot. */
   readonly isFollowed?: boolean | undefined;
-  /** If the notary is stopped and its storage is embedded, also leaves the proof of a clean stop in the backup. */
-  readonly provesStop?: boolean | undefined;
   /** Called after each vault object. */
   readonly onObject?: (() => void) | undefined;
 }

@@ -29,13 +29,11 @@ import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder, checkOutsideObjectStore } from "./check-location.ts";
 import { checkLogExtendsBackup } from "./check-log.ts";
-import { withdrawCleanStop } from "./clean-stop.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
-import { acquireFolderLock, acquireScratchLock, tryFolderLock } from "./folder-lock.ts";
+import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
-import { openIncrementWriter } from "./increments/increment-writer.ts";
 import { findLongestState } from "./increments/read-backup.ts";
 import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
 import { findLostFiles } from "./lost-files.ts";
@@ -123,8 +121,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     rootHash: encodeHex(log.head.rootHash),
     lastCheckpoint: new TextDecoder().decode(lastHead.note),
     isFinal,
-    isFollowed:
-      !isFinal && database === undefined && (options.isFollowed ?? options.provesStop ?? previous?.isFollowed) === true,
+    isFollowed: !isFinal && database === undefined && (options.isFollowed ?? previous?.isFollowed) === true,
     records,
     files,
     erased: listErasures(copyPath),
@@ -137,14 +134,11 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   await writeSnapshot(repository, snapshot);
   // harmless: optional; the backup of a full or read-only disk is complete without this note
   await rememberSnapshot(options, snapshot.number).catch(() => {});
-  // harmless: optional; the new snapshot has voided the proof, and the retired folder need not reach the backup to start
-  if (isFinal) await withdrawCleanStop(data, options).catch(() => {});
   await awaitTurn?.();
   const keptErasedCount = await writer.removeObjects(new Set(listErasedObjects(copyPath).map(storageIdOf)));
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await pruneIncrements(repository);
   if (problems.length === 0) await saveBackupTime(data, time);
-  if (options.provesStop === true && snapshot.isFollowed && problems.length === 0) await proveStop(options);
   const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,
@@ -153,14 +147,6 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     isProtected: repository.isProtected,
     keptByStorage: { erased: keptErasedCount, snapshots: keptSnapshotCount },
   };
-}
-
-/** The snapshot did not keep the notary from starting, so an increment adds whatever has changed since. */
-async function proveStop(options: BackupOptions): Promise<void> {
-  using lock = tryFolderLock(options.data);
-  if (lock === undefined) return;
-  using writer = openIncrementWriter(options);
-  await writer.finish();
 }
 
 async function checkOptions({

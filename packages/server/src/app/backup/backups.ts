@@ -58,7 +58,7 @@ export interface Backups {
   incrementState(): IncrementState | undefined;
   /** Ends the running job, which is harmless. */
   close(): Promise<void>;
-  /** Call it after the notary has closed: backs up the last changes, and leaves the proof of a clean stop. */
+  /** Call it after the notary has closed: backs up the last changes. */
   finish(): Promise<void>;
 }
 

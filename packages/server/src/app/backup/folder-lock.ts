@@ -25,13 +25,3 @@ export function acquireScratchLock(scratch: string, lockedMessage: string): () =
     throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
   }
 }
-
-/** Locks the folder until the result is disposed of. Undefined if another process has the lock. */
-export function tryFolderLock(folder: string): Disposable | undefined {
-  try {
-    return { [Symbol.dispose]: lockFolder(folder) };
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "CONFLICT_LOCKED") return undefined;
-    throw error;
-  }
-}

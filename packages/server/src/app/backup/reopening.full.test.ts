@@ -26,17 +26,15 @@ function createLedger(name: string, readNewest: () => Promise<unknown>): LedgerC
   return { everyMs: 3_600_000, everyEntries: 1000, name, kind: "ledger", open: async () => ({ ledger, about: {} }) };
 }
 
-test("a clean stop keeps the log's name, but only for the first restore", async (t) => {
+test("a backup of a stopped notary is not known to be whole, since that notary may have started again", async (t) => {
   const location = temporaryFolder(t);
   const first = await startTestServer(t, { registers: [] });
   await handOutPaper(first);
   await first.close();
-  await backUp({ data: first.data, location, provesStop: true });
+  await backUp({ data: first.data, location, isFollowed: true });
   const copy = await startRestored(t, location, { registers: [] });
-  assert.equal((await copy.client.review()).decision?.finding, "whole");
-  assert.equal(await copy.client.decide(), first.notary.origin);
-  const second = await startRestored(t, location, { registers: [] });
-  assert.equal((await second.client.review()).decision?.finding, "unknown");
+  assert.equal((await copy.client.review()).decision?.finding, "unknown");
+  assert.notEqual(await copy.client.decide(), first.notary.origin);
 });
 
 test("a ledger that agrees, or gives no answer, proves nothing; successors follow each other in one backup", async (t) => {

@@ -25,7 +25,6 @@ import {
   type RecordsPlace,
   readNewObjectStore,
 } from "./choose-object-store.ts";
-import { claimCleanStop } from "./clean-stop.ts";
 import { importTables, prepareDatabase } from "./database/copy-tables.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { reapplyKeyErasures, reapplyValueErasures } from "./erasures.ts";
@@ -66,8 +65,6 @@ export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStore
   readonly prepare?: boolean | undefined;
   /** Accepts a backup that the given passphrase does not protect, and that anybody could therefore have made. */
   readonly allowUnprotected?: boolean | undefined;
-  /** Marks a copy that will never be started. It leaves the proof of a clean stop in the backup. */
-  readonly isTrial?: boolean | undefined;
   /** Called after each vault object. */
   readonly onObject?: (() => void) | undefined;
 }
@@ -88,8 +85,6 @@ export interface RestoreResult {
   /** This member and the following ones are undefined after a run with `prepare`. */
   readonly missing?: MissingEntries;
   readonly successor?: Successor | undefined;
-  /** When the notary stopped cleanly, if the backup proves that this copy has all that it ever acknowledged. */
-  readonly stoppedAt?: string | undefined;
   /** Whether a notary that starts on this copy will accept new statements, once it is confirmed. */
   readonly registers?: boolean;
   /** Whether the copy is closed until an administrator confirms it. Only a planned move is not. */
@@ -131,7 +126,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const repository = await openRepository(options, "read");
   checkProtected(repository, options);
   const choice = await chooseSnapshot(repository, options);
-  const { newestSnapshot, newestStateId, unreadableSnapshots } = choice;
+  const { newestSnapshot, unreadableSnapshots } = choice;
   using cleanup = new DisposableStack();
   acquireRestoreFolder(data, cleanup);
   if (database !== undefined) await prepareDatabase(data, database);
@@ -155,9 +150,6 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   if (options.prepare === true) return result;
 
   const missing = await compareWithSources(newestSnapshot, options);
-  const mayBeWhole = newestStateId !== undefined && problems.length === 0 && !missing.missingHead;
-  const stoppedAt =
-    mayBeWhole && !options.isTrial ? await claimCleanStop(repository, options, newestStateId) : undefined;
   const successor =
     origin === undefined ? undefined : await beginSuccessor({ data, passphrase }, origin, missing.missingHead);
   const reasonToRetire =
@@ -167,20 +159,19 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   if (reasonToRetire !== undefined) await retireFolder(data, reasonToRetire);
   const isPlannedMove = snapshot.isFinal && successor === undefined && reasonToRetire === undefined;
   const lostSubjects = [...new Set(missing?.lostProofs.map(({ subject }) => subject))];
-  const decision = origin === undefined ? stoppedAt && "clean-stop" : "successor";
   if (!isPlannedMove)
     await requireConfirmation(options, {
       backupTime: snapshot.time,
       erased,
       lostSubjects,
-      ...(decision && { decision }),
+      ...(successor && { decision: "successor" }),
     });
   if (database !== undefined) await importTables(data, database);
   cleanup.dispose();
   rmSync(join(data, restoringFolderName), { recursive: true });
   syncFolderSync(data);
   const needsConfirmation = !isPlannedMove || readUnconfirmedRestores(data).length > 0;
-  return { ...result, missing, stoppedAt, successor, registers: reasonToRetire === undefined, needsConfirmation };
+  return { ...result, missing, successor, registers: reasonToRetire === undefined, needsConfirmation };
 }
 
 function checkProtected({ isProtected }: BackupRepository, options: RestoreOptions): void {

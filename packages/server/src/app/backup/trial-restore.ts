@@ -61,7 +61,6 @@ async function restoreAndAudit(
   const { snapshot, problems } = await restore({
     ...backupLocation,
     data: copyPath,
-    isTrial: true,
     allowUnprotected: options.allowUnprotected,
     onObject: () => checkFreeSpace(scratch, 0),
   });

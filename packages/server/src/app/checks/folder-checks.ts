@@ -20,7 +20,6 @@ import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
-import type { StopHoldState } from "../backup/stop-hold.ts";
 import { checkDelivery } from "./check-delivery.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
@@ -38,7 +37,6 @@ export interface FolderSubject {
     /** As `readChangeTimes`, if another notary's folder is the one that is backed up. */
     readonly changeTimes?: Readonly<Record<string, number>> | undefined;
     readonly incrementState?: IncrementState | undefined;
-    readonly stopHoldState?: StopHoldState | undefined;
     readonly deliveryRecord: DeliveryRecord;
     readonly backupIntervalSeconds: number | undefined;
     readonly auditIntervalSeconds: number | undefined;
@@ -116,8 +114,6 @@ export const folderChecks: Checks<FolderSubject> = {
   },
 
   backup({ folder: { folder }, now, running }) {
-    if (running?.stopHoldState?.isWaived === false)
-      return { code: "backup-awaited", problem: running.stopHoldState.problem };
     const lastBackupTime = readLastBackupTime(folder);
     const { failure } = running?.backupState ?? readBackupState(folder);
     if (failure !== undefined && secondsOf(failure.time) >= (lastBackupTime ?? 0))
@@ -137,9 +133,6 @@ export const folderChecks: Checks<FolderSubject> = {
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
     return { code: isOld ? "backup-old" : "backup-recent", time };
   },
-
-  "backup-waiver": ({ running }) =>
-    running?.stopHoldState?.isWaived ? { code: "backup-waived", problem: running.stopHoldState.problem } : [],
 
   restore({ folder: { folder }, now }) {
     const { trial } = readBackupState(folder);

@@ -1,7 +1,6 @@
-/** The notary's own backups, for administrators: their state, a backup now, a trial of a restore, and going on without it. */
+/** The notary's own backups, for administrators: their state, a backup now, and a trial of a restore. */
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import type { RouteContext } from "./route-context.ts";
@@ -28,7 +27,7 @@ const stateSchema: TSchema = defineResource(
   },
 );
 
-export async function backupRoutes(app: FastifyInstance, { backups, stopHold, access }: RouteContext): Promise<void> {
+export async function backupRoutes(app: FastifyInstance, { backups }: RouteContext): Promise<void> {
   if (backups === undefined) return;
   forbidCaching(app);
   app.get("/v1/backups", {
@@ -45,18 +44,13 @@ export async function backupRoutes(app: FastifyInstance, { backups, stopHold, ac
       schema: { summary, response: { 202: stateSchema } },
       handler: async (_request, reply) => reply.code(202).send(await backups.start(job)),
     });
-  if (access === undefined) return;
   app.post("/v1/backups/waiver", {
     config: { ...config, leavesRestoreUndecided: true },
     schema: {
-      summary: "Take entries although the backup still says that the notary has stopped",
-      description:
-        "Until the notary has reached that backup again, restore from it only with --successor. Safe to repeat.",
+      summary: "Does nothing, since a notary never waits for its backup",
+      deprecated: true,
       response: { 200: stateSchema },
     },
-    async handler(request) {
-      await stopHold?.waive(() => access.actions.record(principalOf(request), "backup-waived", {}));
-      return backups.state();
-    },
+    handler: async () => backups.state(),
   });
 }

@@ -38,7 +38,7 @@ const grantSchema: TSchema = defineResource(
 
 const decisionSchema: TSchema = defineResource("RestoreDecision", "Whether the log can go on under its name", {
   finding: Type.Enum(["whole", "unknown", "missing"], {
-    description: "Only a clean stop proves a copy whole. With any other finding, a successor must begin.",
+    description: "A successor must begin. Only a notary of version 0.5 answers whole, and keeps its name.",
   }),
   missingEntries: Type.Optional(Type.Integer({ description: "At least this many, if that is known" })),
   sightings: Type.Array(
@@ -125,7 +125,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
   app.post("/v1/restore/decision", {
     config: { ...config, leavesRestoreUndecided: true },
     schema: {
-      summary: "Begin a successor log, unless nothing is missing",
+      summary: "Begin a successor log, if this copy may lack entries",
       description:
         "The notary then starts again, and does not answer meanwhile. It has become the successor once its status has the returned origin. Safe to repeat.",
       response: { 200: Type.Object({ origin: Type.String({ description: "The name under which the log goes on" }) }) },

@@ -7,7 +7,6 @@ import type { FeatureRouteContext } from "../all-features.ts";
 import type { Auditing } from "../audit/auditing.ts";
 import type { Succession } from "../backup/assess-copy.ts";
 import type { Backups } from "../backup/backups.ts";
-import type { StopHold } from "../backup/stop-hold.ts";
 import type { CheckWatch } from "../checks/watch-checks.ts";
 import type { Networks } from "../networks.ts";
 import type { PublicTimeStamps } from "../public-time-stamps.ts";
@@ -18,7 +17,6 @@ export interface RouteContext extends FeatureRouteContext, StatusRouteContext, N
   /** Audits of the notary's own data. */
   readonly auditing?: Auditing | undefined;
   readonly backups?: Backups | undefined;
-  readonly stopHold?: StopHold | undefined;
   readonly checks?: CheckWatch | undefined;
   readonly timeStamps?: PublicTimeStamps | undefined;
   readonly succession?: Succession | undefined;

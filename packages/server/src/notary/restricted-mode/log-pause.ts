@@ -1,7 +1,6 @@
 /**
  * Keeps a restored log from giving out an index that a lost entry may have. The log pauses until somebody has decided how
  * it goes on. If a script has kept the old log, it pauses again only while a lost proof shows the next index to be taken.
- * It also pauses during a hold from outside.
  */
 import { AttestryError } from "@attestry/core";
 import { readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
@@ -10,15 +9,13 @@ import { isUndecided, type PendingRestore } from "./pending-restores.ts";
 export interface LogPause {
   /** Whether the log pauses because a restore awaits its decision. */
   isUndecided(): boolean;
-  /** Whether the notary's own work must wait, for that decision or for the end of a hold. */
-  isWaiting(): boolean;
   /** @throws UNAVAILABLE_LOG while the log takes no entry */
   check(): void;
   /** Lets the old log go on until the notary stops. Resolves when the work of `onDecided` is done. */
   keepOldLog(): Promise<void>;
-  /** Sets the work that waits until `isWaiting` is false. It must never reject. */
+  /** Sets the work that waits until `isUndecided` is false. It must never reject. */
   onDecided(work: () => Promise<void>): void;
-  /** Starts that work if another notary of the database has decided, or the hold has ended. */
+  /** Starts that work if another notary of the database has decided. */
   update(): void;
   /**
    * Suspends the pause while `work` runs. The upgrade of an earlier version's registers needs this, because those
@@ -32,13 +29,11 @@ export interface LogPauseDeps {
   /** Undefined until they are loaded. */
   listRestores(): readonly PendingRestore[] | undefined;
   isNextIndexTaken(): boolean;
-  /** As `NotaryOptions.findHold`. */
-  readonly findHold?: (() => Error | undefined) | undefined;
 }
 
 const remedy = "An administrator ends that in the portal, at /admin/restore, or with attestry reopen --decide.";
 
-export function createLogPause({ folder, listRestores, isNextIndexTaken, findHold }: LogPauseDeps): LogPause {
+export function createLogPause({ folder, listRestores, isNextIndexTaken }: LogPauseDeps): LogPause {
   let keepsOldLog = false;
   let isSuspended = false;
   let waitingWork: (() => Promise<void>) | undefined;
@@ -51,18 +46,13 @@ export function createLogPause({ folder, listRestores, isNextIndexTaken, findHol
     return restores.some(isUndecided);
   }
 
-  const isWaiting = (): boolean => awaitsDecision() || findHold?.() !== undefined;
-
   function update(): void {
-    if (!isWaiting()) startedWork ??= waitingWork?.();
+    if (!awaitsDecision()) startedWork ??= waitingWork?.();
   }
 
   return {
     isUndecided: awaitsDecision,
-    isWaiting,
     check() {
-      const hold = findHold?.();
-      if (hold !== undefined) throw hold;
       if (awaitsDecision() && !isSuspended)
         throw new AttestryError(
           "UNAVAILABLE_LOG",

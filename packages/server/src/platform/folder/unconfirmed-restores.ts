@@ -17,8 +17,8 @@ export interface UnconfirmedRestore {
   readonly backupTime: string;
   /** The erasures that a later snapshot knew of. */
   readonly erased: readonly LaterErasure[];
-  /** Absent while it is open how the log goes on. After a `clean-stop`, the copy is proved to lack nothing, so its registers skip no numbers. */
-  readonly decision?: "clean-stop" | "successor" | undefined;
+  /** Absent while it is open how the log goes on. */
+  readonly decision?: "successor" | undefined;
   /** The subjects of known proofs whose entries the copy lacks. They may name records' numbers. */
   readonly lostSubjects?: readonly string[] | undefined;
 }
@@ -27,7 +27,13 @@ const restoresSchema: Schema<UnconfirmedRestore[]> = v.array(
   v.object({
     id: v.string(),
     backupTime: v.string(),
-    decision: v.optional(v.picklist(["clean-stop", "successor"])),
+    // Version 0.5 also wrote "clean-stop", which decides nothing: an older copy of the backup says the same.
+    decision: v.optional(
+      v.pipe(
+        v.picklist(["clean-stop", "successor"]),
+        v.transform((decision) => (decision === "successor" ? decision : undefined)),
+      ),
+    ),
     lostSubjects: v.optional(v.array(v.string())),
     erased: v.array(
       v.union([

@@ -21,7 +21,7 @@ export interface IncrementSchedule {
   state(): IncrementState | undefined;
   /** Writes an increment now. */
   run(): void;
-  /** Call it once the notary is closed. It writes the last increment, and the proof of a clean stop. Never rejects. */
+  /** Call it once the notary is closed. It writes the last increment. Never rejects. */
   finish(): Promise<void>;
 }
 

@@ -12,7 +12,6 @@ import { dataFolder } from "../../../platform/folder/data-folder.ts";
 import { version } from "../../../platform/system/version.ts";
 import type { BackupOptions } from "../backup-options.ts";
 import { checkLogExtendsBackup } from "../check-log.ts";
-import { writeCleanStop } from "../clean-stop.ts";
 import { acquireFolderLock } from "../folder-lock.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { checkKnownSnapshots } from "../known-snapshots.ts";
@@ -47,8 +46,6 @@ export interface IncrementResult {
 export interface IncrementWriter extends Disposable {
   /** Backs up all that was committed before the call. Writes nothing if nothing has changed. */
   write(): Promise<IncrementResult>;
-  /** Like `write`, and leaves the proof of a clean stop. The caller holds the data folder's lock. */
-  finish(): Promise<IncrementResult>;
 }
 
 /** The end of a snapshot's increments, which the next one builds on. */
@@ -176,15 +173,8 @@ export function openIncrementWriter(options: BackupOptions): IncrementWriter {
     return problem;
   }
 
-  async function finish(): Promise<IncrementResult> {
-    const result = await write();
-    if (chain !== undefined && chain.problem === undefined)
-      await writeCleanStop(chain.repository, options, chain.stateId);
-    return result;
-  }
-
   const resources = cleanup.move();
-  return { write, finish, [Symbol.dispose]: () => resources.dispose() };
+  return { write, [Symbol.dispose]: () => resources.dispose() };
 }
 
 const addAll = <T>(set: ReadonlySet<T>, items: readonly T[]): ReadonlySet<T> =>

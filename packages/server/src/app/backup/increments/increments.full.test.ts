@@ -21,7 +21,6 @@ import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts
 import { startMockS3 } from "../../../../test-kit/s3/mock.ts";
 import { readLastBackupTime } from "../../../platform/folder/last-backup.ts";
 import { backUp } from "../backup.ts";
-import { withdrawCleanStop } from "../clean-stop.ts";
 import { readLastIncrement } from "../repository/increment.ts";
 import { openRepository } from "../repository/repository.ts";
 import { listSnapshotNumbers } from "../repository/snapshot.ts";
@@ -67,7 +66,6 @@ test("a running notary's changes reach the backup without a new snapshot", async
     const copy = await restoreCopy();
     assert.partialDeepStrictEqual(copy.snapshot, { number: 1, treeSize: size, records: 2 });
     assert.deepEqual(copy.problems, []);
-    assert.equal(copy.stoppedAt, undefined);
     assert.equal(readFileSync(join(copy.data, "outbox.json"), "utf8"), "[]");
     using notes = new DatabaseSync(join(copy.data, "notes.db"));
     assert.equal(notes.prepare("SELECT text FROM note").get()?.["text"], "kept");
@@ -164,15 +162,13 @@ test("a running notary's changes reach the backup without a new snapshot", async
     },
   );
 
-  await t.test("a stop backs up the last changes and proves it, and leaves no write-ahead file", async () => {
+  await t.test("a stop backs up the last changes, and leaves no write-ahead file", async () => {
     await register();
     const { size } = server.notary.status.head;
     await server.close();
     assert.deepEqual(globSync("{log,vault,registers}.db-wal", { cwd: data }), []);
-    assert.equal((await restoreCopy({ snapshot: 3 })).stoppedAt, undefined);
     const copy = await restoreCopy();
     assert.equal(copy.snapshot.treeSize, size);
-    assert.notEqual(copy.stoppedAt, undefined);
     assert.deepEqual(await findingsOf(copy), []);
   });
 });
@@ -247,21 +243,18 @@ test("increments of a folder, written one by one", async (t) => {
   });
 });
 
-test("under Object Lock, increments are restored, and a start withdraws the proof of a stop", async (t) => {
+test("under Object Lock, increments are restored", async (t) => {
   const { url, env } = await startMockS3(t, { locks: true });
   const server = await startTestServer(t);
   await server.close();
   const options = { data: server.data, location: `${url}/notary`, env, passphrase: "a long passphrase" };
-  await backUp({ ...options, provesStop: true });
-  await withdrawCleanStop(server.data, { env });
-  const restoreCopy = (data = temporaryFolder(t)) => restore({ ...options, data });
-  assert.equal((await restoreCopy()).stoppedAt, undefined);
+  await backUp({ ...options, isFollowed: true });
   writeFileSync(join(server.data, "later.txt"), "later");
   {
     using writer = openIncrementWriter(options);
-    await writer.finish();
+    await writer.write();
   }
   const copy = temporaryFolder(t);
-  assert.notEqual((await restoreCopy(copy)).stoppedAt, undefined);
+  await restore({ ...options, data: copy });
   assert.equal(readFileSync(join(copy, "later.txt"), "utf8"), "later");
 });

@@ -1,7 +1,6 @@
 /** The process that writes a running notary's increments. It cannot be a thread (see `page-tracker.ts`). */
 import type { BackupOptions } from "../backup-options.ts";
 import { describeFailure } from "../describe-failure.ts";
-import { tryFolderLock } from "../folder-lock.ts";
 import { type IncrementResult, type IncrementWriter, openIncrementWriter } from "./increment-writer.ts";
 
 /** The next task is sent only after the answer to this one. The process ends after `finish`. */
@@ -17,9 +16,8 @@ let writer: IncrementWriter | undefined;
 async function runTask({ job, options }: IncrementTask): Promise<IncrementResult> {
   writer ??= openIncrementWriter(options);
   if (job === "write") return writer.write();
-  using lock = tryFolderLock(options.data); // undefined if the next notary has started already
   using lastWriter = writer;
-  return await (lock === undefined ? lastWriter.write() : lastWriter.finish());
+  return await lastWriter.write();
 }
 
 // A terminal and some service managers signal all of the notary's processes, but this one must write the last increment.

@@ -22,8 +22,6 @@ export interface SnapshotChoice {
   readonly snapshot: Snapshot;
   /** To be applied to the snapshot's files, in this order. */
   readonly increments: readonly Increment[];
-  /** Identifies the chosen state; undefined if the backup has a later one. */
-  readonly newestStateId: string | undefined;
   /** The most that the backup knows of the log, with all erasures that it knows. */
   readonly newestSnapshot: Snapshot;
   /** A sentence for each newer snapshot or increment that cannot be read. */
@@ -71,19 +69,15 @@ export async function chooseSnapshot(
     history.increments.filter((increment) => increment !== undefined),
   );
   const isExact = options.snapshot !== undefined && (number !== newest.number || number === numbers[0]);
-  if (isExact) {
-    const isNewest = number === history.snapshot.number && history.increments.length === 0;
-    const newestStateId = isNewest ? stateIdOf(repository, named) : undefined;
-    return { snapshot: named, increments: [], newestStateId, newestSnapshot, unreadableSnapshots };
-  }
-  const { increments, stateId, nextIndex } = await findUsableIncrements(repository, history);
+  if (isExact) return { snapshot: named, increments: [], newestSnapshot, unreadableSnapshots };
+  const { increments, nextIndex } = await findUsableIncrements(repository, history);
   const snapshot = advance(history.snapshot, increments);
   const isWhole = nextIndex === history.increments.length;
   if (!isWhole)
     unreadableSnapshots.push(
       `Increment ${nextIndex + 1} of ${history.increments.length} after snapshot ${snapshot.number} is missing or damaged, so the changes after ${snapshot.time} are not restored. Another copy of the backup may have them.`,
     );
-  return { snapshot, increments, newestStateId: isWhole ? stateId : undefined, newestSnapshot, unreadableSnapshots };
+  return { snapshot, increments, newestSnapshot, unreadableSnapshots };
 }
 
 /**
@@ -124,7 +118,7 @@ async function readHistory(repository: BackupRepository, snapshot: Snapshot): Pr
 async function findUsableIncrements(
   repository: BackupRepository,
   { snapshot, increments }: History,
-): Promise<{ readonly increments: Increment[]; readonly stateId: string; readonly nextIndex: number }> {
+): Promise<{ readonly increments: Increment[]; readonly nextIndex: number }> {
   const snapshotId = stateIdOf(repository, snapshot);
   for (let start = increments.length - 1; start >= 0; start--) {
     const run: Increment[] = [];
@@ -134,9 +128,9 @@ async function findUsableIncrements(
       run.push(next);
       stateId = incrementIdOf(repository, next);
     }
-    if (run.length > 0) return { increments: run, stateId, nextIndex: start + run.length };
+    if (run.length > 0) return { increments: run, nextIndex: start + run.length };
   }
-  return { increments: [], stateId: snapshotId, nextIndex: 0 };
+  return { increments: [], nextIndex: 0 };
 }
 
 async function hasAllParts(repository: BackupRepository, { parts }: Increment): Promise<boolean> {

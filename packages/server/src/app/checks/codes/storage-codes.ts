@@ -10,7 +10,7 @@ export type StorageCode =
   | `settings-${"valid" | "invalid" | "seal"}`
   | `disk-${"free" | "low" | "full" | "shared" | "held"}`
   | "rotation-due"
-  | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "failed" | "awaited" | "waived"}`
+  | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "failed"}`
   | `restore-${"tried" | "untried" | "old" | "failed"}`
   | `audit-${"passed" | "missing" | "old" | "failed" | "stopped"}`
   | `objects-${"listed" | "unavailable"}`
@@ -92,22 +92,6 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them takes long."}`,
     "Check the backup's storage, and the connection to it. The notary keeps trying, and catches up by itself (docs/restore.md).",
   ]),
-  "backup-awaited": fail(
-    "nothing is registered until the backup is reached",
-    ({ problem }) => [
-      `Nothing is registered, since the backup still says that this notary has stopped, and a restore would take it for whole. ${problem}`,
-      'Make the backup\'s location available, and the notary goes on by itself. Or choose "Go on without the backup" at /admin (docs/restore.md).',
-    ],
-    { runsBeforeNotice: 1 },
-  ),
-  "backup-waived": warn(
-    "the notary works without its backup",
-    ({ problem }) => [
-      `An administrator has let the notary go on, although its backup still says that it has stopped. ${problem}`,
-      "Make the backup's location available. Until then, restore from there only with --successor, or numbers are given out twice (docs/restore.md).",
-    ],
-    { runsBeforeNotice: 1 },
-  ),
   "backup-missing": warn(
     "there is no backup",
     () => [

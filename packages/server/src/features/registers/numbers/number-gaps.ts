@@ -30,12 +30,11 @@ export function createNumberGaps(context: RegisterContext, restores: Pick<Pendin
   const { gaps: store, ruleBook } = context;
   // Changes of different records hold the write lock together.
   const lock = createLock();
-  const listLossyRestores = () => restores.list().filter(({ decision }) => decision !== "clean-stop");
 
   /** The stored gaps, followed by the one that is due, if any. */
   async function readWithDue(register: string): Promise<{ gaps: readonly NumberGap[]; isStored: boolean }> {
     const gaps = await store.list(register);
-    const uncovered = listLossyRestores().filter(({ id }) => !gaps.some((gap) => gap.restores.includes(id)));
+    const uncovered = restores.list().filter(({ id }) => !gaps.some((gap) => gap.restores.includes(id)));
     if (uncovered.length === 0) return { gaps, isStored: true };
     return { gaps: [...gaps, await planGap(context, register, gaps, uncovered)], isStored: false };
   }
@@ -67,12 +66,12 @@ export function createNumberGaps(context: RegisterContext, restores: Pick<Pendin
         if (answered !== gap) await store.put(principal, register, gaps.with(-1, answered));
       }),
     async skipLostNumbers(principal) {
-      if (listLossyRestores().length === 0) return;
+      if (restores.list().length === 0) return;
       await context.transact(async () => {
         for (const register of ruleBook.registers) await storeDue(principal, register);
       });
     },
     readForNumbering: (register) =>
-      listLossyRestores().length === 0 ? store.list(register) : storeDue(notaryPrincipal, register),
+      restores.list().length === 0 ? store.list(register) : storeDue(notaryPrincipal, register),
   };
 }
