@@ -93,8 +93,11 @@ export function readGrants(path: string): AclGrant[] | undefined {
 /** Whether an account may have the secrets of `userSid`. Services count: only an administrator can create one. */
 export function isTrustedSid(sid: string, userSid: string): boolean {
   // CO and OW stand for the file's owner; LA is the built-in administrator.
-  return [userSid, ...systemSids, "S-1-3-0", "S-1-3-4", "LA"].includes(sid) || /^S-1-5-80(-\d+){5}$/.test(sid);
+  return [userSid, ...systemSids, "S-1-3-0", "S-1-3-4", "LA"].includes(sid) || isServiceSid(sid);
 }
+
+/** Whether it is a service's virtual account, which only its own machine knows. */
+export const isServiceSid = (sid: string): boolean => /^S-1-5-80(-\d+){5}$/.test(sid);
 
 /** The arguments of `icacls` that drop what an item inherits, and give these accounts full control. */
 export function restrictionArgs(path: string, isFolder: boolean, sids: readonly string[]): string[] {

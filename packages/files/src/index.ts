@@ -4,4 +4,5 @@ export { makeFolder, syncFolder, syncFolderSync } from "./durable-folder.ts";
 export { renameFile, renameFileSync } from "./file-in-use.ts";
 export { checkPrivate, type Exposure, exposureOf, protect } from "./private-files.ts";
 export { migrateSqlite, readSqliteVersion } from "./sqlite-helpers.ts";
+export { isOnWindowsShare } from "./windows-share.ts";
 export { type AtomicOptions, writeAtomically, writeAtomicallySync } from "./write-atomically.ts";

@@ -5,6 +5,7 @@ import { AttestryError } from "@attestry/core/errors";
 import {
   changeAccessList,
   currentUserSid,
+  isServiceSid,
   isTrustedSid,
   readGrants,
   restrictionArgs,
@@ -12,6 +13,7 @@ import {
 } from "./access-list.ts";
 import { chownToFolderOwner } from "./folder-owner.ts";
 import { quoteCommandLine } from "./shell-quote.ts";
+import { isOnWindowsShare } from "./windows-share.ts";
 
 export type Exposure =
   | { readonly state: "private" }
@@ -61,6 +63,11 @@ export function protect(path: string): Exposure["state"] {
   const { state } = exposureOf(path);
   if (process.platform !== "win32" || state === "private") return state;
   const userSid = currentUserSid();
+  // A file server knows a service only by the computer's account, so the service would lock itself out.
+  if (isServiceSid(userSid ?? "") && isOnWindowsShare(path)) {
+    warnOnce(`${path} is on a share, and keeps the access list that it inherits there.`);
+    return state;
+  }
   const fullPath = resolve(path);
   const restrict = (sid: string): Exposure["state"] => {
     changeAccessList(restrictionArgs(fullPath, statSync(path).isDirectory(), [sid, ...systemSids]));

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import childProcess from "node:child_process";
-import { statSync, writeFileSync } from "node:fs";
+import { realpathSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import type { TestContext } from "node:test";
 
@@ -23,7 +23,7 @@ export interface Windows {
 /** What a drive hands down: authenticated users may change, and users may read. */
 const ofDrive = ["OICI;FA;BA", "OICI;FA;SY", "OICI;0x1301bf;AU", "OICI;0x1200a9;BU"];
 
-export function pretendWindows(t: TestContext): Windows {
+export function pretendWindows(t: TestContext, userSid: string = user): Windows {
   const lists = new Map<string, { entries: string[]; inherits: boolean }>(); // by file, so a renamed one keeps its list
   function listOf(path: string): { entries: string[]; inherits: boolean } {
     const { ino, birthtimeNs } = statSync(path, { bigint: true });
@@ -73,7 +73,17 @@ export function pretendWindows(t: TestContext): Windows {
   t.mock.method(childProcess, "spawnSync", (program: string, args: string[]) => {
     assert.match(program, /^C:\\Windows\\System32\\(icacls|whoami)\.exe$/);
     if (program.endsWith("icacls.exe")) icacls(args);
-    return { status: 0, stdout: program.endsWith("whoami.exe") ? `Name SID\r\n=== ===\r\npc\\olga ${user}\r\n` : "" };
+    return {
+      status: 0,
+      stdout: program.endsWith("whoami.exe") ? `Name SID\r\n=== ===\r\npc\\olga ${userSid}\r\n` : "",
+    };
   });
   return windows;
+}
+
+/** Lets a folder resolve to a share, as a mapped drive does. */
+export function pretendShare(t: TestContext, folder: string): void {
+  const { native } = realpathSync;
+  const realFolder = native(folder);
+  t.mock.method(realpathSync, "native", (path: string) => native(path).replace(realFolder, String.raw`\\nas\attestry`));
 }

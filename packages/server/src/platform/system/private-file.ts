@@ -53,7 +53,8 @@ async function readPrivateBytes(path: string): Promise<Buffer> {
   }
 }
 
-function toFileError(error: unknown, path: string, action: string): AttestryError {
+/** The error for a file that could not be "read" or "written". */
+export function toFileError(error: unknown, path: string, action: string): AttestryError {
   if (error instanceof AttestryError) return error;
   const code = (error as NodeJS.ErrnoException).code;
   if (code === "ENOENT") return new AttestryError("NOT_FOUND", `${path} does not exist.`, { cause: error });

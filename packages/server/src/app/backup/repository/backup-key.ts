@@ -13,7 +13,7 @@ import type { BackupStore } from "./backup-store.ts";
 
 const keyringName = "keys/backup.keyring";
 /** The file of the passphrase that is generated when the operator sets none, as for the vault. */
-const passphraseName = "keys/backup.passphrase";
+export const passphraseName = "keys/backup.passphrase";
 
 export interface BackupKey {
   readonly secret: Uint8Array;

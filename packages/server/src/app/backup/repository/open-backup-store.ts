@@ -4,12 +4,13 @@
  */
 
 import { mkdir, readdir, readFile, rm, rmdir } from "node:fs/promises";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { dirname, join, relative, resolve, sep, toNamespacedPath } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { syncFolderSync } from "@attestry/files";
+import { isOnWindowsShare, protect, syncFolderSync, writeAtomically } from "@attestry/files";
 import { isS3Address } from "../../../platform/s3/s3-address.ts";
-import { replacePrivateFile } from "../../../platform/system/private-file.ts";
+import { toFileError } from "../../../platform/system/private-file.ts";
 import { describeSystemError } from "../../../platform/system/system-reason.ts";
+import { passphraseName } from "./backup-key.ts";
 import type { BackupStore, BlobLocation, StoreCredentials } from "./backup-store.ts";
 
 export function isRemoteLocation(location: string): boolean {
@@ -24,15 +25,25 @@ export function describeLocation(location: string): string {
 /** Creates nothing. @throws USAGE for an address that cannot be used */
 export async function openBackupStore(
   location: string,
-  { connectionString, env }: StoreCredentials,
+  { connectionString, bucket, env }: StoreCredentials,
 ): Promise<BackupStore> {
   if (!isRemoteLocation(location)) return createFolderStore(resolve(location));
-  if (isS3Address(location)) return (await import("./s3-backup-store.ts")).openS3Backup({ url: location, env });
+  if (isS3Address(location))
+    return (await import("./s3-backup-store.ts")).openS3Backup({ ...bucket, url: location, env });
   // Resolved at run time, so that the type checker does not need the package.
   const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
     openBlobBackup(location: BlobLocation): BackupStore;
   };
   return azure.openBlobBackup({ url: location, connectionString });
+}
+
+/**
+ * On Windows, files inherit their folder's access list. A list of their own would name the writer's account, which a
+ * file server may not know, and would hide an administrator's backup from the service. The generated passphrase is not
+ * encrypted, so on a local disk it gets such a list.
+ */
+function modeOf(name: string, root: string): number | undefined {
+  return process.platform !== "win32" || (name === passphraseName && !isOnWindowsShare(root)) ? 0o600 : undefined;
 }
 
 function createFolderStore(root: string): BackupStore {
@@ -53,7 +64,14 @@ function createFolderStore(root: string): BackupStore {
         directory = dirname(directory)
       )
         syncFolderSync(dirname(directory));
-      await replacePrivateFile(path, bytes);
+      try {
+        const isRootNew =
+          firstCreated !== undefined && toNamespacedPath(firstCreated).length <= toNamespacedPath(root).length;
+        if (isRootNew && !isOnWindowsShare(root)) protect(root);
+        await writeAtomically(path, bytes, { mode: modeOf(name, root), sync: "content-and-name" });
+      } catch (error) {
+        throw toFileError(error, path, "written");
+      }
     },
     get: (name) => readFile(join(root, name)).catch(ignoreMissing),
     async list(folder) {
