@@ -1,5 +1,6 @@
 /** The `BackupStore` in Azure Blob Storage: a block blob for each file. Put Blob is atomic and durable. */
-import { AttestryError } from "@attestry/core";
+import { getFips, hash } from "node:crypto";
+import { AttestryError, equalBytes } from "@attestry/core";
 import type { BackupStore, BlobLocation } from "@attestry/server/backup";
 import { checkAddress } from "./account.ts";
 import { createContainerRequests } from "./blob-container.ts";
@@ -20,8 +21,10 @@ export function openBlobBackup(
   const { send, listBlobs, remove } = createContainerRequests(container, createCallGuard("Azure Blob Storage"));
   const blobClientOf = (file: string) => container.getBlockBlobClient(prefix + file);
   let containerReady: Promise<void> | undefined;
+  const hasChecksums = getFips() === 0; // Put Blob answers with an MD5, which FIPS mode lacks
   return {
     isDurableWhenRead: true,
+    hasChecksums,
     async put(file, bytes) {
       containerReady ??= send(({ abortSignal }) => ensureContainer(container, abortSignal)).catch((error: unknown) => {
         containerReady = undefined; // a failure is not cached
@@ -32,7 +35,14 @@ export function openBlobBackup(
       const headers = httpHeaders && {
         blobHTTPHeaders: { blobContentType: httpHeaders.contentType, blobCacheControl: httpHeaders.cacheControl },
       };
-      await send((options) => blobClientOf(file).upload(bytes, bytes.length, { ...options, ...headers }));
+      const { contentMD5 } = await send((options) =>
+        blobClientOf(file).upload(bytes, bytes.length, { ...options, ...headers }),
+      );
+      if (!hasChecksums || (contentMD5 && equalBytes(contentMD5, hash("md5", bytes, "buffer")))) return;
+      const storedBytes = await send((options) => blobClientOf(file).downloadToBuffer(0, undefined, options));
+      if (storedBytes.equals(bytes)) return;
+      await remove(prefix + file); // otherwise the next backup would rely on the damaged file
+      throw new AttestryError("UNAVAILABLE_STORAGE", `Azure Blob Storage has other content for ${file} than was sent.`);
     },
     get: (file) => send((options) => ignoreMissing(blobClientOf(file).downloadToBuffer(0, undefined, options))),
     async list(folder) {

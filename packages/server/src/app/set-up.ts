@@ -6,6 +6,7 @@ import { agencyFileSchema } from "./agency.ts";
 
 export { findMailProvider } from "../access/notices/mail/mail-providers.ts";
 export { loadTemplates } from "../features/registers/store/state/templates.ts";
+export { readVaultConfig } from "../features/vault/vault-config.ts";
 export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "../platform/folder/data-folder.ts";
 export { checkTlsDates, findNameProblem, toTlsOptions } from "../platform/http/tls.ts";
 export { listSectionFiles, parseOption } from "../platform/settings/settings-file.ts";
@@ -14,6 +15,8 @@ export { findMountPoint, type MountTable, readMountTable } from "../platform/sys
 export { writePrivateFile } from "../platform/system/private-file.ts";
 export { checkOutsideDataFolder } from "./backup/check-location.ts";
 export { checkSharesMounted, describeMissingShare } from "./backup/missing-share.ts";
+export { tryBucket } from "./backup/repository/try-bucket.ts";
+export { describeLockWarning } from "./checks/codes/backup-lock-codes.ts";
 export { type NoticeSection, readNoticeSection } from "./notice-section.ts";
 export { parseRegisters, parseTimeZone } from "./office.ts";
 

@@ -49,6 +49,19 @@ export async function checkLockedBackup(options: BucketOptions): Promise<void> {
     await assert.rejects(store.remove(name), { code: "POLICY_RETAINED" });
   }
   assert.deepEqual(await store.list("chunks"), ["chunks/1", "chunks/2"]);
+
+  const locks = await store.readLocks?.();
+  assert.ok(typeof locks === "object");
+  for (const name of ["chunks/1", "chunks/2"]) {
+    const { versionId } = (await Array.fromAsync(bucket.versions(name))).at(-1) ?? assert.fail();
+    const endMs: number | undefined = await locks.extend(name, Number.POSITIVE_INFINITY);
+    const retention = (await bucket.readRetention(name, versionId)) ?? assert.fail();
+    assert.equal(retention.untilMs, endMs);
+    const untilMs = retention.untilMs + 60_000;
+    await bucket.putRetention(name, versionId, { ...retention, untilMs });
+    await assert.rejects(bucket.putRetention(name, versionId, retention), /403/);
+    assert.equal(await locks.extend(name, Number.POSITIVE_INFINITY), untilMs, "a longer lock stays");
+  }
 }
 
 /** @param keysLocation an empty folder */
@@ -56,7 +69,7 @@ export async function checkRepeatedWrites({ url, env = {} }: BucketOptions, keys
   const where = { location: url, env, keysLocation };
   const repository = await openRepository(where, "write");
   const content = Uint8Array.of(7);
-  const writer = await createBackupWriter(repository, false);
+  const writer = await createBackupWriter(repository, () => false);
   await Promise.all([1, 2, 3].map(() => writer.add("chunks/equal", content)));
   assert.equal(writer.stats.bytesWritten, 1);
   await Promise.all([1, 2, 3].map(() => repository.write("chunks/raced", content)));

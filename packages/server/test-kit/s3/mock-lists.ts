@@ -6,7 +6,7 @@ export interface MockVersion {
   readonly bytes?: Uint8Array;
   readonly etag?: string;
   readonly headers?: Readonly<Record<string, string | undefined>>;
-  isLocked: boolean;
+  lock?: { readonly mode: string; readonly untilMs: number };
 }
 
 type Files = ReadonlyMap<string, readonly MockVersion[]>;

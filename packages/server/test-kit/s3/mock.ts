@@ -8,6 +8,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { element, listFiles, listVersions, type MockVersion } from "./mock-lists.ts";
+import { dayMs, formatLockConfiguration, formatRetention, isLockedAt, putRetention } from "./mock-locks.ts";
 
 export interface MockRequest {
   readonly method: string;
@@ -29,6 +30,9 @@ export interface MockSettings {
   hasVersions: boolean;
   /** Object Lock with a default retention: new versions are locked. */
   locks: boolean;
+  /** The default retention; 0 for none. */
+  lockDays: number;
+  lockMode: "COMPLIANCE" | "GOVERNANCE";
   /** The most items in a page of a list. */
   pageSize: number;
   region: string;
@@ -46,8 +50,10 @@ export interface MockS3 extends MockSettings {
   readonly env: Readonly<Record<"AWS_ENDPOINT_URL" | "AWS_ACCESS_KEY_ID" | "AWS_SECRET_ACCESS_KEY", string>>;
   /** The versions of each key, the newest first. */
   readonly files: Map<string, MockVersion[]>;
-  /** Lets all locks expire. */
+  /** Advances its clock by the default retention. */
   endLocks(): void;
+  /** Deletes every version that is not locked, as anybody with the credentials can. Returns how many. */
+  deleteUnlocked(): number;
 }
 
 export function refuse(status: number, code: string, more = ""): MockAnswer {
@@ -78,13 +84,19 @@ export async function startMockS3(
   const { port } = server.address() as AddressInfo;
   const s3: MockS3 = {
     ...{ hasVersions: settings.locks ?? false, locks: false, pageSize: 1000, region: "us-east-1", ahead: 0 },
-    ...{ accessKeyId: "notary", intercept: undefined, ...settings },
+    ...{ lockDays: 30, lockMode: "COMPLIANCE", accessKeyId: "notary", intercept: undefined, ...settings },
     url: "s3://records",
     port,
     env: { AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`, AWS_ACCESS_KEY_ID: "notary", AWS_SECRET_ACCESS_KEY: "hush" },
     files: new Map(),
     endLocks() {
-      for (const version of [...s3.files.values()].flat()) version.isLocked = false;
+      s3.ahead += s3.lockDays * dayMs + 2000;
+    },
+    deleteUnlocked() {
+      const requests = [...s3.files].flatMap(([key, versions]) =>
+        versions.map(({ id }) => ({ key, query: new URLSearchParams({ versionId: id }) })),
+      );
+      return requests.filter((request) => remove(s3, request).status === 204).length;
     },
   };
   return s3;
@@ -106,6 +118,7 @@ function checkSignature(s3: MockS3, { headers, body }: MockRequest): MockAnswer 
 
 function serve(s3: MockS3, request: MockRequest): MockAnswer {
   const { method, key, query } = request;
+  if (key !== "" && query.has("retention")) return serveRetention(s3, request);
   if (key !== "")
     return method === "PUT" ? put(s3, request) : method === "DELETE" ? remove(s3, request) : get(s3, request);
   if (query.has("versions")) return { status: 200, body: listVersions(s3.files, query, s3.pageSize) };
@@ -115,10 +128,27 @@ function serve(s3: MockS3, request: MockRequest): MockAnswer {
   }
   if (query.has("list-type")) return { status: 200, body: listFiles(s3.files, query, s3.pageSize) };
   if (!s3.locks) return refuse(404, "ObjectLockConfigurationNotFoundError");
-  return {
-    status: 200,
-    body: `<ObjectLockConfiguration>${element("ObjectLockEnabled", "Enabled")}</ObjectLockConfiguration>`,
-  };
+  return { status: 200, body: formatLockConfiguration(s3.lockMode, s3.lockDays) };
+}
+
+const nowOf = ({ ahead }: MockS3): number => Date.now() + ahead;
+
+const hasChecksum = (headers: MockRequest["headers"]): boolean =>
+  Boolean(headers["content-md5"] || (headers["x-amz-sdk-checksum-algorithm"] && headers["x-amz-checksum-sha256"]));
+
+/** GetObjectRetention, PutObjectRetention. Without a version's id they mean the newest version. */
+function serveRetention(s3: MockS3, { method, key, query, headers, body }: MockRequest): MockAnswer {
+  if (!s3.locks || (method === "PUT" && !hasChecksum(headers))) return refuse(400, "InvalidRequest");
+  const wanted = query.get("versionId");
+  const version = s3.files.get(key)?.find(({ id }) => wanted === null || id === wanted);
+  if (version === undefined) return refuse(404, wanted === null ? "NoSuchKey" : "NoSuchVersion");
+  if (version.bytes === undefined) return refuse(405, "MethodNotAllowed");
+  if (method === "GET")
+    return version.lock
+      ? { status: 200, body: formatRetention(version.lock) }
+      : refuse(404, "NoSuchObjectLockConfiguration");
+  const refusal = putRetention(version, body.toString(), nowOf(s3));
+  return refusal === undefined ? { status: 200 } : refuse(...refusal);
 }
 
 const headersOf = ({ id, etag }: MockVersion) => ({ etag, "x-amz-version-id": id === "null" ? undefined : id });
@@ -129,12 +159,7 @@ function put(s3: MockS3, { key, headers, body }: MockRequest): MockAnswer {
   const current = versions[0]?.bytes && versions[0];
   if (headers["content-length"] === undefined) return refuse(411, "MissingContentLength");
   // "The Content-MD5 or x-amz-sdk-checksum-algorithm header is required" for an object with a retention period.
-  if (
-    s3.locks &&
-    !headers["content-md5"] &&
-    !(headers["x-amz-sdk-checksum-algorithm"] && headers["x-amz-checksum-sha256"])
-  )
-    return refuse(400, "InvalidRequest");
+  if (s3.locks && !hasChecksum(headers)) return refuse(400, "InvalidRequest");
   if (headers["if-none-match"] === "*" && current !== undefined) return refuse(412, "PreconditionFailed");
   if (headers["if-match"] !== undefined && current === undefined) return refuse(404, "NoSuchKey");
   if (headers["if-match"] !== undefined && headers["if-match"] !== current?.etag)
@@ -144,7 +169,7 @@ function put(s3: MockS3, { key, headers, body }: MockRequest): MockAnswer {
     bytes: body,
     etag: `"${createHash("sha256").update(body).digest("hex").slice(0, 32)}"`,
     headers: { "content-type": headers["content-type"], "cache-control": headers["cache-control"] },
-    isLocked: s3.locks,
+    ...(s3.locks && s3.lockDays > 0 && { lock: { mode: s3.lockMode, untilMs: nowOf(s3) + s3.lockDays * dayMs } }),
   };
   s3.files.set(key, [version, ...versions.filter(({ id }) => id !== version.id)]);
   return { status: 200, headers: headersOf(version) };
@@ -156,17 +181,19 @@ function get({ files }: MockS3, { key, query }: MockRequest): MockAnswer {
   const version = files.get(key)?.find(({ id }) => wanted === null || id === wanted);
   if (version === undefined) return refuse(404, wanted === null ? "NoSuchKey" : "NoSuchVersion");
   if (version.bytes === undefined) return wanted === null ? refuse(404, "NoSuchKey") : refuse(405, "MethodNotAllowed");
-  const until = version.isLocked ? new Date(Date.now() + 86_400_000).toISOString() : undefined;
+  const until = version.lock && new Date(version.lock.untilMs).toISOString();
   const headers = { ...version.headers, ...headersOf(version), "x-amz-object-lock-retain-until-date": until };
   return { status: 200, headers, body: version.bytes };
 }
 
 /** DeleteObject; "How Object Lock works": a delete marker is always accepted, and a locked version is never deleted. */
-function remove({ files, hasVersions }: MockS3, { key, query }: MockRequest): MockAnswer {
+function remove(s3: MockS3, { key, query }: Pick<MockRequest, "key" | "query">): MockAnswer {
+  const { files, hasVersions } = s3;
   const versions = files.get(key) ?? [];
   const wanted = query.get("versionId") ?? (hasVersions ? undefined : "null");
-  if (versions.some(({ id, isLocked }) => id === wanted && isLocked)) return refuse(403, "AccessDenied");
-  const marker = wanted === undefined ? [{ id: randomUUID(), isLocked: false }] : [];
+  if (versions.some((version) => version.id === wanted && isLockedAt(version, nowOf(s3))))
+    return refuse(403, "AccessDenied");
+  const marker = wanted === undefined ? [{ id: randomUUID() }] : [];
   const left = [...marker, ...versions.filter(({ id }) => id !== wanted)];
   if (left.length > 0) files.set(key, left);
   else files.delete(key);

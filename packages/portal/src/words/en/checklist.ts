@@ -58,6 +58,9 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
   "backup-lagging": ({ time }) => `The backup is behind: work since ${time} may not be in it.`,
+  "backup-lock-refused": () => "The backup's locks could not be read or extended. Once they end, it can be deleted.",
+  "backup-lock-partial": () => "Not all files of the backup are locked against deletion.",
+  "backup-lock-behind": () => "Some of the backup's locks have not been extended in time.",
   "backup-failed": ({ time }) => `The backup of ${time} failed.`,
   "trust-published": ({ time }) => `An administrator noted on ${time} that its fingerprint is announced.`,
   "trust-unpublished": () =>

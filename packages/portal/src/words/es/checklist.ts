@@ -62,6 +62,10 @@ export const checklist: typeof en = {
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
     "backup-lagging": ({ time }) =>
       `La copia de seguridad va atrasada: puede faltarle el trabajo hecho desde el ${time}.`,
+    "backup-lock-refused": () =>
+      "No se pudieron leer o prolongar los bloqueos de la copia. Cuando venzan, se podrá borrar.",
+    "backup-lock-partial": () => "No todos los archivos de la copia están bloqueados contra el borrado.",
+    "backup-lock-behind": () => "Algunos bloqueos de la copia no se han prolongado a tiempo.",
     "backup-failed": ({ time }) => `La copia del ${time} falló.`,
     "trust-published": ({ time }) => `Un administrador anotó el ${time} que su huella está anunciada.`,
     "trust-unpublished": () =>

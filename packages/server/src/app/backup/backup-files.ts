@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolderSync } from "@attestry/files";
 import { readUpTo } from "../../features/vault/objects/fs-file.ts";
+import { backupLocksFileName } from "../../platform/folder/backup-locks.ts";
 import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
@@ -42,6 +43,7 @@ const excludedPaths = new Set([
   pendingSuccessorFileName, // a restored copy must choose a name of its own
   lastBackupFileName,
   backupFailureFileName,
+  backupLocksFileName,
   restoreTrialFileName,
   backupSharesFileName,
   "backup.stopped", // left by version 0.5

@@ -1,15 +1,14 @@
 /** What to back up, and where to: for snapshots, increments and trials. */
 import type { BackupLocation } from "./repository/repository.ts";
+import type { RereadOptions } from "./repository/reread-part.ts";
 
-export interface BackupOptions extends BackupLocation {
+export interface BackupOptions extends BackupLocation, RereadOptions {
   readonly data: string;
   readonly database?: string | undefined;
   /** A folder with room for a copy of the databases. Default: the data folder. */
   readonly scratch?: string | undefined;
   /** How many snapshots to keep. Default: all. */
   readonly keep?: number | undefined;
-  /** Rereads the files that earlier backups wrote, and replaces damaged ones. */
-  readonly reread?: boolean | undefined;
   /** Marks the last backup of a stopped notary, which must never register from this folder again. */
   readonly isFinal?: boolean | undefined;
   /** Whether the notary adds increments to the snapshots in this location. Default: as for the last snapshot. */

@@ -13,6 +13,7 @@ import {
 } from "../../features/vault/keyring-status.ts";
 import { loadKeysToRead } from "../../features/vault/load-vault-keys.ts";
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
+import type { LockState } from "../../platform/folder/backup-locks.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { saveBackupTime } from "../../platform/folder/last-backup.ts";
 import {
@@ -36,12 +37,14 @@ import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { findLongestState } from "./increments/read-backup.ts";
 import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
+import { lockSnapshot } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
 import { checkNotOverwritten } from "./overwritten-files.ts";
 import { readRows } from "./read-rows.ts";
 import { type BackupWriter, createBackupWriter, pruneIncrements } from "./repository/backup-writer.ts";
 import { openRepository } from "./repository/repository.ts";
+import { chooseRereadFiles } from "./repository/reread-part.ts";
 import { listSnapshotNumbers, readNewestSnapshot, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
 import { entriesMatchRoot, openStoredLog, type StoredLog } from "./stored-log.ts";
 import {
@@ -65,6 +68,8 @@ export interface BackupResult {
    * later backup removes them.
    */
   readonly keptByStorage: { readonly erased: number; readonly snapshots: number };
+  /** Undefined if the storage has no locks that can be extended. */
+  readonly locks: LockState | undefined;
 }
 
 const needsRepairMessage = "An audit failed, or stored data differed from the log, and that was not repaired yet.";
@@ -97,7 +102,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   const previous = await readNewestSnapshot(repository, snapshotNumbers);
   if (previous !== undefined)
     await checkLogExtendsBackup(liveLog, await findLongestState(repository, previous), options);
-  const writer = await createBackupWriter(repository, options.reread ?? false);
+  const writer = await createBackupWriter(repository, chooseRereadFiles(repository, options, snapshotNumbers[0] ?? 0));
   const { time, records, problems: damaged } = await copyWithObjects(options, copyPath, writer);
   // A retired folder's marker file is normally backed up too. If an earlier final backup wrote the marker and that
   // backup is now repeated, the marker is left out, so that the restored folder can register.
@@ -134,8 +139,12 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   await writeSnapshot(repository, snapshot);
   // harmless: optional; the backup of a full or read-only disk is complete without this note
   await rememberSnapshot(options, snapshot.number).catch(() => {});
+  const locks = await lockSnapshot(options, repository, snapshot, copyPath);
   await awaitTurn?.();
-  const keptErasedCount = await writer.removeObjects(new Set(listErasedObjects(copyPath).map(storageIdOf)));
+  const keptErasedCount = await writer.removeObjects(
+    new Set(listErasedObjects(copyPath).map(storageIdOf)),
+    locks.isLocked,
+  );
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await pruneIncrements(repository);
   if (problems.length === 0) await saveBackupTime(data, time);
@@ -146,6 +155,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     repaired: repairedCount,
     isProtected: repository.isProtected,
     keptByStorage: { erased: keptErasedCount, snapshots: keptSnapshotCount },
+    locks: locks.state,
   };
 }
 
@@ -155,13 +165,15 @@ async function checkOptions({
   keysLocation = location,
   scratch = data,
   passphrase,
+  bucket,
   env,
 }: BackupOptions): Promise<void> {
   checkRestoreFinished(data);
   for (const target of [location, keysLocation]) checkOutsideDataFolder(target, data);
   await checkSharesMounted(data, [location, keysLocation, scratch]);
   const { objects } = readVaultConfig(dataFolder(data).vaultConfig);
-  for (const target of [location, keysLocation]) checkOutsideObjectStore(target, objects, env ?? process.env);
+  for (const target of [location, keysLocation])
+    checkOutsideObjectStore(target, objects, env ?? process.env, bucket?.endpoint);
   // Tests the passphrase on a log key, since a backup encrypted with a mistyped passphrase could never be read.
   const keys = await listKeyFiles(dataFolder(data).keys);
   const key = keys.find(({ path, encrypted }) => encrypted && basename(path).startsWith("log-"));

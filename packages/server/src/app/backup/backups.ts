@@ -22,7 +22,7 @@ import { runInChildProcess } from "./run-in-child-process.ts";
 import { type RunnerFacts, shareBackups } from "./share-backups.ts";
 
 export interface BackupPlan
-  extends Pick<BackupOptions, "location" | "keysLocation" | "connectionString" | "keep" | "scratch"> {
+  extends Pick<BackupOptions, "location" | "keysLocation" | "connectionString" | "bucket" | "keep" | "scratch"> {
   /** Seconds from one backup to the next; undefined: only on request. */
   readonly intervalSeconds?: number | undefined;
   /** Seconds after the notary's start before an overdue backup is made. Default 60. */
@@ -76,7 +76,6 @@ export interface BackupDeps {
 
 /** The time until a failed backup is tried again. */
 const retryDelaySeconds = 600;
-const weekSeconds = 7 * 86_400;
 const now = (): number => Math.floor(Date.now() / 1000);
 
 /** @throws USAGE for a location in the data folder */
@@ -176,9 +175,7 @@ export function createBackups({
 
   async function runJob(plan: BackupPlan, job: BackupTask["job"], signal: AbortSignal): Promise<void> {
     const lastBackupTime = readLastBackupTime(data);
-    // Once a week, what earlier backups wrote is read again, and replaced if it has decayed.
-    const reread = Math.floor((lastBackupTime ?? now()) / weekSeconds) !== Math.floor(now() / weekSeconds);
-    const options = { ...plan, ...notaryOptions, reread, isFollowed };
+    const options = { ...plan, ...notaryOptions, isFollowed };
     const checkTurn = async (): Promise<void> => shared?.refresh().then(endJobIfDutyMoved);
     const { problem, isFirstSnapshot } = await runInChildProcess({ job, options }, { signal, checkTurn, logger });
     if (signal.aborted) return;

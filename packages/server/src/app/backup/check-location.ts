@@ -33,10 +33,15 @@ export function checkOutsideDataFolder(location: string, dataPath: string): void
 const backupFolders = ["chunks/", "increments/", "keys/", "objects/", "snapshots/", "stops/"];
 
 /** Compares addresses only, and sends no request. @throws USAGE */
-export function checkOutsideObjectStore(location: string, objects: ObjectsConfig | undefined, env: Environment): void {
+export function checkOutsideObjectStore(
+  location: string,
+  objects: ObjectsConfig | undefined,
+  env: Environment,
+  endpoint: string | undefined = endpointFromEnv(env),
+): void {
   const objectsPrefix = objects && objectsPrefixOf(objects);
   if (objectsPrefix === undefined) return;
-  const backupPrefix = isS3Address(location) ? toS3Prefix(location, endpointFromEnv(env)) : toBlobPrefix(location);
+  const backupPrefix = isS3Address(location) ? toS3Prefix(location, endpoint) : toBlobPrefix(location);
   if (
     !backupPrefix.startsWith(objectsPrefix) &&
     !backupFolders.some((folder) => objectsPrefix.startsWith(backupPrefix + folder))

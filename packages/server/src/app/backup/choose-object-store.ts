@@ -36,11 +36,13 @@ export function readNewObjectStore({
   objectStore,
   location,
   keysLocation = location,
+  bucket,
   env,
 }: Options): ObjectsConfig | undefined {
   if (objectStore === undefined || objectStore === "none") return undefined;
   const config = readObjectsFile(objectStore);
-  for (const backup of [location, keysLocation]) checkOutsideObjectStore(backup, config, env ?? process.env);
+  for (const backup of [location, keysLocation])
+    checkOutsideObjectStore(backup, config, env ?? process.env, bucket?.endpoint);
   return config;
 }
 

@@ -19,7 +19,7 @@ export async function findLostFiles(repository: BackupRepository, files: Snapsho
 }
 
 /** The newest snapshot without problems; the oldest one if all have problems. */
-async function findLastCleanSnapshot(repository: BackupRepository): Promise<Snapshot | undefined> {
+export async function findLastCleanSnapshot(repository: BackupRepository): Promise<Snapshot | undefined> {
   let snapshot: Snapshot | undefined;
   for (const number of await listSnapshotNumbers(repository)) {
     snapshot = (await readSnapshot(repository, number)) ?? snapshot;

@@ -2,6 +2,7 @@
 import { exchangeNow } from "../../notary/peers/exchange-now.ts";
 import type { Peers } from "../../notary/peers/peers.ts";
 import { type SharedField, shareFields } from "../../notary/peers/shared-fields.ts";
+import { type LockState, readLockState, saveLockState } from "../../platform/folder/backup-locks.ts";
 import { type BackupState, readBackupState, saveRestoreTrialResult } from "../../platform/folder/backup-state.ts";
 import { readLastBackupTime, writeLastBackupTime } from "../../platform/folder/last-backup.ts";
 import { hasRoom } from "../../platform/folder/spare-room.ts";
@@ -76,13 +77,18 @@ export function shareBackups(deps: ShareBackupsDeps): SharedBackups {
     write: (result) => saveRestoreTrialResult(data, result),
     changedAtMs: () => msOf(readBackupState(data).trial),
   };
+  const locks: SharedField<LockState> = {
+    read: () => readLockState(data),
+    write: (state) => saveLockState(data, state),
+    changedAtMs: last.changedAtMs,
+  };
   const isQueued = (job: BackupTask["job"]): SharedField<boolean> => ({
     read: () => queuedJobs.has(job),
     write: (value) => (value ? queuedJobs.add(job) : queuedJobs.delete(job)),
     changedAtMs: () => 0,
   });
   // The queue's fields are written first, so that a full disk does not keep a notary from following the queue.
-  const fields = { isBackupQueued: isQueued("backup"), isTrialQueued: isQueued("trial"), failure, last, trial };
+  const fields = { isBackupQueued: isQueued("backup"), isTrialQueued: isQueued("trial"), failure, locks, last, trial };
   const exchange = shareFields(peers.notes, name, fields);
 
   const isBusyElsewhere = (): boolean => readOthers().some(({ isBusy }) => isBusy);

@@ -48,8 +48,8 @@ async function restoreAndAudit(
   scratch: string,
   copyPath: string,
 ): Promise<Omit<TrialResult, "time">> {
-  const { location, keysLocation, connectionString, env, passphrase } = options;
-  const backupLocation = { location, keysLocation, connectionString, passphrase, ...(env && { env }) };
+  const { location, keysLocation, connectionString, bucket, env, passphrase } = options;
+  const backupLocation = { location, keysLocation, connectionString, bucket, passphrase, ...(env && { env }) };
   await checkSharesMounted(options.data, [location, keysLocation ?? location]);
   const repository = await openRepository(backupLocation, "read");
   const newest = await readNewestSnapshot(repository, await listSnapshotNumbers(repository));

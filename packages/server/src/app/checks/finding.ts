@@ -2,6 +2,7 @@
 
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
+import { type BackupLockCode, backupLockCodes } from "./codes/backup-lock-codes.ts";
 import type { CheckOutcome, CodeDefinition, Facts } from "./codes/code-definition.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
 import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
@@ -19,6 +20,7 @@ export type FindingCode =
   | PartnerCode
   | ServiceCode
   | StorageCode
+  | BackupLockCode
   | StoredFileCode
   | WatcherCode;
 
@@ -29,6 +31,7 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...feedCodes,
   ...watcherCodes,
   ...storageCodes,
+  ...backupLockCodes,
   ...storedFileCodes,
   ...expiryCodes,
 };

@@ -9,6 +9,7 @@ import { readNoticeConfig } from "../../access/notices/notice-config.ts";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
 import { listWriteAheadFiles } from "../../platform/db/sqlite/wal-files.ts";
+import { readLockState } from "../../platform/folder/backup-locks.ts";
 import { type BackupState, readBackupState } from "../../platform/folder/backup-state.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { readChangeTimes, readLastBackupTime } from "../../platform/folder/last-backup.ts";
@@ -21,6 +22,7 @@ import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
 import { checkDelivery } from "./check-delivery.ts";
+import { findLockWarning } from "./codes/backup-lock-codes.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
@@ -122,16 +124,17 @@ export const folderChecks: Checks<FolderSubject> = {
     const time = toIsoTime(lastBackupTime);
     const maxAgeSeconds = Math.max(daySeconds, running?.backupIntervalSeconds ?? 0) + 7200;
     const isOld = now - lastBackupTime > maxAgeSeconds;
+    const lockWarning = findLockWarning(readLockState(folder), now * 1000);
     if (running?.incrementState !== undefined) {
       const { lagSeconds: count, problem } = running.incrementState;
       const facts = { count, time: toIsoTime(now - count) };
       if (count > maxLagSeconds) return { code: "backup-lagging", ...facts, ...(problem && { problem }) };
-      return isOld ? { code: "backup-old", time } : { code: "backup-recent", ...facts };
+      return isOld ? { code: "backup-old", time } : (lockWarning ?? { code: "backup-recent", ...facts });
     }
     const changeTimes = Object.entries(running?.changeTimes ?? readChangeTimes(folder));
     const changedFiles = changeTimes.flatMap(([path, changedAt]) => (changedAt > lastBackupTime ? path : []));
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
-    return { code: isOld ? "backup-old" : "backup-recent", time };
+    return isOld ? { code: "backup-old", time } : (lockWarning ?? { code: "backup-recent", time });
   },
 
   restore({ folder: { folder }, now }) {

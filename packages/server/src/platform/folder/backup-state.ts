@@ -33,7 +33,8 @@ export function readBackupState(folder: string): BackupState {
   return { ...(failure && { failure }), ...(trial && { trial }) };
 }
 
-function readStateFile<T>(
+/** Undefined if the file does not exist. */
+export function readStateFile<T>(
   path: string,
   schema: Schema<T>,
   onDamaged: (time: string, reason: string) => T,

@@ -111,7 +111,7 @@ test("an object of thousands of segments is listed as one, and one list request 
     [ids[2], 1],
   ] as const)
     for (let at = 0; at < count; at++)
-      s3.files.set(`${id}/${at.toString(16).padStart(8, "0")}`, [{ id: "null", bytes, isLocked: false }]);
+      s3.files.set(`${id}/${at.toString(16).padStart(8, "0")}`, [{ id: "null", bytes }]);
   const store = await openS3Store(open(s3));
   let lists = 0;
   s3.intercept = ({ key }) => void (key === "" && lists++);

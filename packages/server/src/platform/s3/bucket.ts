@@ -1,6 +1,7 @@
 /** `@attestry/server/s3`: a small client for one bucket of Amazon S3, or of a server that speaks its API (docs/s3.md). */
 import { AttestryError } from "@attestry/core";
 import { type BucketListing, createBucketListing } from "./bucket-listing.ts";
+import { createObjectLock, type ObjectLock, serverTimeOf } from "./object-lock.ts";
 import { type Environment, endpointFromEnv, isRegion, parseEndpoint, parseS3Address } from "./s3-address.ts";
 import { createCredentialSource } from "./s3-credentials.ts";
 import { type EncryptionOptions, toEncryptionHeaders } from "./s3-encryption.ts";
@@ -40,7 +41,7 @@ export interface Stored {
 }
 
 /** Names are relative to the address's folder. Errors of every call: UNAVAILABLE_STORAGE; USAGE without credentials. */
-export interface Bucket extends Pick<BucketListing, "versions"> {
+export interface Bucket extends Pick<BucketListing, "versions">, ObjectLock {
   /**
    * Atomic, and durable when it resolves. Undefined when the condition does not hold. After a lost answer the request
    * is repeated, so the conflicting file may be the one that this call wrote.
@@ -74,16 +75,18 @@ export function openBucket(options: BucketOptions): Bucket {
   const requests = createS3Client({ bucket, region, endpoint, credentials, timeoutMs });
   const { send, toError } = requests;
   const listing = createBucketListing(requests, prefix);
+  const objectLock = createObjectLock(requests, prefix);
 
   /** A lock and a missing permission both give AccessDenied. The message or the version's headers distinguish them. */
   async function isLocked(key: string, versionId: string, errorResponse: S3Response): Promise<boolean> {
     if (/object lock|WORM/i.test(xmlTextOf(errorResponse.xml, "Message") ?? "")) return true;
     const { headers } = await send({ method: "HEAD", key, query: { versionId } });
     const retainUntilMs = Date.parse(headers.get("x-amz-object-lock-retain-until-date") ?? "");
-    return retainUntilMs > Date.now() || headers.get("x-amz-object-lock-legal-hold") === "ON";
+    return retainUntilMs > serverTimeOf(errorResponse) || headers.get("x-amz-object-lock-legal-hold") === "ON";
   }
 
   return {
+    ...objectLock,
     versions: listing.versions,
     async put(name, body, { ifNoneMatch, ifMatch, contentType = "application/octet-stream", cacheControl } = {}) {
       if (body.length > maxObjectBytes) throw new AttestryError("USAGE", `${name} is larger than 1 GiB.`);
@@ -113,12 +116,7 @@ export function openBucket(options: BucketOptions): Bucket {
         `Object Lock keeps ${name} in the bucket ${bucket} until its lock ends.`,
       );
     },
-    async hasObjectLock() {
-      const response = await send({ method: "GET", query: { "object-lock": "" } });
-      if (response.isSuccess) return xmlTextOf(response.xml, "ObjectLockEnabled") === "Enabled";
-      if (response.status === 501 || (response.status === 404 && response.code !== "NoSuchBucket")) return false;
-      throw toError(response);
-    },
+    hasObjectLock: async () => (await objectLock.readLockConfiguration()) !== undefined,
   };
 }
 

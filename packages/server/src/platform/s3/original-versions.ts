@@ -22,6 +22,8 @@ export interface OriginalVersions {
   /** The histories of the names with that prefix, in the order of the names. */
   listHistories(prefix: string, options?: BucketListOptions): AsyncGenerator<VersionHistory>;
   findHistory(name: string): Promise<VersionHistory | undefined>;
+  /** The version that is read, as it was last listed or written. Undefined if there is none. */
+  findOriginal(name: string): Promise<Pick<ListedObject, "versionId"> | undefined>;
   /** @param findHistory lists the name's history, if its version is not known yet. Default: `history` */
   read(name: string, findHistory?: () => Promise<VersionHistory | undefined>): Promise<Uint8Array | undefined>;
   /**
@@ -39,9 +41,7 @@ export function createNotErasedError(name: string): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", `S3 still has a version of ${name} after it was deleted. ${hint}`);
 }
 
-const maxCachedVersions = 20_000;
-
-export function createOriginalVersions(bucket: Bucket): OriginalVersions {
+export function createOriginalVersions(bucket: Bucket, maxCachedVersions = 20_000): OriginalVersions {
   // A version stays the oldest until it is deleted, so a cached id is either right or not found.
   const versionCache = new Map<string, string | undefined>();
 
@@ -83,6 +83,8 @@ export function createOriginalVersions(bucket: Bucket): OriginalVersions {
   return {
     listHistories,
     findHistory: findHistoryOf,
+    findOriginal: async (name) =>
+      versionCache.has(name) ? { versionId: versionCache.get(name) } : (await findHistoryOf(name))?.original,
     erase,
     async read(name, findHistory = () => findHistoryOf(name)) {
       const cachedFile = versionCache.has(name) ? await bucket.get(name, versionCache.get(name)) : undefined;

@@ -11,8 +11,11 @@ export interface BackupWriter extends Pick<BackupRepository, "contentIdOf"> {
   has(name: string): Promise<boolean>;
   /** Calls with the same name, as for equal chunks, share one write while it is under way. */
   add(name: string, content: Uint8Array): Promise<void>;
-  /** Removes the segments of these vault objects. Returns how many of the objects the storage's policy retains. */
-  removeObjects(storageIds: ReadonlySet<string>): Promise<number>;
+  /**
+   * Removes the segments of these vault objects. Returns how many of the objects the storage's policy retains.
+   * @param isLocked whether a file is known to be retained
+   */
+  removeObjects(storageIds: ReadonlySet<string>, isLocked: (name: string) => boolean): Promise<number>;
   /**
    * Removes all but the newest snapshots, and the chunks that only the removed snapshots used. Returns how many of
    * those snapshots the storage's policy retains; they stay complete.
@@ -32,26 +35,21 @@ export const chunkName = (id: string, isKey: boolean): string =>
 const chunkPattern = /^(keys\/chunks|chunks\/\w\w)\/[0-9a-f]{64}/;
 const segmentPattern = /^objects\/\w\w\/(\w{26})\.\d/;
 
-/** @param reread whether a file that the backup already has is read again, and replaced if it is damaged */
-export async function createBackupWriter(repository: BackupRepository, reread: boolean): Promise<BackupWriter> {
+/** @param shouldReread whether a file that the backup already has is read again, and replaced if it is damaged */
+export async function createBackupWriter(
+  repository: BackupRepository,
+  shouldReread: (name: string) => boolean,
+): Promise<BackupWriter> {
   const names = new Set((await Promise.all(["chunks", "keys/chunks", "objects"].map(repository.list))).flat());
   const stats = { bytesWritten: 0, repairedCount: 0 };
   const pendingWrites = new Map<string, Promise<void>>();
-
-  /** Returns the names that the storage retains. A later backup removes them. */
-  async function removeAll(shouldRemove: (name: string) => boolean): Promise<string[]> {
-    const retained: string[] = [];
-    for (const name of names)
-      if (shouldRemove(name) && !(await discardCiphertext(repository, name))) retained.push(name);
-    return retained;
-  }
 
   return {
     stats,
     contentIdOf: repository.contentIdOf,
     async has(name) {
       if (!names.has(name)) return false;
-      if (!reread || (await repository.read(name)) !== undefined) return true;
+      if (!shouldReread(name) || (await repository.read(name)) !== undefined) return true;
       if (names.delete(name)) stats.repairedCount += 1;
       return false;
     },
@@ -68,24 +66,55 @@ export async function createBackupWriter(repository: BackupRepository, reread: b
         );
       await pendingWrites.get(name);
     },
-    async removeObjects(storageIds) {
-      const storageIdOfName = (name: string): string => segmentPattern.exec(name)?.[1] ?? "";
-      return new Set((await removeAll((name) => storageIds.has(storageIdOfName(name)))).map(storageIdOfName)).size;
+    async removeObjects(storageIds, isLocked) {
+      const retainedIds = new Set<string>();
+      for (const name of names) {
+        const id = segmentPattern.exec(name)?.[1] ?? "";
+        if (!storageIds.has(id) || retainedIds.has(id)) continue;
+        if (isLocked(name) || !(await discardCiphertext(repository, name))) retainedIds.add(id);
+      }
+      return retainedIds.size;
     },
     async prune(wantedCount) {
       const numbers = await listSnapshotNumbers(repository);
       const keepCount = wantedCount === 1 && (await isOvertaken(repository, numbers)) ? 2 : wantedCount;
-      const retained: number[] = [];
-      for (const number of numbers.slice(keepCount))
-        if (!(await discardCiphertext(repository, snapshotName(number)))) retained.push(number);
+      const removed = await removeSnapshots(repository, numbers.slice(keepCount));
+      const retained = numbers.slice(keepCount).filter((number) => !removed.has(number));
+      if (!isSweepDue(removed, retained.length)) return retained.length;
       const neededChunks = new Set<string>();
       for (const number of [...numbers.slice(0, keepCount), ...retained])
         for (const { chunks } of (await readSnapshot(repository, number))?.files ?? [])
           for (const chunk of chunks) neededChunks.add(chunk);
-      await removeAll((name) => chunkPattern.test(name) && !neededChunks.has(name));
+      for (const name of names)
+        if (chunkPattern.test(name) && !neededChunks.has(name)) await discardCiphertext(repository, name);
       return retained.length;
     },
   };
+}
+
+/**
+ * Locks end in the order of writing, so it begins with the oldest, and gives up after a few refusals in a row. A single
+ * snapshot with a longer lock does not keep the later ones. Returns the removed ones.
+ */
+async function removeSnapshots(repository: BackupRepository, newestFirst: readonly number[]): Promise<Set<number>> {
+  const removed = new Set<number>();
+  let refusalsInARow = 0;
+  for (const number of newestFirst.toReversed()) {
+    if (await discardCiphertext(repository, snapshotName(number))) {
+      removed.add(number);
+      refusalsInARow = 0;
+    } else if (++refusalsInARow === 4) break;
+  }
+  return removed;
+}
+
+/**
+ * Finding the unused chunks means reading every snapshot, and a year's lock retains thousands. So that waits until up
+ * to an eighth as many have been removed. The stride is a power of two, so it stays the same while the count wavers.
+ */
+function isSweepDue(removed: ReadonlySet<number>, retainedCount: number): boolean {
+  const stride = 2 ** Math.floor(Math.log2(Math.max(1, retainedCount / 8)));
+  return retainedCount === 0 || [...removed].some((number) => number % stride === 0);
 }
 
 /** Whether increments were added to the snapshot before the newest, with entries that the newest lacks. */

@@ -17,13 +17,19 @@ export interface BackupLocation extends StoreCredentials {
 }
 
 export interface BackupRepository extends Pick<BackupStore, "list" | "remove">, Pick<BackupKey, "isProtected"> {
-  /** Writes a file, and reads it back. @throws UNAVAILABLE_STORAGE */
+  /** Writes a file, and reads it back unless it has a checksum. @throws UNAVAILABLE_STORAGE */
   write(name: string, content: Uint8Array): Promise<void>;
   /** Undefined when it is missing, or damaged. @throws UNAVAILABLE_STORAGE */
   read(name: string): Promise<Uint8Array | undefined>;
   /** A content-derived name that reveals nothing about the content: 64 hexadecimal digits. */
   contentIdOf(content: Uint8Array): string;
+  /** Whether the store of this name has checksums. */
+  hasChecksum(name: string): boolean;
+  /** The locks of the store of this name. */
+  readLocks(name: string): ReturnType<NonNullable<BackupStore["readLocks"]>>;
 }
+
+export const isInKeyStore = (name: string): boolean => name.startsWith("keys");
 
 /** @throws USAGE_FILE when there is no backup to read, or its keys are elsewhere; as `readBackupKey` */
 export async function openRepository(options: BackupLocation, mode: "read" | "write"): Promise<BackupRepository> {
@@ -49,7 +55,7 @@ export async function openRepository(options: BackupLocation, mode: "read" | "wr
     key ??= await createBackupKey(keyStore, passphrase);
   }
   if (key === undefined) throw noBackupError(location);
-  return createEncryptedRepository(key, (name) => (name.startsWith("keys") ? keyStore : dataStore));
+  return createEncryptedRepository(key, (name) => (isInKeyStore(name) ? keyStore : dataStore));
 }
 
 /**
@@ -119,6 +125,8 @@ function createEncryptedRepository(
     isProtected,
     list: (folder) => storeOf(folder).list(folder),
     remove: (name) => storeOf(name).remove(name),
+    hasChecksum: (name) => storeOf(name).hasChecksums === true,
+    readLocks: async (name) => storeOf(name).readLocks?.(),
     contentIdOf: (content) => createHmac("sha256", namingKey).update(content).digest("hex"),
 
     async write(name, content) {
@@ -136,6 +144,7 @@ function createEncryptedRepository(
         if (store.isDurableWhenRead && isSame(await read(name).catch(() => undefined))) return; // harmless: reported
         throw error;
       }
+      if (store.hasChecksums) return;
       const storedBytes = await store.get(name);
       if (storedBytes !== undefined && (ciphertext.equals(storedBytes) || isSame(decrypt(name, storedBytes)))) return;
       await store.remove(name); // otherwise the next backup would rely on the damaged file

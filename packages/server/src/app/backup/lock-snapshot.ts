@@ -1,0 +1,67 @@
+/** Keeps all that a new snapshot needs locked, in a storage that locks files for a time (docs/s3.md). */
+import { readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { encodeUtf8 } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { type LockState, saveLockState } from "../../platform/folder/backup-locks.ts";
+import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import type { BackupOptions } from "./backup-options.ts";
+import { findLastCleanSnapshot } from "./lost-files.ts";
+import { segmentName } from "./repository/backup-writer.ts";
+import { extendLocks, type LockEnds } from "./repository/extend-locks.ts";
+import type { BackupRepository } from "./repository/repository.ts";
+import { type Snapshot, snapshotName } from "./repository/snapshot.ts";
+import { listCompleteObjects, storageIdOf } from "./vault-objects.ts";
+
+export interface SnapshotLocks {
+  /** Undefined if the storage has no locks. */
+  readonly state: LockState | undefined;
+  /** False also if it is not known. */
+  isLocked(name: string): boolean;
+}
+
+const cacheSchema = v.array(v.tuple([v.string(), v.number()]));
+
+/**
+ * The ends of the locks are cached beside the copy. Without that cache, the storage is asked for each of them once.
+ * @param copyPath the copy of the data folder that the snapshot was made from
+ * @throws UNAVAILABLE_STORAGE, USAGE_FILE
+ */
+export async function lockSnapshot(
+  { data, location, keysLocation = location }: BackupOptions,
+  repository: BackupRepository,
+  snapshot: Snapshot,
+  copyPath: string,
+): Promise<SnapshotLocks> {
+  const backupId = repository.contentIdOf(encodeUtf8(JSON.stringify([location, keysLocation]))).slice(0, 16);
+  const cachePath = join(dirname(copyPath), `locks-${backupId}.json`);
+  const cacheText = await readFile(cachePath, "utf8").catch(fallbackIf(isMissing, "[]"));
+  const ends: LockEnds = new Map(tryParseJson(cacheText, cacheSchema));
+  let neededNames = new Set<string>();
+  async function listNames(): Promise<Set<string>> {
+    // A repair needs the last snapshot from before the damage.
+    const lastClean = snapshot.problems.length > 0 ? await findLastCleanSnapshot(repository) : undefined;
+    neededNames = new Set(listNeededNames(lastClean ? [snapshot, lastClean] : [snapshot], copyPath));
+    return neededNames;
+  }
+  const state = await extendLocks(repository, listNames, ends);
+  // Chunks come and go by the hour. An erased object stays listed, so that it is not deleted in vain.
+  const usefulEnds = [...ends].filter(([name]) => neededNames.has(name) || !/^(chunks|snapshots)\//.test(name));
+  // harmless: optional; only a cache
+  if (usefulEnds.length > 0) await replacePrivateFile(cachePath, JSON.stringify(usefulEnds)).catch(() => {});
+  // harmless: optional; the backup of a full or read-only disk is complete without this note
+  await saveLockState(data, state).catch(() => {});
+  return { state, isLocked: (name) => ends.has(name) };
+}
+
+function* listNeededNames(snapshots: readonly Snapshot[], copyPath: string): Generator<string> {
+  for (const { number, files } of snapshots) {
+    yield snapshotName(number);
+    for (const { chunks } of files) yield* chunks;
+  }
+  for (const row of listCompleteObjects(copyPath)) {
+    if (row.wrapped_key.length === 0) continue; // it was erased after the snapshot that this folder was restored from
+    for (let index = 0; index < row.segments; index++) yield segmentName(storageIdOf(row), index);
+  }
+}

@@ -1,0 +1,38 @@
+/** The codes of a backup that Object Lock should protect, and does not. */
+import type { LockState } from "../../../platform/folder/backup-locks.ts";
+import { type CodeDefinition, warn } from "./code-definition.ts";
+
+export type BackupLockCode = `backup-lock-${"refused" | "partial" | "behind"}`;
+
+const subject = "the backup is not kept locked";
+
+export const backupLockCodes: Readonly<Record<BackupLockCode, CodeDefinition>> = {
+  "backup-lock-refused": warn(subject, ({ problem }) => [
+    `The backup's locks could not be read or extended. Once they end, it can be deleted. ${problem}`,
+    "Allow s3:GetBucketObjectLockConfiguration, s3:GetObjectRetention and s3:PutObjectRetention. The next snapshot tries again (docs/s3.md).",
+  ]),
+  "backup-lock-partial": warn(subject, () => [
+    "The backup's bucket has Object Lock, but not all files of the backup get a lock.",
+    "Give the bucket a default retention. If backupKeys is set, both locations need one (docs/s3.md).",
+  ]),
+  "backup-lock-behind": warn(subject, () => [
+    "Some of the backup's locks have not been extended in time.",
+    "Each snapshot extends more of them. If this stays, lower backupEvery, or lengthen the bucket's default retention (docs/s3.md).",
+  ]),
+};
+
+/** Undefined if there is nothing to warn of. */
+export function findLockWarning(
+  locks: LockState | undefined,
+  nowMs: number,
+): { readonly code: BackupLockCode; readonly problem?: string } | undefined {
+  if (locks === undefined) return undefined;
+  if (locks.state === "locked") return locks.untilMs > nowMs ? undefined : { code: "backup-lock-behind" };
+  return { code: `backup-lock-${locks.state}`, ...(locks.state === "refused" && { problem: locks.problem }) };
+}
+
+/** The warning with its cure, for a command's output. */
+export function describeLockWarning(locks: LockState | undefined): string | undefined {
+  const warning = findLockWarning(locks, Date.now());
+  return warning && backupLockCodes[warning.code].describe(warning).join(" ");
+}

@@ -1,0 +1,35 @@
+/** How well the storage's locks protect the last snapshot: a note in the data folder, for the check `backup`. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { looseObject, type Schema, v } from "@attestry/core/internal/schema";
+import { replacePrivateFile } from "../system/private-file.ts";
+import { readStateFile } from "./backup-state.ts";
+
+export const backupLocksFileName = "backup.locks";
+
+/**
+ * `partial`: a location of the backup locks no new file. `behind`: the time for extending ran out, and some locks end
+ * soon or are not known.
+ */
+export type LockState =
+  | { readonly state: "locked"; readonly untilMs: number }
+  | { readonly state: "refused"; readonly problem: string }
+  | { readonly state: "partial" | "behind" };
+
+const noteSchema: Schema<LockState> = v.union([
+  looseObject({ state: v.literal("locked"), untilMs: v.number() }),
+  looseObject({ state: v.literal("refused"), problem: v.string() }),
+  looseObject({ state: v.picklist(["partial", "behind"]) }),
+]);
+
+/** Undefined if the backup's storage has no locks. A note that cannot be read counts as a refusal. */
+export function readLockState(folder: string): LockState | undefined {
+  const onDamaged = (_: string, problem: string): LockState => ({ state: "refused", problem });
+  return readStateFile(join(folder, backupLocksFileName), noteSchema, onDamaged);
+}
+
+/** @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+export function saveLockState(folder: string, state: LockState | undefined): Promise<void> {
+  const path = join(folder, backupLocksFileName);
+  return state === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(state));
+}
