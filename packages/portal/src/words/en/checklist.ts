@@ -61,6 +61,9 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-lock-refused": () => "The backup's locks could not be read or extended. Once they end, it can be deleted.",
   "backup-lock-partial": () => "Not all files of the backup are locked against deletion.",
   "backup-lock-behind": () => "Some of the backup's locks have not been extended in time.",
+  "backup-copying": ({ time, count }) =>
+    `The backup has the work until ${time}. Stored files that are still on their way: ${count}.`,
+  "backup-skipped": ({ about }) => `The backup leaves out ${about}, which cannot be read.`,
   "backup-failed": ({ time }) => `The backup of ${time} failed.`,
   "trust-published": ({ time }) => `An administrator noted on ${time} that its fingerprint is announced.`,
   "trust-unpublished": () =>

@@ -66,6 +66,9 @@ export const checklist: typeof en = {
       "No se pudieron leer o prolongar los bloqueos de la copia. Cuando venzan, se podrá borrar.",
     "backup-lock-partial": () => "No todos los archivos de la copia están bloqueados contra el borrado.",
     "backup-lock-behind": () => "Algunos bloqueos de la copia no se han prolongado a tiempo.",
+    "backup-copying": ({ time, count }) =>
+      `La copia tiene el trabajo hasta el ${time}. Archivos guardados que aún están en camino: ${count}.`,
+    "backup-skipped": ({ about }) => `La copia omite ${about}, que no se puede leer.`,
     "backup-failed": ({ time }) => `La copia del ${time} falló.`,
     "trust-published": ({ time }) => `Un administrador anotó el ${time} que su huella está anunciada.`,
     "trust-unpublished": () =>

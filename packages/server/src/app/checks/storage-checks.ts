@@ -12,6 +12,7 @@ import { createMissingKeyCheck, readKeyringStatus } from "../../features/vault/k
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
 import { openIssuerStore } from "../../log/issuers/sql-issuer-store.ts";
 import { redactOneFrame } from "../../media/redact-one-frame.ts";
+import { readReplicas } from "../../platform/db/postgres/read-replicas.ts";
 import { listMissingSnapshotOptions } from "../../platform/db/sqlserver/snapshot-options.ts";
 import type { Storage } from "../../platform/db/storage.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
@@ -43,6 +44,11 @@ export const storageChecks: Checks<StorageSubject> = {
     if (database?.kind !== "sqlserver") return [];
     const statements = await listMissingSnapshotOptions(database);
     return statements.length === 0 ? { code: "snapshots-on" } : { code: "snapshots-off", names: statements };
+  },
+
+  async replicas({ storage: { database } }) {
+    const replicas = database?.kind === "postgres" ? await readReplicas(database) : undefined;
+    return replicas === undefined ? [] : { code: `replicas-${replicas.mode}`, names: replicas.names };
   },
 
   async ffmpeg({ storage, now }) {

@@ -1,7 +1,7 @@
 /** The codes of the checks of what is stored: keys, settings, disks, backups and audits. */
 import { registersKeyMissingMessage, vaultKeyMissingMessage } from "../../../features/vault/keyring-status.ts";
 import { snapshotsOffProblem, snapshotsOffRemedy } from "../../../platform/db/sqlserver/snapshot-options.ts";
-import { type CodeDefinition, type Facts, fail, pass, toDo, warn } from "./code-definition.ts";
+import { type CodeDefinition, type Facts, fail, pass, toDo, unknown, warn } from "./code-definition.ts";
 
 export type StorageCode =
   | `permissions-${"private" | "open" | "foreign"}`
@@ -10,13 +10,14 @@ export type StorageCode =
   | `settings-${"valid" | "invalid" | "seal"}`
   | `disk-${"free" | "low" | "full" | "shared" | "held"}`
   | "rotation-due"
-  | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "failed"}`
+  | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "copying" | "skipped" | "failed"}`
   | `restore-${"tried" | "untried" | "old" | "failed"}`
   | `audit-${"passed" | "missing" | "old" | "failed" | "stopped"}`
   | `objects-${"listed" | "unavailable"}`
   | `log-${"readable" | "unreadable"}`
   | `indexes-${"present" | "missing"}`
   | `snapshots-${"on" | "off"}`
+  | `replicas-${"synchronous" | "asynchronous" | "unknown"}`
   | `ffmpeg-${"present" | "missing" | "unusable"}`
   | "vault-key-missing"
   | `registers-key-${"present" | "unfinished" | "missing"}`;
@@ -91,6 +92,18 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
     `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them takes long."}`,
     "Check the backup's storage, and the connection to it. The notary keeps trying, and catches up by itself (docs/restore.md).",
+  ]),
+  "backup-copying": warn(
+    "stored files are still on their way to the backup",
+    ({ time, count }) => [
+      `The backup has all entries until ${time}. Stored files that are still on their way: ${count}.`,
+      "The running notary copies large files after their entries. If this lasts, it needs a faster line to the backup.",
+    ],
+    afterNextJob,
+  ),
+  "backup-skipped": warn("the backup leaves out a file", ({ about, problem }) => [
+    `The backup leaves out ${about}, which is not one of the notary's files, and cannot be read: ${problem}.`,
+    "Move it out of the data folder, or let the notary's user read it.",
   ]),
   "backup-missing": warn(
     "there is no backup",
@@ -170,6 +183,15 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "snapshots-off": warn("the database needs a setting", ({ names = [] }) => [
     snapshotsOffProblem,
     `${snapshotsOffRemedy} ${names.join(" ")}`,
+  ]),
+  "replicas-synchronous": pass(() => "A receipt is issued only after a replica of the database has the entry."),
+  "replicas-asynchronous": warn("a failover of the database can lose entries", ({ names = [] }) => [
+    `PostgreSQL waits for none of its replicas: ${names.join(", ")}. If one takes over, the newest entries can be lost.`,
+    "Name the replicas, and nothing else, in synchronous_standby_names (docs/databases.md).",
+  ]),
+  "replicas-unknown": unknown(() => [
+    "PostgreSQL's synchronous_standby_names also covers a receiver that is no replica, so it may wait for no replica.",
+    "Name only the replicas there, or grant pg_monitor to the notary's login (docs/databases.md).",
   ]),
   "ffmpeg-present": pass(() => "ffmpeg has redacted a trial frame."),
   "ffmpeg-missing": toDo(() => [
