@@ -1,9 +1,10 @@
 /** Selects the files of a data folder that belong in a backup, and stores and restores them in chunks. */
 
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { isMissing } from "@attestry/core/internal/fallback";
 import { makeFolder, syncFolderSync } from "@attestry/files";
 import { readUpTo } from "../../features/vault/objects/fs-file.ts";
 import { backupLocksFileName } from "../../platform/folder/backup-locks.ts";
@@ -14,6 +15,7 @@ import { addressLockFileName, addressNoteFileName } from "../../platform/own-not
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
 import { backupSharesFileName } from "./missing-share.ts";
+import { omissionsFileName } from "./omissions.ts";
 import { type BackupWriter, chunkName } from "./repository/backup-writer.ts";
 import type { BackupRepository } from "./repository/repository.ts";
 import type { Snapshot } from "./repository/snapshot.ts";
@@ -48,21 +50,41 @@ const excludedPaths = new Set([
   backupSharesFileName,
   "backup.stopped", // left by version 0.5
   knownSnapshotsFileName,
+  omissionsFileName,
 ]);
 const temporaryPattern = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
 /**
  * Lists all files, even ones that Attestry did not create, except temporary ones and those in `excludedPaths`. The paths are
  * sorted and use "/". Symbolic links are followed.
+ * @param onUnreadable is told of a folder that cannot be listed, and of a link that cannot be followed. Without it, they throw.
  */
-export function listBackupFiles(folder: string, subfolder = ""): string[] {
-  const paths = readdirSync(join(folder, subfolder)).map((name) => subfolder + name);
-  return paths.sort().flatMap((path) => {
+export function listBackupFiles(folder: string, onUnreadable?: (path: string, error: unknown) => void): string[] {
+  function listFolder(subfolder: string, parents: readonly string[]): string[] {
+    const realPath = join(realpathSync(join(folder, subfolder)), sep);
+    if (parents.some((parent) => parent.startsWith(realPath)))
+      throw Object.assign(new Error(`The link ${join(folder, subfolder)} leads in a circle.`), { code: "ELOOP" });
+    const paths = readdirSync(join(folder, subfolder)).map((name) => subfolder + name);
+    return paths.sort().flatMap((path) => listPath(path, [...parents, realPath]));
+  }
+
+  const errors = new Map<string, unknown>();
+  function listPath(path: string, parents: readonly string[]): string[] {
     if (excludedPaths.has(path) || temporaryPattern.test(path)) return [];
-    const stats = statSync(join(folder, path), { throwIfNoEntry: false });
-    if (stats?.isDirectory()) return listBackupFiles(folder, `${path}/`);
-    return stats?.isFile() ? [path] : [];
-  });
+    try {
+      const stats = statSync(join(folder, path), { throwIfNoEntry: false });
+      if (stats?.isDirectory()) return listFolder(`${path}/`, parents);
+      return stats?.isFile() ? [path] : [];
+    } catch (error) {
+      if (onUnreadable === undefined) throw error;
+      if (!isMissing(error)) errors.set(path, error);
+      return [];
+    }
+  }
+
+  const paths = listFolder("", []);
+  for (const [path, error] of errors) onUnreadable?.(path, error);
+  return paths;
 }
 
 /**

@@ -9,10 +9,12 @@ import { backup, type DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { openReadOnly } from "../../platform/db/sqlite/read-only.ts";
-import { isDatabase, listBackupFiles, preparePath } from "./backup-files.ts";
+import { isDatabase, preparePath } from "./backup-files.ts";
 import { type CopySession, openCopySession } from "./database/copy-session.ts";
 import { exportTables } from "./database/copy-tables.ts";
 import { replacedFiles } from "./database/table-mappings.ts";
+import type { SkippedFile } from "./omissions.ts";
+import { createSkipList } from "./skip-list.ts";
 
 /** Files that must agree with the databases. Others, such as log files, may be a moment older. */
 export const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|audit)\.json)$/.test(path);
@@ -22,12 +24,18 @@ const timeoutMs = 60_000;
 
 /**
  * @param copyPath a folder, which is replaced. The copy uses embedded databases, wherever the notary keeps its tables.
+ * @returns the files that were left out
  * @throws UNAVAILABLE_STORAGE, UNAVAILABLE_TIMEOUT, FATAL_CORRUPT
  */
-export async function copyFolder(dataPath: string, database: string | undefined, copyPath: string): Promise<void> {
+export async function copyFolder(
+  dataPath: string,
+  database: string | undefined,
+  copyPath: string,
+): Promise<SkippedFile[]> {
   await using session = database === undefined ? undefined : await openCopySession(database);
+  const skipList = createSkipList(dataPath);
   const listPaths = (): string[] =>
-    listBackupFiles(dataPath).filter((path) => session === undefined || !replacedFiles.includes(path));
+    skipList.listPaths().filter((path) => session === undefined || !replacedFiles.includes(path));
   const folderFingerprint = (): string =>
     String(listPaths().map((path) => (isSetting(path) ? fileFingerprintOf(join(dataPath, path)) : path)));
   const deadline = performance.now() + timeoutMs;
@@ -38,14 +46,23 @@ export async function copyFolder(dataPath: string, database: string | undefined,
       isDatabase(dataPath, path) ? "databases" : "others",
     );
     checkSpace(dataPath, [...databases, ...others], dirname(copyPath));
-    for (const path of others) copyFile(join(dataPath, path), preparePath(copyPath, path));
+    for (const path of others)
+      skipList.tryRead(path, () => copyFile(join(dataPath, path), preparePath(copyPath, path)));
     using resources = new DisposableStack();
-    const readers = databases.map((path) => openReader(join(dataPath, path), preparePath(copyPath, path), resources));
+    const readers = databases.flatMap(
+      (path) =>
+        skipList.tryRead(path, () => ({
+          path,
+          ...openReader(join(dataPath, path), preparePath(copyPath, path), resources),
+        })) ?? [],
+    );
     await beginConsistentSnapshots(readers, session, deadline);
     if (folderFingerprint() === before) {
-      for (const reader of readers) await reader.copy();
+      for (const { path, copy } of readers) await copy().catch((error: unknown) => skipList.skip(path, error));
       if (session !== undefined) await exportTables(session, copyPath);
-      return;
+      const skippedFiles = skipList.listSkipped();
+      for (const { path } of skippedFiles) rmSync(join(copyPath, path), { force: true, recursive: true });
+      return skippedFiles;
     }
     await session?.commit();
   } while (performance.now() < deadline);

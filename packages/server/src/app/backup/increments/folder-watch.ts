@@ -9,9 +9,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isMissing } from "@attestry/core/internal/fallback";
 import { openPageTracker, type PageTracker } from "../../../platform/db/sqlite/page-tracker.ts";
 import { fileSizeOf } from "../../../platform/db/sqlite/wal-files.ts";
-import { chunkBytes, isDatabase, listBackupFiles } from "../backup-files.ts";
+import { chunkBytes, isDatabase } from "../backup-files.ts";
 import { fileFingerprintOf, isSetting, keptChangingError } from "../copy-folder.ts";
+import type { SkippedFile } from "../omissions.ts";
 import type { Patch } from "../repository/increment.ts";
+import { createSkipList, type SkipList } from "../skip-list.ts";
 
 /** What the backup has of a file. */
 export interface StoredFile {
@@ -36,9 +38,17 @@ export interface CaptureRequest<Facts> {
   readFacts(databaseOf: (path: string) => DatabaseSync | undefined): Facts;
 }
 
+interface Capture<Facts> {
+  readonly files: StoredFiles;
+  readonly skippedFiles: readonly SkippedFile[];
+  readonly facts: Facts;
+}
+
 export interface FolderWatch extends Disposable {
   /** The result is crash-consistent, like a snapshot. It holds no transaction when it resolves. */
-  capture<Facts>(request: CaptureRequest<Facts>): Promise<{ readonly files: StoredFiles; readonly facts: Facts }>;
+  capture<Facts>(request: CaptureRequest<Facts>): Promise<Capture<Facts>>;
+  /** For queries on the present state, between captures. */
+  databaseOf(path: string): DatabaseSync | undefined;
   /** Says that the backup has the last capture. Until then, later captures repeat its changes. */
   accept(): void;
 }
@@ -67,7 +77,9 @@ export function watchFolder(data: string): FolderWatch {
     }
   }, pollIntervalMs).unref();
 
-  function openDatabases(paths: readonly string[]): void {
+  const databaseOf = (path: string): DatabaseSync | undefined => databases.get(path)?.tracker.connection;
+
+  function openDatabases(paths: readonly string[], skipList: SkipList): void {
     const inodeOf = (path: string): number => statSync(join(data, path), { throwIfNoEntry: false })?.ino ?? 0;
     for (const [path, { tracker, inode }] of databases)
       if (!paths.includes(path) || inodeOf(path) !== inode) {
@@ -78,7 +90,7 @@ export function watchFolder(data: string): FolderWatch {
       // Archives in subfolders have an empty write-ahead file while somebody reads them.
       const isArchive = (): boolean => path.includes("/") && fileSizeOf(join(data, `${path}-wal`)) === 0;
       if (databases.has(path) || !isDatabase(data, path) || isArchive()) continue;
-      const tracker = openPageTracker(join(data, path));
+      const tracker = skipList.tryRead(path, () => openPageTracker(join(data, path)));
       if (tracker !== undefined) databases.set(path, { tracker, inode: inodeOf(path), pendingPages: "unknown" });
     }
   }
@@ -87,21 +99,22 @@ export function watchFolder(data: string): FolderWatch {
     String(paths.map((path) => (isSetting(path) ? fileFingerprintOf(join(data, path)) : path)));
 
   /**
-   * Returns undefined if the folder changed at the wrong moment. The function is synchronous, so no poll can run in
-   * between.
+   * Returns undefined if the folder changed at the wrong moment, or if a file had to be skipped. The function is
+   * synchronous, so no poll can run in between.
    */
-  function tryCapture<Facts>(request: CaptureRequest<Facts>): { files: StoredFiles; facts: Facts } | undefined {
-    const paths = listBackupFiles(data);
+  function tryCapture<Facts>(request: CaptureRequest<Facts>, skipList: SkipList): Capture<Facts> | undefined {
+    const paths = skipList.listPaths();
     const fingerprint = fingerprintOf(paths);
-    openDatabases(paths);
+    openDatabases(paths, skipList);
     const files = new Map<string, StoredFile>();
     request.sink.clear();
     try {
       // Other files come first, since marks must not be ahead of the databases.
-      for (const path of paths) if (!databases.has(path)) files.set(path, captureFile(data, path, request));
-      if (!beginTogether() || fingerprintOf(listBackupFiles(data)) !== fingerprint) return undefined;
+      for (const path of paths)
+        if (!databases.has(path)) skipList.tryRead(path, () => files.set(path, captureFile(data, path, request)));
+      if (!beginTogether() || fingerprintOf(skipList.listPaths()) !== fingerprint) return undefined;
       for (const [path, database] of databases) files.set(path, captureDatabase(path, database, request));
-      return { files, facts: request.readFacts((path) => databases.get(path)?.tracker.connection) };
+      return { files, skippedFiles: skipList.listSkipped(), facts: request.readFacts(databaseOf) };
     } catch (error) {
       if (isMissing(error)) return undefined;
       throw error;
@@ -121,9 +134,11 @@ export function watchFolder(data: string): FolderWatch {
   }
 
   return {
+    databaseOf,
     async capture(request) {
+      const skipList = createSkipList(data);
       for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; await sleep(5)) {
-        const result = tryCapture(request);
+        const result = tryCapture(request, skipList);
         if (result !== undefined) return result;
       }
       throw keptChangingError();
@@ -133,7 +148,8 @@ export function watchFolder(data: string): FolderWatch {
     },
     [Symbol.dispose]() {
       clearInterval(timer);
-      openDatabases([]);
+      for (const { tracker } of databases.values()) tracker[Symbol.dispose]();
+      databases.clear();
     },
   };
 }

@@ -1,0 +1,42 @@
+/** Tells the notary's own files from others that somebody has put into its data folder. Paths use "/". */
+import { relative, sep } from "node:path";
+import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { listSectionFiles, loadSettings } from "../../platform/settings/settings-file.ts";
+import { settingsByName, settingsFileName } from "../../platform/settings/settings-schema.ts";
+
+/** All that is in one of our folders counts as ours. */
+const ownNames = new Set([
+  ...Object.values(dataFolder("")),
+  settingsFileName,
+  ...["log.db", "log.mark", "vault.db", "anchors.db", "ledger", "renewals", "predecessors", "evidence", "copies"],
+  ...["witnesses.json", "logs.json", "witness-pace.json", "witness.name", "guards", "recorder-log.json"],
+  ...["retired.txt", "restored.txt", "unconfirmed.json", "reopened.json"],
+]);
+
+/** A restored notary works without these, and loses no record. */
+const { securityLog, latency, guardReports, deviceReports, outbox, lastAudit, adminToken } = dataFolder("");
+const sideNames = new Set([
+  ...[securityLog, latency, guardReports, deviceReports, outbox, lastAudit, adminToken],
+  ...["evidence", "copies", "witness-pace.json", "guards", "recorder-log.json"],
+]);
+
+const topNameOf = (path: string): string => path.split("/")[0] ?? "";
+const hasOwnName = (path: string): boolean => ownNames.has(topNameOf(path)) || /^witness(-[^./]+)?\.mark$/.test(path);
+
+/** Whether a restore is of no use without this file. */
+export const isEssentialFile = (path: string): boolean => hasOwnName(path) && !sideNames.has(topNameOf(path));
+
+/** Whether the notary writes this file or folder, or its settings name it or something in it. @throws USAGE, USAGE_FILE */
+export function isOwnFile(data: string, path: string): boolean {
+  return hasOwnName(path) || listNamedPaths(data).some((named) => `${named}/`.startsWith(`${path}/`));
+}
+
+function listNamedPaths(data: string): string[] {
+  const settings = loadSettings(data);
+  const paths = [...settingsByName].flatMap(([name, { path }]) => {
+    const texts = path === undefined ? [] : [settings?.readValue(name) ?? []].flat().map(String);
+    return texts.map((text) => (path === "whole" ? text : text.slice(text.lastIndexOf("=") + 1)));
+  });
+  paths.push(...listSectionFiles(data).map(([, path]) => path));
+  return paths.map((path) => relative(data, path).replaceAll(sep, "/"));
+}
