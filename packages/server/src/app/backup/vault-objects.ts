@@ -22,6 +22,8 @@ export interface VaultObjectRow {
   readonly id: string;
   readonly place?: string | null;
   readonly subject?: string;
+  /** An upload has none. */
+  readonly state?: "whole" | "erased";
   readonly segments: number;
   readonly content_hash: string;
   readonly header: Uint8Array;

@@ -12,6 +12,8 @@ export interface IncrementState {
    * counted.
    */
   readonly lagSeconds: number;
+  /** The number of stored files that were still on their way after the last increment. */
+  readonly pendingCount?: number | undefined;
   /** Why the last attempt failed. */
   readonly problem?: string | undefined;
 }
@@ -50,6 +52,7 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
   let child: ChildProcess | undefined;
   let completeAt = performance.now();
   let last: { readonly problem?: string | undefined } | undefined;
+  let pendingCount: number | undefined;
   let isAbandoned = false;
 
   function startProcess(): ChildProcess {
@@ -82,13 +85,14 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
   }
 
   async function attempt(): Promise<void> {
-    if (!deps.shouldRun()) return;
+    if (!deps.shouldRun()) return void child?.kill("SIGKILL"); // it may still be copying stored files
     const startedAt = performance.now();
     const onAnswer = deps.onAttempt();
     const answer = await ask("write");
     const problem = "failure" in answer ? answer.failure : answer.problem;
     if (problem !== undefined && problem !== last?.problem) logger.error({ problem }, "changes are not backed up");
     if (problem === undefined && last?.problem !== undefined) logger.info("changes are backed up again");
+    if ("pendingCount" in answer) pendingCount = answer.pendingCount;
     const needsSnapshot = "needsSnapshot" in answer && answer.needsSnapshot;
     if (problem === undefined && !needsSnapshot) completeAt = startedAt;
     if (!needsSnapshot || last !== undefined) last = { problem };
@@ -109,7 +113,7 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
       // Rounded up, since the check must not name a later time than the backup has reached.
       const lagSeconds = Math.ceil((performance.now() - completeAt) / 1000);
       if (!deps.shouldRun() || (last === undefined && lagSeconds <= maxLagSeconds)) return undefined;
-      return { lagSeconds, ...last };
+      return { lagSeconds, pendingCount, ...last };
     },
     run: () => void schedule.run(),
     async finish() {
@@ -118,6 +122,11 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
       child?.kill("SIGKILL");
       if (answer !== undefined && "failure" in answer)
         logger.warn({ problem: answer.failure }, "the last changes may not be backed up; run attestry backup");
+      else if (answer?.pendingCount)
+        logger.warn(
+          { count: answer.pendingCount },
+          "stored files are not backed up yet; start again, or run attestry backup",
+        );
     },
   };
 }

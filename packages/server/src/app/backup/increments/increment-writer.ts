@@ -6,9 +6,6 @@ import { randomBytes } from "node:crypto";
 import { basename, join } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
-import { loadKeysToRead } from "../../../features/vault/load-vault-keys.ts";
-import { discardCiphertext } from "../../../features/vault/objects/object-store.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
 import { version } from "../../../platform/system/version.ts";
 import type { BackupOptions } from "../backup-options.ts";
 import { checkLogExtendsBackup } from "../check-log.ts";
@@ -16,8 +13,8 @@ import { acquireFolderLock } from "../folder-lock.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { checkKnownSnapshots } from "../known-snapshots.ts";
 import { checkSharesMounted } from "../missing-share.ts";
+import { type SkippedFile, saveOmissions } from "../omissions.ts";
 import { checkNotOverwritten, checkNotRemoved } from "../overwritten-files.ts";
-import { segmentName } from "../repository/backup-writer.ts";
 import {
   type Increment,
   incrementIdOf,
@@ -28,23 +25,30 @@ import {
 import { type BackupRepository, openRepository } from "../repository/repository.ts";
 import { readSnapshot, stateIdOf } from "../repository/snapshot.ts";
 import { openStoredLog } from "../stored-log.ts";
-import { backUpObject, type ObjectSource, openVaultObjectStore, storageIdOf } from "../vault-objects.ts";
 import { type StoredFiles, watchFolder } from "./folder-watch.ts";
+import { createObjectQueue, type ObjectQueue } from "./object-queue.ts";
+import { createObjectTransfer } from "./object-transfer.ts";
 import { createPatchSpool, type PatchSpool } from "./patch-spool.ts";
 import { findLongestState } from "./read-backup.ts";
-import { type KnownState, type News, readNews } from "./read-news.ts";
+import { type KnownState, readNews, readObjectRow } from "./read-news.ts";
 
 export interface IncrementResult {
   /** Whether there is no snapshot that increments can follow. Nothing was written then. */
   readonly needsSnapshot: boolean;
+  /** Without the content of stored files. */
   readonly bytesWritten: number;
+  /** The number of stored files that are still on their way. */
+  readonly pendingCount?: number;
   /** Names a stored file that could not be backed up since the snapshot. Everything else was. */
   readonly problem?: string | undefined;
 }
 
 /** One call at a time. After an error, the next call goes on. @throws as `backUp` */
 export interface IncrementWriter extends Disposable {
-  /** Backs up all that was committed before the call. Writes nothing if nothing has changed. */
+  /**
+   * Backs up all that was committed before the call. Writes nothing if nothing has changed. Stored files that take long go
+   * on afterwards, until a call fails or the writer is disposed of.
+   */
   write(): Promise<IncrementResult>;
 }
 
@@ -58,39 +62,76 @@ interface Chain extends KnownState {
   readonly files: StoredFiles;
   /** Whether `stateId` is that of the snapshot. */
   readonly isAtSnapshot: boolean;
-  readonly problem?: string | undefined;
+  /** The vault objects that this state lists as on their way. */
+  readonly pendingIds: ReadonlySet<string>;
+  readonly skippedFiles: readonly SkippedFile[];
 }
 
-/** Needs a process without a notary (see `page-tracker.ts`). @throws CONFLICT_LOCKED */
-export function openIncrementWriter(options: BackupOptions): IncrementWriter {
-  const { data, location, keysLocation = location, passphrase } = options;
+/**
+ * Needs a process without a notary (see `page-tracker.ts`).
+ * @param objectWaitMs how long entries wait for their stored files. The last two increments must fit into a stop.
+ * @throws CONFLICT_LOCKED
+ */
+export function openIncrementWriter(options: BackupOptions, objectWaitMs = 4000): IncrementWriter {
+  const { data, location, keysLocation = location } = options;
   const scratch = join(options.scratch ?? data, "increment.tmp");
   using cleanup = new DisposableStack();
   const lockFolder = join(data, "increment.tmp");
   makeFolder(lockFolder, 0o700);
   cleanup.defer(acquireFolderLock(lockFolder, `Another process is backing up the changes in ${data}.`));
   const watch = cleanup.use(watchFolder(data));
-  const keysByWrapper = new Map<string, Awaited<ReturnType<ObjectSource["loadKeys"]>>>();
+  const readObject = (id: string) => readObjectRow(watch.databaseOf("vault.db"), id);
+  let objects: { readonly backupId: string; readonly queue: ObjectQueue } | undefined;
+  cleanup.defer(() => objects?.queue.pause());
   let chain: Chain | undefined;
 
+  /** The queue outlasts snapshots, but not a change of disks. */
+  function queueOf({ repository }: Chain): ObjectQueue {
+    const backupId = repository.contentIdOf(new Uint8Array());
+    if (objects?.backupId === backupId) return objects.queue;
+    objects?.queue.pause();
+    objects = {
+      backupId,
+      queue: createObjectQueue(createObjectTransfer({ options, repository, readObject }), objectWaitMs),
+    };
+    return objects.queue;
+  }
+
   async function write(): Promise<IncrementResult> {
+    let result: IncrementResult | undefined;
+    try {
+      result = await writeIncrement();
+      return result;
+    } finally {
+      // Stored files go only to a location that has just taken an increment.
+      if (result?.pendingCount === undefined) objects?.queue.pause();
+    }
+  }
+
+  async function writeIncrement(): Promise<IncrementResult> {
     await checkSharesMounted(data, [location, keysLocation, options.scratch ?? data]);
     const snapshotNumber = await checkKnownSnapshots(options);
     if (chain?.snapshotNumber !== snapshotNumber || chain === undefined || !(await isAtEnd(chain))) {
       chain = undefined;
-      keysByWrapper.clear();
+      objects?.queue.forgetDamage();
       if (snapshotNumber !== undefined) chain = await beginChain(options, snapshotNumber);
     }
     if (chain === undefined) return { needsSnapshot: true, bytesWritten: 0 };
     const stats = { bytesWritten: 0 };
-    chain = await extendChain(chain, stats, true);
-    return { needsSnapshot: false, ...stats, problem: chain.problem };
+    chain = await extendChain(chain, stats);
+    const pendingCount = chain.pendingIds.size;
+    await saveOmissions(data, { skippedFiles: chain.skippedFiles, pendingCount });
+    return { needsSnapshot: false, ...stats, pendingCount, problem: queueOf(chain).findProblem() };
   }
 
-  async function extendChain(base: Chain, stats: { bytesWritten: number }, mayRepeat: boolean): Promise<Chain> {
+  async function extendChain(base: Chain, stats: { bytesWritten: number }): Promise<Chain> {
     const { repository, snapshotNumber } = base;
     using spool = createPatchSpool(join(scratch, "parts"));
-    const { files, facts: news } = await watch.capture({
+    const {
+      files,
+      skippedFiles,
+      facts: news,
+    } = await watch.capture({
       stored: base.files,
       contentIdOf: repository.contentIdOf,
       sink: spool,
@@ -100,13 +141,21 @@ export function openIncrementWriter(options: BackupOptions): IncrementWriter {
     checkNotRemoved(base.files.keys(), files);
     const hasSameSizes =
       files.size === base.files.size && [...files].every(([path, { size }]) => base.files.get(path)?.size === size);
-    if (spool.listParts().length === 0 && hasSameSizes) {
+    const hasChanged = spool.listParts().length > 0 || !hasSameSizes;
+    const queue = queueOf(base);
+    const inheritedRows = base.isAtSnapshot ? [...base.pendingIds].flatMap((id) => readObject(id) ?? []) : [];
+    await queue.copy(hasChanged ? [...inheritedRows, ...news.newObjects] : []);
+    const erasedObjectIds = addAll(
+      base.erasedObjectIds,
+      news.erasedObjects.map(({ id }) => id),
+    );
+    const pendingIds = queue.listPending().difference(erasedObjectIds);
+    const pendingObjects = [...pendingIds.difference(base.pendingIds)];
+    const settledObjects = [...base.pendingIds.difference(pendingIds)];
+    if (!hasChanged && pendingObjects.length + settledObjects.length === 0) {
       watch.accept();
-      return { ...base, files };
+      return { ...base, files, skippedFiles };
     }
-    const problem = await copyObjects(repository, news, stats);
-    // A file may have been erased since the capture. The next capture shows that.
-    if (problem !== undefined && mayRepeat) return extendChain(base, stats, false);
     const { time, treeSize, rootHash, lastCheckpoint, erasedObjects, erasedValues } = news;
     const increment: Increment = {
       format: 1,
@@ -118,14 +167,12 @@ export function openIncrementWriter(options: BackupOptions): IncrementWriter {
       erased: { objects: erasedObjects.map(({ id }) => id), values: erasedValues },
       files: [...files].map(([path, { size = 0 }]) => ({ path, size })),
       parts: await writeParts(base, spool, stats),
+      ...(pendingObjects.length > 0 && { pendingObjects }),
+      ...(settledObjects.length > 0 && { settledObjects }),
     };
     const lastNumber = base.lastNumber + 1;
     await repository.write(incrementName(snapshotNumber, lastNumber), encodeUtf8(JSON.stringify(increment)));
-    // What a storage's lock retains is removed by a later snapshot, which also reports it.
-    await forEachConcurrently(erasedObjects, async (row) => {
-      for (let index = 0; index < row.segments; index++)
-        await discardCiphertext(repository, segmentName(storageIdOf(row), index));
-    });
+    await queue.remove(erasedObjects);
     watch.accept();
     return {
       ...base,
@@ -134,43 +181,14 @@ export function openIncrementWriter(options: BackupOptions): IncrementWriter {
       treeSize,
       stateId: incrementIdOf(repository, increment),
       isAtSnapshot: false,
-      erasedObjectIds: addAll(base.erasedObjectIds, increment.erased.objects),
+      erasedObjectIds,
       erasureEntries: addAll(
         base.erasureEntries,
         erasedValues.map(({ entry }) => entry),
       ),
-      problem: base.problem ?? problem,
+      pendingIds,
+      skippedFiles,
     };
-  }
-
-  /** Returns a sentence if an object could not be copied. */
-  async function copyObjects(
-    repository: BackupRepository,
-    { newObjects }: News,
-    stats: { bytesWritten: number },
-  ): Promise<string | undefined> {
-    if (newObjects.length === 0) return undefined;
-    await using resources = new AsyncDisposableStack();
-    const objects = resources.adopt(await openVaultObjectStore(data, undefined, true), (store) => store.close());
-    const writer = {
-      has: async (name: string) => (await repository.read(name)) !== undefined,
-      async add(name: string, content: Uint8Array) {
-        await repository.write(name, content);
-        stats.bytesWritten += content.length;
-      },
-    };
-    let problem: string | undefined;
-    for (const [wrapperId, rows] of Map.groupBy(newObjects, (row) => row.wrapper_id)) {
-      const keys =
-        keysByWrapper.get(wrapperId) ?? (await loadKeysToRead({ folder: dataFolder(data), passphrase }, [wrapperId]));
-      keysByWrapper.set(wrapperId, keys);
-      await forEachConcurrently(rows, async (row) => {
-        const result = await backUpObject(row, { objects, loadKeys: async () => keys }, writer);
-        if (result !== "stored")
-          problem = `The stored record ${row.id} is ${result} at the notary, and is not in the backup.`;
-      });
-    }
-    return problem;
   }
 
   const resources = cleanup.move();
@@ -205,6 +223,8 @@ async function beginChain(options: BackupOptions, snapshotNumber: number): Promi
     lastNumber: (await listIncrementNumbers(repository, snapshotNumber)).at(-1) ?? 0,
     stateId: stateIdOf(repository, snapshot),
     isAtSnapshot: true,
+    pendingIds: new Set(snapshot.pendingObjects),
+    skippedFiles: [],
     files: new Map(
       snapshot.files.map(({ path, chunks }) => [path, { chunkIds: chunks.map((name) => basename(name)) }]),
     ),

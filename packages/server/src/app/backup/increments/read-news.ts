@@ -19,6 +19,11 @@ export interface News extends Pick<Snapshot, "time" | "treeSize" | "rootHash" | 
   readonly erasedValues: Erasures["values"];
 }
 
+/** Undefined if the catalogue has no such object. */
+export function readObjectRow(vault: DatabaseSync | undefined, id: string): VaultObjectRow | undefined {
+  return vault?.prepare("SELECT * FROM vault_object WHERE id = ?").get(id) as VaultObjectRow | undefined;
+}
+
 export function readNews(databaseOf: (path: string) => DatabaseSync | undefined, known: KnownState): News {
   function select<Row>(file: string, table: string, columns: string, rest = ""): Row[] {
     const db = databaseOf(file);
@@ -42,8 +47,8 @@ export function readNews(databaseOf: (path: string) => DatabaseSync | undefined,
     treeSize: head.size,
     rootHash: encodeHex(head.rootHash),
     lastCheckpoint: new TextDecoder().decode(log.note),
-    // An object whose entry is older than the known tree is in the backup already: at that time it was at least a
-    // committed upload.
+    // An object whose entry is older than the known tree is in the backup already, or pending: at that time it was at
+    // least a committed upload.
     newObjects: [
       ...select<VaultObjectRow>(
         "vault.db",

@@ -16,6 +16,10 @@ export interface Increment extends Pick<Snapshot, "time" | "treeSize" | "rootHas
   readonly files: readonly { readonly path: string; readonly size: number }[];
   /** The names of the files that hold its patches. */
   readonly parts: readonly string[];
+  /** The ids of the vault objects whose content is on its way, and was not in the state that it builds on. */
+  readonly pendingObjects?: readonly string[];
+  /** The ids of those that were on their way in that state, and no longer are. */
+  readonly settledObjects?: readonly string[];
 }
 
 /** New bytes for a range of a file. */
@@ -35,6 +39,8 @@ const incrementSchema: Schema<Increment> = v.object({
   erased: erasuresSchema,
   files: v.array(v.object({ path: relativePathSchema, size: wholeNumber(0) })),
   parts: v.array(relativePathSchema),
+  pendingObjects: v.exactOptional(v.array(v.string())),
+  settledObjects: v.exactOptional(v.array(v.string())),
 });
 
 const pad = (number: number): string => String(number).padStart(8, "0");

@@ -1,6 +1,6 @@
 /**
  * A snapshot: the list of a notary's files at one moment, including the vault's catalogue of objects. It is written
- * last, so it lists only data that is already in the backup.
+ * last, so it lists only data that is already in the backup, apart from `pendingObjects`.
  */
 
 import { AttestryError, encodeUtf8 } from "@attestry/core";
@@ -27,6 +27,8 @@ export interface Snapshot {
   readonly isFollowed?: boolean;
   /** The number of vault objects whose content is in the backup. */
   readonly records: number;
+  /** The ids of the vault objects whose content was still on its way. */
+  readonly pendingObjects?: readonly string[];
   /** Each file's path below the data folder (separated by "/"), and the names of its chunks, in order. */
   readonly files: readonly { readonly path: string; readonly chunks: readonly string[] }[];
   /** Everything that was ever erased. */
@@ -65,6 +67,7 @@ const snapshotSchema: Schema<Snapshot> = v.object({
   isFinal: v.boolean(),
   isFollowed: v.exactOptional(v.boolean()),
   records: countSchema,
+  pendingObjects: v.exactOptional(v.array(textSchema)),
   files: v.array(v.object({ path: relativePathSchema, chunks: v.array(relativePathSchema) })),
   erased: erasuresSchema,
   problems: v.array(textSchema),
