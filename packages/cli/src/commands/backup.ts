@@ -62,6 +62,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     keep: options.keep === undefined ? plan?.keep : parseWholeNumber(options.keep, "--keep", 1, 1_000_000),
     reread: options.reread,
     isFinal: options.final,
+    allowsLostSnapshots: options.to !== undefined,
     isFollowed: plan && plan.intervalSeconds !== undefined,
     scratch: options.scratch ?? plan?.scratch,
     onObject: () => progress.addFiles(1),
@@ -72,7 +73,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   );
   if (rootOwned !== undefined) output.note(sanitize(rootOwned)); // root's backup succeeds, while the notary's own fail
   const { backUp } = await import("@attestry/server/backup");
-  const { snapshot, bytesWritten, repaired, isProtected, keptByStorage } = await withPassphrase(
+  const { snapshot, bytesWritten, repaired, skippedFiles, warnings, isProtected, keptByStorage } = await withPassphrase(
     settings,
     backUp,
   ).finally(progress.finish);
@@ -83,11 +84,16 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     bytesWritten,
     repaired,
     protected: isProtected,
+    ...(skippedFiles.length > 0 && { skippedFiles }),
+    ...(warnings.length > 0 && { warnings }),
     ...(keptByStorage.erased + keptByStorage.snapshots > 0 && { keptByStorage }),
   });
   output.line(sanitize(`${ok ? "✓" : "✗"} Wrote ${describeSnapshot(snapshot)}; ${formatSize(bytesWritten)} new.`));
   for (const problem of snapshot.problems) output.line(sanitize(`  ${problem}`));
   if (!ok) output.line("  Run attestry audit, and attestry repair. No earlier snapshot was removed.");
+  for (const { path, reason } of skippedFiles)
+    output.line(sanitize(`  Left out ${path}, which is not one of the notary's files, and cannot be read: ${reason}.`));
+  for (const warning of warnings) output.note(sanitize(`Warning: ${warning}`));
   if (repaired > 0) output.line(`  Damaged files in the backup: ${formatNumber(repaired)}. Check its storage.`);
   if (keptByStorage.erased > 0)
     output.line(

@@ -13,6 +13,10 @@ export interface BackupOptions extends BackupLocation, RereadOptions {
   readonly isFinal?: boolean | undefined;
   /** Whether the notary adds increments to the snapshots in this location. Default: as for the last snapshot. */
   readonly isFollowed?: boolean | undefined;
+  /** Leaves large vault objects that the backup lacks to the running notary's increments. */
+  readonly defersLargeObjects?: boolean | undefined;
+  /** Also writes to a location that has lost snapshots, as one does that a script rotates. The result says so. */
+  readonly allowsLostSnapshots?: boolean | undefined;
   /** Called after each vault object. */
   readonly onObject?: (() => void) | undefined;
 }

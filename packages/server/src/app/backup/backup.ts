@@ -40,7 +40,9 @@ import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
 import { lockSnapshot } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
+import { type SkippedFile, saveOmissions } from "./omissions.ts";
 import { checkNotOverwritten } from "./overwritten-files.ts";
+import { canFollowLater } from "./pending-objects.ts";
 import { readRows } from "./read-rows.ts";
 import { type BackupWriter, createBackupWriter, pruneIncrements } from "./repository/backup-writer.ts";
 import { openRepository } from "./repository/repository.ts";
@@ -59,6 +61,9 @@ import {
 export interface BackupResult {
   readonly snapshot: Snapshot;
   readonly bytesWritten: number;
+  readonly skippedFiles: readonly SkippedFile[];
+  /** Sentences about a location that has lost snapshots. */
+  readonly warnings: readonly string[];
   /** The number of damaged files that were found in the backup. */
   readonly repaired: number;
   /** False when the passphrase is stored next to the keys. */
@@ -94,7 +99,8 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   const copyPath = join(scratch, "copy");
   cleanup.defer(() => rmSync(copyPath, { recursive: true, force: true }));
 
-  await checkKnownSnapshots(options);
+  const warnings: string[] = [];
+  await checkKnownSnapshots(options, options.allowsLostSnapshots ? (warning) => warnings.push(warning) : undefined);
   const repository = await openRepository(options, "write");
   // harmless: optional; the backup of a full or read-only disk is complete without this note
   await rememberShares(data, [options.location, options.keysLocation ?? options.location]).catch(() => {});
@@ -103,7 +109,13 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   if (previous !== undefined)
     await checkLogExtendsBackup(liveLog, await findLongestState(repository, previous), options);
   const writer = await createBackupWriter(repository, chooseRereadFiles(repository, options, snapshotNumbers[0] ?? 0));
-  const { time, records, problems: damaged } = await copyWithObjects(options, copyPath, writer);
+  const {
+    time,
+    records,
+    pendingObjects,
+    skippedFiles,
+    problems: damaged,
+  } = await copyWithObjects(options, copyPath, writer);
   // A retired folder's marker file is normally backed up too. If an earlier final backup wrote the marker and that
   // backup is now repeated, the marker is left out, so that the restored folder can register.
   if (isFinal && readRetirementReason(copyPath)?.startsWith(movedMessage)) rmSync(join(copyPath, retiredFileName));
@@ -128,6 +140,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     isFinal,
     isFollowed: !isFinal && database === undefined && (options.isFollowed ?? previous?.isFollowed) === true,
     records,
+    ...(pendingObjects.length > 0 && { pendingObjects }),
     files,
     erased: listErasures(copyPath),
     problems,
@@ -147,11 +160,14 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   );
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await pruneIncrements(repository);
+  await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
   if (problems.length === 0) await saveBackupTime(data, time);
   const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,
     bytesWritten,
+    skippedFiles,
+    warnings,
     repaired: repairedCount,
     isProtected: repository.isProtected,
     keptByStorage: { erased: keptErasedCount, snapshots: keptSnapshotCount },
@@ -181,6 +197,8 @@ async function checkOptions({
 }
 
 interface CopyResult extends Pick<Snapshot, "time" | "records"> {
+  readonly pendingObjects: readonly string[];
+  readonly skippedFiles: readonly SkippedFile[];
   /** Problems, as sentences. */
   readonly problems: readonly string[];
 }
@@ -197,7 +215,7 @@ async function copyWithObjects(options: BackupOptions, copyPath: string, writer:
   const missing = new Set<string>();
   for (;;) {
     const time = `${new Date().toISOString().slice(0, 19)}Z`;
-    await copyFolder(data, database, copyPath).catch(createDiskErrorHandler(dirname(copyPath)));
+    const skippedFiles = await copyFolder(data, database, copyPath).catch(createDiskErrorHandler(dirname(copyPath)));
     // The folder may lack another notary's newest key, above all if its own notary is stopped.
     if (database !== undefined) await pullSharedKeys({ folder: dataFolder(copyPath), database, passphrase });
     let keysPromise: ReturnType<ObjectSource["loadKeys"]> | undefined;
@@ -213,15 +231,18 @@ async function copyWithObjects(options: BackupOptions, copyPath: string, writer:
     };
     const missingBefore = missing.size;
     const problems: string[] = [];
+    const pendingObjects: string[] = [];
     let storedCount = 0;
     await forEachConcurrently(listCompleteObjects(copyPath), async (row) => {
+      if (options.defersLargeObjects && (await canFollowLater(row, objects, writer)))
+        return void pendingObjects.push(row.id);
       const result = await backUpObject(row, { objects, loadKeys }, writer);
       if (result === "missing") missing.add(row.id);
       if (result === "stored") storedCount += 1;
       else problems.push(`The stored record ${row.id} is ${result} at the notary, and is not in the backup.`);
       options.onObject?.();
     });
-    if (missing.size === missingBefore) return { time, records: storedCount, problems };
+    if (missing.size === missingBefore) return { time, records: storedCount, pendingObjects, skippedFiles, problems };
   }
 }
 

@@ -30,17 +30,26 @@ async function readKnownSnapshots(data: string): Promise<KnownSnapshots> {
 /**
  * Returns the number of the location's newest snapshot. Another backup in the same place is accepted, since disks may
  * take turns.
+ * @param onLoss is given a sentence, in place of the refusal
  * @throws UNAVAILABLE_STORAGE, USAGE_FILE
  */
-export async function checkKnownSnapshots(options: FolderBackup): Promise<number | undefined> {
+export async function checkKnownSnapshots(
+  options: FolderBackup,
+  onLoss?: (warning: string) => void,
+): Promise<number | undefined> {
   const location = describeLocation(options.location);
   const known = (await readKnownSnapshots(options.data)).find((entry) => entry.location === location);
   const store = await openBackupStore(options.location, options);
   const [newest] = await listSnapshotNumbers(store);
   if (known === undefined) return newest;
   if (newest !== undefined && (newest >= known.number || (await readBackupId(store)) !== known.backupId)) return newest;
-  const found = newest === undefined ? "it has none now" : `its newest is now ${newest}`;
-  const message = `${location} has lost snapshots: snapshot ${known.number} was written there, and ${found}. Nothing is backed up there. Mount its share, or find out who deleted them. If that was done on purpose, delete ${resolve(options.data, knownSnapshotsFileName)}.`;
+  const found = newest === undefined ? "none was found" : `the newest found was ${newest}`;
+  const loss = `${location} has lost snapshots: snapshot ${known.number} was written there, and ${found}.`;
+  if (onLoss !== undefined) {
+    onLoss(`${loss} Unless you moved them away, mount its share, or find out who deleted them.`);
+    return newest;
+  }
+  const message = `${loss} Nothing is backed up there. Mount its share, or find out who deleted them. If that was done on purpose, delete ${resolve(options.data, knownSnapshotsFileName)}.`;
   throw new AttestryError("UNAVAILABLE_STORAGE", message);
 }
 
