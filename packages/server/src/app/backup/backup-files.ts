@@ -123,16 +123,30 @@ export async function storeFiles(folder: string, writer: BackupWriter): Promise<
   return files;
 }
 
-/** Durable when it resolves. @throws FATAL_CORRUPT when a chunk is missing or damaged */
-export async function restoreFiles(repository: BackupRepository, { files }: Snapshot, folder: string): Promise<void> {
+/** A chunk that is missing or damaged in the backup. */
+export interface DamagedChunk {
+  readonly name: string;
+  readonly path: string;
+  readonly offset: number;
+}
+
+export function createDamagedChunkError({ name, path }: DamagedChunk): AttestryError {
+  const message = `The backup's file ${name}, a part of ${path}, is missing or damaged. Get it from another copy of the backup, or name another snapshot: --list, --snapshot N.`;
+  return new AttestryError("FATAL_CORRUPT", message);
+}
+
+/** Durable when it resolves. Returns the chunks that it could not write, which the caller must deal with. */
+export async function restoreFiles(
+  repository: BackupRepository,
+  { files }: Snapshot,
+  folder: string,
+): Promise<DamagedChunk[]> {
+  const damage: DamagedChunk[] = [];
   for (const { path, chunks } of files) {
     await using file = await open(preparePath(folder, path), "wx", 0o600);
     await forEachConcurrently(chunks.entries(), async ([index, name]) => {
       const content = await repository.read(name);
-      if (content === undefined) {
-        const message = `The backup's file ${name}, a part of ${path}, is missing or damaged. Get it from another copy of the backup, or restore an earlier snapshot: --list, --snapshot N.`;
-        throw new AttestryError("FATAL_CORRUPT", message);
-      }
+      if (content === undefined) return void damage.push({ name, path, offset: index * chunkBytes });
       for (let offset = 0; offset < content.length; )
         offset += (await file.write(content, offset, content.length - offset, index * chunkBytes + offset))
           .bytesWritten;
@@ -140,4 +154,5 @@ export async function restoreFiles(repository: BackupRepository, { files }: Snap
     await file.sync();
     syncFolderSync(dirname(join(folder, path)));
   }
+  return damage;
 }

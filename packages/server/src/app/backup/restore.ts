@@ -18,7 +18,6 @@ import {
 import { type LaterErasure, readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
 import { loadSettings } from "../../platform/settings/settings-file.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
-import { restoreFiles } from "./backup-files.ts";
 import {
   chooseObjectStore,
   type ObjectStoreChoice,
@@ -31,12 +30,13 @@ import { reapplyKeyErasures, reapplyValueErasures } from "./erasures.ts";
 import { findMissingEntries, type HeadSources, type MissingEntries } from "./find-missing-entries.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
-import { applyIncrements } from "./increments/apply-increments.ts";
-import { chooseSnapshot } from "./increments/read-backup.ts";
+import { chooseSnapshot, type SnapshotChoice } from "./increments/read-backup.ts";
+import { describePendingObject, leaveUnfinished, listPendingIds, type PendingObject } from "./pending-objects.ts";
 import { readLastIncrement } from "./repository/increment.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
 import { listSnapshotNumbers, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
 import { requireConfirmation } from "./require-confirmation.ts";
+import { restoreState } from "./restore-state.ts";
 import { openStoredLog } from "./stored-log.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
 import {
@@ -77,6 +77,8 @@ export interface RestoreResult {
   readonly erased: readonly LaterErasure[];
   /** The data that could not be restored, as sentences. */
   readonly problems: readonly string[];
+  /** The stored files that had not reached the backup. `problems` names them too. */
+  readonly notArrived: readonly PendingObject[];
   /** Whether `vault.json` named an object store, and no longer does. */
   readonly hasLeftObjectStore: boolean;
   readonly recordsPlace: RecordsPlace;
@@ -125,13 +127,12 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const newObjectStore = readNewObjectStore(options);
   const repository = await openRepository(options, "read");
   checkProtected(repository, options);
-  const choice = await chooseSnapshot(repository, options);
-  const { newestSnapshot, unreadableSnapshots } = choice;
+  const firstChoice = await chooseSnapshot(repository, options);
   using cleanup = new DisposableStack();
   acquireRestoreFolder(data, cleanup);
   if (database !== undefined) await prepareDatabase(data, database);
-  await restoreFiles(repository, choice.snapshot, data);
-  await applyIncrements(repository, choice, data);
+  const choice = await restoreState(repository, firstChoice, options);
+  const { newestSnapshot, unreadableSnapshots } = choice;
   const records = choice.increments.length === 0 ? choice.snapshot.records : countCompleteObjects(data);
   const snapshot = { ...choice.snapshot, records };
   const retirementReason = readRetirementReason(data);
@@ -142,11 +143,24 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   // The copy must not start on the database of the notary that was backed up.
   const settings = loadSettings(data);
   if (settings?.listNames().includes("database")) await settings.applyChanges([["database"], undefined]);
-  const { erased, problems } = await restoreObjects(repository, newestSnapshot, options);
+  const { erased, notArrived, problems } = await restoreObjects(repository, choice, options);
   erased.push(...reapplyValueErasures(data, newestSnapshot.erased, snapshot.treeSize));
-  problems.push(...snapshot.problems, ...unreadableSnapshots);
+  problems.push(
+    ...snapshot.problems,
+    ...unreadableSnapshots,
+    ...choice.damagedSideFiles,
+    ...notArrived.map(describePendingObject),
+  );
   const { isProtected } = repository;
-  const result = { snapshot, erasuresUntil: newestSnapshot.time, erased, problems, ...objectStore, isProtected };
+  const result = {
+    snapshot,
+    erasuresUntil: newestSnapshot.time,
+    erased,
+    notArrived,
+    problems,
+    ...objectStore,
+    isProtected,
+  };
   if (options.prepare === true) return result;
 
   const missing = await compareWithSources(newestSnapshot, options);
@@ -198,12 +212,14 @@ function acquireRestoreFolder(data: string, cleanup: DisposableStack): void {
 
 async function restoreObjects(
   repository: BackupRepository,
-  newestSnapshot: Snapshot,
+  choice: SnapshotChoice,
   { data, database, keepObjectStore = false, onObject }: RestoreOptions,
-): Promise<{ erased: LaterErasure[]; problems: string[] }> {
+): Promise<{ erased: LaterErasure[]; notArrived: PendingObject[]; problems: string[] }> {
   await using resources = new AsyncDisposableStack();
   const objects = resources.adopt(await openVaultObjectStore(data, database, false), (store) => store.close());
-  const erasedIds = new Set(newestSnapshot.erased.objects);
+  const erasedIds = new Set(choice.newestSnapshot.erased.objects);
+  const pendingIds = listPendingIds(choice);
+  const notArrived: PendingObject[] = [];
   const erasedRows = listErasedObjects(data);
   const erased: LaterErasure[] = [];
   const problems: string[] = [];
@@ -214,8 +230,10 @@ async function restoreObjects(
     } else if (keepObjectStore) {
       if ((await objects.stat(storageIdOf(row))) === undefined)
         problems.push(`The stored record ${row.id} is not in the object store. It may have been erased since.`);
-    } else if (!(await restoreObject(row, repository, objects)))
-      problems.push(`The stored record ${row.id} is missing or damaged in the backup.`);
+    } else if (!(await restoreObject(row, repository, objects))) {
+      if (pendingIds.has(row.id)) notArrived.push(await leaveUnfinished(row, objects));
+      else problems.push(`The stored record ${row.id} is missing or damaged in the backup.`);
+    }
     onObject?.();
   });
   if (!keepObjectStore) await forEachConcurrently(erasedRows.map(storageIdOf), objects.remove); // an earlier attempt may have copied them
@@ -223,7 +241,7 @@ async function restoreObjects(
     data,
     erased.flatMap((erasure) => ("object" in erasure ? erasure.object : [])),
   );
-  return { erased, problems };
+  return { erased, notArrived, problems };
 }
 
 /** Asks ledgers, witnesses and proofs what the copy lacks, and marks the folder accordingly. */

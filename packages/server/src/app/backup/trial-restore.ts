@@ -9,6 +9,7 @@ import { chunkBytes } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { acquireScratchLock } from "./folder-lock.ts";
 import { checkSharesMounted } from "./missing-share.ts";
+import { describePendingObject } from "./pending-objects.ts";
 import { noBackupError, openRepository } from "./repository/repository.ts";
 import { listSnapshotNumbers, readNewestSnapshot } from "./repository/snapshot.ts";
 import { type RestoreOptions, restore } from "./restore.ts";
@@ -58,14 +59,17 @@ async function restoreAndAudit(
   if (liveLog.store.origin !== newest.origin)
     return { problem: `${location} has the backup of another log: ${newest.origin}.` };
   checkFreeSpace(scratch, newest.files.flatMap(({ chunks }) => chunks).length * chunkBytes);
-  const { snapshot, problems } = await restore({
+  const { snapshot, problems, notArrived } = await restore({
     ...backupLocation,
     data: copyPath,
     allowUnprotected: options.allowUnprotected,
     onObject: () => checkFreeSpace(scratch, 0),
   });
-  const messages = [...problems];
-  for await (const { message } of auditData({ data: copyPath, passphrase })) if (messages.push(message) >= 3) break;
+  // A file that is still on its way is no damage, and the check `backup` shows it.
+  const messages = [...new Set(problems).difference(new Set(notArrived.map(describePendingObject)))];
+  const pendingIds = new Set<unknown>(notArrived.map(({ object }) => object));
+  for await (const { message, at } of auditData({ data: copyPath, passphrase }))
+    if (!pendingIds.has(at.object) && messages.push(message) >= 3) break;
   return { snapshot: snapshot.number, ...(messages.length > 0 && { problem: messages.slice(0, 3).join(" ") }) };
 }
 

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { createStorage, type Storage } from "../../platform/db/storage.ts";
 import { createDataFolder } from "../../platform/folder/data-folder.ts";
-import { restoreFiles } from "../backup/backup-files.ts";
+import { createDamagedChunkError, restoreFiles } from "../backup/backup-files.ts";
+import { isEssentialFile } from "../backup/own-files.ts";
 import {
   type BackupLocation,
   type BackupRepository,
@@ -45,7 +46,8 @@ export async function restoreBackupCopy(data: string, location: BackupCopyLocati
   using cleanup = new DisposableStack();
   cleanup.defer(remove);
   const storage = createStorage(createDataFolder(scratch));
-  await restoreFiles(repository, snapshot, scratch);
+  const damage = (await restoreFiles(repository, snapshot, scratch)).find(({ path }) => isEssentialFile(path));
+  if (damage !== undefined) throw createDamagedChunkError(damage);
   cleanup.move();
   const skippedSnapshots = numbers.filter((number) => requestedNumber === undefined && number > snapshot.number);
   return { snapshotNumber: snapshot.number, skippedSnapshots, storage, repository, [Symbol.dispose]: remove };

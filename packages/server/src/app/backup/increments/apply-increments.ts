@@ -3,18 +3,20 @@ import { closeSync, constants, fsyncSync, ftruncateSync, openSync, rmSync, write
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
-import { preparePath } from "../backup-files.ts";
+import { chunkBytes, type DamagedChunk, preparePath } from "../backup-files.ts";
 import { decodePatches } from "../repository/increment.ts";
 import type { BackupRepository } from "../repository/repository.ts";
 import type { SnapshotChoice } from "./read-backup.ts";
 
-/** Durable when it resolves. @throws FATAL_CORRUPT */
+/** Durable when it resolves. Returns those of the damaged chunks that no increment has replaced. @throws FATAL_CORRUPT */
 export async function applyIncrements(
   repository: BackupRepository,
   { snapshot, increments }: Pick<SnapshotChoice, "snapshot" | "increments">,
   folder: string,
-): Promise<void> {
-  if (increments.length === 0) return;
+  snapshotDamage: readonly DamagedChunk[],
+): Promise<readonly DamagedChunk[]> {
+  let damage = snapshotDamage;
+  if (increments.length === 0) return damage;
   const sizes = new Map<string, number | undefined>(snapshot.files.map(({ path }) => [path, undefined]));
   const folders = new Set<string>();
   function change(path: string, action: (file: number) => void): void {
@@ -34,11 +36,18 @@ export async function applyIncrements(
       if (sizes.get(path) !== size) change(path, (file) => ftruncateSync(file, size));
       sizes.set(path, size);
     }
+    damage = damage.filter(({ path, offset }) => offset < (sizes.get(path) ?? 0));
     for (const name of parts) {
       const part = await repository.read(name);
       if (part === undefined) throw damagedError(name);
       for (const [path, patches] of Map.groupBy(decodePatches(part), (patch) => patch.path)) {
         if (!paths.has(path)) throw damagedError(name);
+        const isReplaced = (start: number): boolean =>
+          patches.some(
+            ({ offset, bytes }) =>
+              offset <= start && offset + bytes.length >= Math.min(start + chunkBytes, sizes.get(path) ?? 0),
+          );
+        damage = damage.filter((chunk) => chunk.path !== path || !isReplaced(chunk.offset));
         change(path, (file) => {
           for (const { offset, bytes } of patches)
             for (let done = 0; done < bytes.length; )
@@ -52,6 +61,7 @@ export async function applyIncrements(
     folders.add(dirname(join(folder, path)));
   }
   for (const path of folders) syncFolderSync(path);
+  return damage;
 }
 
 function damagedError(name: string): AttestryError {

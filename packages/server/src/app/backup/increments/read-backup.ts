@@ -47,7 +47,7 @@ export async function chooseSnapshot(
   const numbers = await listSnapshotNumbers(repository);
   const newest = await readNewestSnapshot(repository, numbers);
   if (newest === undefined) throw noBackupError(options.location);
-  const number = options.snapshot ?? numbers[0] ?? 0;
+  const number = options.snapshot ?? newest.number;
   if (!numbers.includes(number))
     throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows the available snapshots.`);
   const named = await readSnapshot(repository, number);
@@ -78,6 +78,19 @@ export async function chooseSnapshot(
       `Increment ${nextIndex + 1} of ${history.increments.length} after snapshot ${snapshot.number} is missing or damaged, so the changes after ${snapshot.time} are not restored. Another copy of the backup may have them.`,
     );
   return { snapshot, increments, newestSnapshot, unreadableSnapshots };
+}
+
+/** The other states of the same log, the newest first, for a restore that finds the chosen one damaged. */
+export async function* listFallbacks(
+  repository: BackupRepository,
+  choice: SnapshotChoice,
+): AsyncGenerator<SnapshotChoice> {
+  for (const number of await listSnapshotNumbers(repository)) {
+    const snapshot = number === choice.snapshot.number ? undefined : await readSnapshot(repository, number);
+    if (snapshot?.origin !== choice.snapshot.origin) continue;
+    const { increments } = await findUsableIncrements(repository, await readHistory(repository, snapshot));
+    yield { ...choice, snapshot: advance(snapshot, increments), increments };
+  }
 }
 
 /**
