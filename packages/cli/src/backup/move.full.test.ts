@@ -124,8 +124,11 @@ test("an embedded office moves to PostgreSQL and S3, with its stored files", { s
     await backUp({ ...there, location });
     await assert.rejects(restore({ ...other, objectStore }), /store of the notary that was backed up/);
     const database = await (await postgres.server()).createDatabase();
-    await assert.rejects(restore({ ...other, database }), /--object-store none/);
-    assert.equal((await restore({ ...other, database, objectStore: "none" })).recordsPlace, "database");
+    const intoDatabase = await run(["restore", "--from", location, "--data", other.data, "--database", database], {
+      home,
+    });
+    assert.equal(intoDatabase.code, 0, intoDatabase.stdout + intoDatabase.stderr);
+    assert.match(intoDatabase.stderr, /Warning: .*the copy keeps them in its database/);
   } finally {
     await s3.kill();
   }

@@ -205,6 +205,10 @@ async function restore(output: Output, options: Options, passphrase: string | un
   const result = await (await import("@attestry/server/backup")).restore(settings).finally(progress.finish);
   printRestoreResult(result, settings, output);
   if (!options.prepare) await updateRestoredSettings(data, options, output);
+  if (result.hasLeftObjectStore && result.recordsPlace === "database" && options.objectStore === undefined)
+    output.note(
+      "Warning: this notary kept its stored files in an object store, and the copy keeps them in its database, which suits only a few gigabytes. For more, restore with --object-store FILE or --keep-object-store.",
+    );
   for (const path of unreadProofs) output.note(sanitize(`${path} cannot be read as a proof, and was not compared.`));
   const findingCount = options.prepare
     ? 0
@@ -242,9 +246,13 @@ function parseWitnessUrl(text: string): string {
 
 /**
  * Audits the restored copy, and returns the number of inconsistencies. Objects and values that the restore left out
- * because they were erased are not counted.
+ * because they were erased or had not arrived are not counted.
  */
-async function auditCopy(options: AuditDataOptions, { erased }: RestoreResult, output: Output): Promise<number> {
+async function auditCopy(
+  options: AuditDataOptions,
+  { erased, notArrived }: RestoreResult,
+  output: Output,
+): Promise<number> {
   const { auditData } = await import("@attestry/server");
   const isExpected = ({ problem, at: location }: AuditFinding): boolean =>
     problem === "missing" &&
@@ -256,7 +264,7 @@ async function auditCopy(options: AuditDataOptions, { erased }: RestoreResult, o
   output.line("\nAuditing the copy. The notary can be started meanwhile.");
   let findingCount = 0;
   for await (const finding of auditData(options)) {
-    if (isExpected(finding)) continue;
+    if (isExpected(finding) || notArrived.some(({ object }) => object === finding.at.object)) continue;
     findingCount += 1;
     output.line(`✗ ${sanitize(finding.message)}`);
   }

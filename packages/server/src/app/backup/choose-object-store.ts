@@ -69,11 +69,6 @@ export async function chooseObjectStore(
     await setObjectStore(vaultConfig, config);
     return { hasLeftObjectStore: false, recordsPlace: "object-store" };
   }
-  if (oldStore !== undefined && database !== undefined && objectStore === undefined) {
-    const message =
-      "This notary kept its stored files in an object store, and a database suits only a few gigabytes of them. Name a new store with --object-store FILE, keep the old one with --keep-object-store, or put them into the database with --object-store none.";
-    throw new AttestryError("USAGE", message);
-  }
   if (oldStore !== undefined) await setObjectStore(vaultConfig, undefined);
   return { hasLeftObjectStore: oldStore !== undefined, recordsPlace: database === undefined ? "folder" : "database" };
 }
