@@ -12,9 +12,17 @@ setting() { sed -n "s/^$1: *//p" /settings/settings.yaml | tr -d "'\""; }
 location=$(setting backupTo)
 location=${location:-/data/backups}
 keys=$(setting backupKeys)
-on_backups() { attestry "$@" --keys "${keys:-$location}"; }
+endpoint=$(setting backupEndpoint)
+region=$(setting backupRegion)
+credentials=$(setting backupCredentialsFile)
+# The data folder, with its settings and secrets, may not exist yet.
+restore() {
+  if [ -n "$credentials" ]; then (cd /secrets && install -m 600 "$credentials" /tmp/credentials); fi
+  attestry restore ${keys:+--keys "$keys"} ${endpoint:+--endpoint "$endpoint"} ${region:+--region "$region"} \
+    ${credentials:+--credentials-file /tmp/credentials} "$@"
+}
 # A snapshot of damaged data counts, since an upgrade may be the cure.
-back_up() { on_backups backup --to "$location" --json | tee /tmp/backup | grep -q '"snapshot"' || { cat /tmp/backup >&2 && false; }; }
+back_up() { attestry backup --to "$location" --keys "${keys:-$location}" --json | tee /tmp/backup | grep -q '"snapshot"' || { cat /tmp/backup >&2 && false; }; }
 has_keys() { [ -e "$data/keys/log-es256.pem" ]; }
 # Stored records never change, and the caches are made again.
 each_file() { from=$1 && shift && find "$from" -mindepth 1 -maxdepth 1 ! -name objects ! -name reserve ! -name '*.cache' -exec "$@" {} +; }
@@ -43,7 +51,7 @@ elif [ -n "$RESTORE" ]; then
     export ATTESTRY_DATABASE
     set -f
     # shellcheck disable=SC2086 # several options
-    attestry restore --data "$data.restored" ${keys:+--keys "$keys"} $RESTORE
+    restore --data "$data.restored" $RESTORE
   ) || true # its report names damage
   [ -e "$data.restored/keys" ] && [ ! -e "$data.restored/restore.tmp" ] && [ ! -e "$data.restored/retired.txt" ] ||
     fail "The backup was not restored, and the data was left as it was."
@@ -53,7 +61,7 @@ elif [ -n "$RESTORE" ]; then
 fi
 [ -z "$RESTORE" ] || echo "$request" >> /data/restores
 printf '%s' "$RESTORE" > /data/restored
-if ! has_keys && on_backups restore --list --from "$location" 2>/dev/null; then
+if ! has_keys && restore --list --from "$location" 2>/dev/null; then
   fail "The volume is empty, and the backups have a notary. Set the value restore."
 fi
 # Neither a prompt nor --passphrase-file could open such keys and their backups.

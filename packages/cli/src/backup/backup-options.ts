@@ -6,6 +6,7 @@ import { settingGroups } from "@attestry/server/internal/settings";
 import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { loadFolderSettings } from "../settings/folder-settings.ts";
 import { formatNumber } from "../terminal/progress.ts";
+import { type BucketValues, toBucketSettings } from "./bucket-settings.ts";
 
 /** @throws USAGE for an empty name, as from an unset variable, since it would mean the working folder */
 export function parseBackupLocation(
@@ -17,7 +18,7 @@ export function parseBackupLocation(
   return { location, keysLocation, connectionString: process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined };
 }
 
-export interface BackupSettings {
+export interface BackupSettings extends BucketValues {
   readonly backupTo?: string;
   readonly backupEvery?: string;
   readonly backupKeep?: string;
@@ -38,6 +39,7 @@ export function parseBackupPlan(options: BackupSettings): ServerOptions["backups
   }
   return {
     ...parseBackupLocation(backupTo, backupKeys),
+    bucket: toBucketSettings(options),
     intervalSeconds:
       backupEvery === "off" ? undefined : parseWholeNumber(backupEvery, "--backup-every", 1, 8760, "off") * 3600,
     keep: backupKeep === undefined ? undefined : parseWholeNumber(backupKeep, "--backup-keep", 1, 1_000_000),

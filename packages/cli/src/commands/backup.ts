@@ -3,6 +3,7 @@
 import { describeRootOwned } from "@attestry/files/internal/owner";
 import type { Command } from "commander";
 import { describeSnapshot, loadBackupPlan, parseBackupLocation, toSnapshotJson } from "../backup/backup-options.ts";
+import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
@@ -29,14 +30,15 @@ type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
   "It deletes no snapshot during an alarm, or if it finds damage in the notary's data.",
-  "Once a week it acts as with --reread. After an interruption, run it again.",
+  "After an interruption, run it again.",
+  "The notary's own snapshots reread a part of a folder each time. A bucket relies on checksums: --reread downloads all of it.",
   "On a shared database, one notary's backup covers all, and needs only SELECT.",
 ];
 
 export function configure(command: Command): void {
   command.description(
     "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
-      "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
+      "the last backup is written; it is checked and encrypted (docs/restore.md).",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
@@ -54,8 +56,10 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   const progress = createProgress("Backing up", !output.json, "records");
   const data = dataFolder(options.data);
   const plan = options.to === undefined ? await loadBackupPlan(data, "--to") : undefined;
+  const location = parseBackupLocation(options.to ?? plan?.location ?? "", options.keys ?? plan?.keysLocation);
   const settings = {
-    ...parseBackupLocation(options.to ?? plan?.location ?? "", options.keys ?? plan?.keysLocation),
+    ...location,
+    bucket: plan?.bucket ?? (await loadBucketSettings(data, location)),
     ...(passphrase !== undefined && { passphrase }),
     data,
     database: databaseUrl(options.database),
@@ -72,11 +76,9 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     [plan?.location, plan?.keysLocation, plan?.scratch].flatMap((path) => path ?? []),
   );
   if (rootOwned !== undefined) output.note(sanitize(rootOwned)); // root's backup succeeds, while the notary's own fail
-  const { backUp } = await import("@attestry/server/backup");
-  const { snapshot, bytesWritten, repaired, skippedFiles, warnings, isProtected, keptByStorage } = await withPassphrase(
-    settings,
-    backUp,
-  ).finally(progress.finish);
+  const { backUp, describeLockWarning } = await import("@attestry/server/backup");
+  const { snapshot, bytesWritten, repaired, skippedFiles, warnings, isProtected, keptByStorage, locks } =
+    await withPassphrase(settings, backUp).finally(progress.finish);
   const ok = snapshot.problems.length === 0;
   output.printJson({
     ok,
@@ -87,6 +89,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     ...(skippedFiles.length > 0 && { skippedFiles }),
     ...(warnings.length > 0 && { warnings }),
     ...(keptByStorage.erased + keptByStorage.snapshots > 0 && { keptByStorage }),
+    locks: locks?.state,
   });
   output.line(sanitize(`${ok ? "✓" : "✗"} Wrote ${describeSnapshot(snapshot)}; ${formatSize(bytesWritten)} new.`));
   for (const problem of snapshot.problems) output.line(sanitize(`  ${problem}`));
@@ -102,6 +105,8 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   if (keptByStorage.snapshots > 0)
     output.line(`  Old snapshots that are kept until their lock ends: ${formatNumber(keptByStorage.snapshots)}.`);
   if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
+  const lockWarning = describeLockWarning(locks);
+  if (lockWarning !== undefined) output.note(sanitize(`Warning: ${lockWarning}`));
   if (!isProtected) {
     const keysLocation = sanitize(settings.keysLocation ?? settings.location);
     output.note(

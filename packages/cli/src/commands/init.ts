@@ -8,6 +8,7 @@ import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Command, Option } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { type BucketAnswers, completeBucket } from "../init/init-bucket.ts";
 import { type DeploymentOptions, initDeployment } from "../init/init-deployment.ts";
 import {
   hasRunBefore,
@@ -23,7 +24,7 @@ import { privateUmask } from "../serve/serving-options.ts";
 import { dataFolder, toBrowserUrl } from "../settings/cli-settings.ts";
 import { addSettings, loadFolderSettings, localAddressOf } from "../settings/folder-settings.ts";
 import { checkDedicatedDataFolder } from "../settings/service-folders.ts";
-import { quotePath, sanitize } from "../terminal/output.ts";
+import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { canPrompt, type Prompt, withPrompts } from "../terminal/prompts.ts";
 
 interface Options extends Partial<DeploymentOptions> {
@@ -112,7 +113,7 @@ async function init({ output }: CommandContext, options: Options, cliValues: Cli
   checkNoWitness(pathsOf(data));
   checkNoDemo(pathsOf(data));
   const isResumed = existsSync(join(data, settingsFileName));
-  if (!isResumed) await promptAndWrite(data, cliValues, options.yes === true);
+  if (!isResumed) await promptAndWrite(data, cliValues, options.yes === true, output);
   process.umask(privateUmask);
   const settingsFile = await loadFolderSettings(data);
   if (settingsFile === undefined || !isUnfinished(data))
@@ -142,7 +143,7 @@ function checkCanPrompt(skipPrompts: boolean): void {
     throw new AttestryError("USAGE", "There is no terminal to ask on. Give the answers as options, and add --yes.");
 }
 
-async function promptAndWrite(data: string, cliValues: CliValues, skipPrompts: boolean): Promise<void> {
+async function promptAndWrite(data: string, cliValues: CliValues, skipPrompts: boolean, output: Output): Promise<void> {
   checkCanPrompt(skipPrompts);
   checkDedicatedDataFolder(data);
   for (const [name, memberPath] of Object.entries(memberOptions)) {
@@ -154,10 +155,11 @@ async function promptAndWrite(data: string, cliValues: CliValues, skipPrompts: b
       );
   }
   const isNew = !hasRunBefore(data);
-  const answers = await (skipPrompts
-    ? completeAnswers(cliValues, data, isNew)
-    : withPrompts((prompt) => completeAnswers(cliValues, data, isNew, prompt)));
-  await writeFolder(data, { ...deriveSettings(answers, isNew), ...answers }, !skipPrompts);
+  const complete = async (prompt?: Prompt): Promise<BucketAnswers> =>
+    completeBucket(await completeAnswers(cliValues, data, isNew, prompt), cliValues, data, prompt);
+  const { answers, keyFile, notes: bucketNotes } = await (skipPrompts ? complete() : withPrompts(complete));
+  await writeFolder(data, { ...deriveSettings(answers, isNew), ...answers }, !skipPrompts, keyFile);
+  for (const note of bucketNotes) output.note(sanitize(note));
 }
 
 /** An option must not be silently ignored because an interrupted run has written another value. */

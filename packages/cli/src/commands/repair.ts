@@ -3,6 +3,7 @@ import { AttestryError, isAttestryError, parseVerifierKey } from "@attestry/core
 import type { RepairResult } from "@attestry/server/repair";
 import type { Command } from "commander";
 import { parseBackupLocation } from "../backup/backup-options.ts";
+import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
@@ -67,12 +68,13 @@ async function repair({ output }: CommandContext, options: Options): Promise<Exi
   const snapshot =
     options.snapshot === undefined ? undefined : parseWholeNumber(options.snapshot, "--snapshot", 1, 99_999_999);
   const dataLocation = { data: dataFolder(options.data), database: databaseUrl(options.database) };
+  const bucket = location && (await loadBucketSettings(dataLocation.data, location));
   const server = await import("@attestry/server/repair");
   const folderPassphrase = await readFolderPassphrase(options);
   const result = await withPassphrase(
     folderPassphrase === undefined ? {} : { passphrase: folderPassphrase },
     ({ passphrase }) => {
-      const backupSource = location && { ...location, snapshot, passphrase };
+      const backupSource = location && { ...location, bucket, snapshot, passphrase };
       return server.repair({
         ...dataLocation,
         passphrase,

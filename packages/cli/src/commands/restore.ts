@@ -13,6 +13,7 @@ import {
   parseBackupLocation,
   toSnapshotJson,
 } from "../backup/backup-options.ts";
+import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { findProofs, readProofs } from "../backup/client-proofs.ts";
 import { describeConfirmation, printRestoreResult, toRestoreJson } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -30,6 +31,9 @@ interface Options extends AnchoringOptions {
   readonly data?: string;
   readonly database?: string;
   readonly keys?: string;
+  readonly endpoint?: string;
+  readonly region?: string;
+  readonly credentialsFile?: string;
   readonly passphraseFile?: string;
   readonly list?: boolean;
   readonly snapshot?: string;
@@ -74,6 +78,9 @@ export function configure(command: Command): void {
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
     .option("--keys <location>", "the location of the backup's keys, if stored separately")
+    .option("--endpoint <url>", "for S3: the server, if it is not Amazon's")
+    .option("--region <name>", "for S3: the bucket's region")
+    .option("--credentials-file <file>", "for S3: file with the access key, in Amazon's format")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
     .addOption(
       new Option(
@@ -132,9 +139,16 @@ export function configure(command: Command): void {
   setAction<Options>(command, dispatch, false);
 }
 
-function locationOf({ from, keys }: Options): ReturnType<typeof parseBackupLocation> {
+const bucketOf = ({ endpoint, region, credentialsFile }: Options): RestoreOptions["bucket"] => ({
+  ...(endpoint && { endpoint }),
+  ...(region && { region }),
+  ...(credentialsFile && { credentialsFile }),
+});
+
+function locationOf(options: Options): ReturnType<typeof parseBackupLocation> {
+  const { from, keys } = options;
   if (from === undefined) throw new AttestryError("USAGE", "Name the backup: --from FOLDER.");
-  return parseBackupLocation(from, keys);
+  return { ...parseBackupLocation(from, keys), bucket: bucketOf(options) };
 }
 
 async function runTrialRestore(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
@@ -144,7 +158,8 @@ async function runTrialRestore(output: Output, options: Options, passphrase: str
   const { tryRestore } = await import("@attestry/server/backup");
   const { allowUnprotected } = options;
   const database = databaseUrl(options.database);
-  const result = await tryRestore({ ...location, data, database, passphrase, allowUnprotected });
+  const bucket = { ...(await loadBucketSettings(data, location)), ...bucketOf(options) };
+  const result = await tryRestore({ ...location, bucket, data, database, passphrase, allowUnprotected });
   output.printJson({ ok: result.problem === undefined, ...result });
   const successText = `✓ Snapshot ${result.snapshot} in ${location.location} was restored, and passed an audit. The copy is removed.`;
   output.line(sanitize(result.problem === undefined ? successText : `✗ The trial failed. ${result.problem}`));
@@ -231,7 +246,7 @@ async function updateRestoredSettings(
   if (names.includes("passphraseFile") && passphraseFile !== undefined)
     await file.applyChanges([["passphraseFile"], resolve(passphraseFile)]);
   if (successor !== undefined) await file.applyChanges([["origin"], undefined]);
-  for (const name of ["passphraseFile", "tlsCert", "tlsKey", "tlsPfx", "pdfCertificate"]) {
+  for (const name of ["passphraseFile", "backupCredentialsFile", "tlsCert", "tlsKey", "tlsPfx", "pdfCertificate"]) {
     const path = file.readValue(name);
     if (typeof path === "string" && !existsSync(path))
       output.note(sanitize(`${path} is not on this machine. Put it there, or change ${file.locate(name)}.`));

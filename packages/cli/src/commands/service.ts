@@ -128,7 +128,7 @@ async function runSteps(
 async function install({ output }: CommandContext, options: Options, extraArgs: readonly string[]): Promise<ExitCode> {
   const manager = createPlatformManager();
   if (!options.dryRun) manager.checkPrivileges();
-  const { service, publicUrl, keptArgs, ...tlsPlan } = await planService(options, extraArgs, manager, {
+  const { service, publicUrl, keptArgs, settingsSteps, ...tlsPlan } = await planService(options, extraArgs, manager, {
     up: () => import("./up.ts"),
     witness: () => import("./witness.ts"),
   });
@@ -142,7 +142,7 @@ async function install({ output }: CommandContext, options: Options, extraArgs: 
   const { account, steps, ...installPlan } = manager.planInstall(service);
   if (keptArgs.length > 0) output.note(sanitize(`It keeps the installed service's options: ${keptArgs.join(" ")}`));
   if (!options.dryRun) output.note(`Installing the service ${name}, and waiting until it listens …`);
-  const warnings = await runSteps([...tlsPlan.tlsSteps, ...steps, manager.planStart(name)], manager, options, output);
+  const warnings = await runSteps([...settingsSteps, ...steps, manager.planStart(name)], manager, options, output);
   if (options.dryRun) return 0;
   const { log } = manager.status(name);
   const lastStep =

@@ -6,11 +6,12 @@ import { randomInt } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { makeFolder } from "@attestry/files";
+import { isOnWindowsShare, makeFolder } from "@attestry/files";
 import { startServer } from "@attestry/server";
 import * as setUp from "@attestry/server/internal/set-up";
 import { settingsByName, settingsFileName } from "@attestry/server/internal/settings";
 import type { SettingsFile, SettingValue } from "@attestry/server/internal/settings-file";
+import type { BucketVariables } from "../backup/bucket-settings.ts";
 import { withFileErrors } from "../file-errors.ts";
 import { readTls } from "../serve/read-tls.ts";
 import { privateUmask, readFolderPassphrase } from "../serve/serving-options.ts";
@@ -57,6 +58,7 @@ export async function writeFolder(
   data: string,
   inputAnswers: Readonly<Record<string, SettingValue>>,
   canPrompt: boolean,
+  bucketKeyFile?: BucketVariables["keyFile"],
 ): Promise<void> {
   const answers = { ...inputAnswers };
   const textOf = (name: string): string | undefined => answers[name]?.toString();
@@ -91,7 +93,8 @@ export async function writeFolder(
   // The folders above stay open, so that a service's account can pass through them.
   for (const path of [data, passphraseFile ?? data, ...backupFolders]) createFolder(dirname(path), 0o755);
   process.umask(privateUmask);
-  for (const path of backupFolders) createFolder(path, 0o700);
+  // A private folder on a share would exclude the computer's account, which the service has there.
+  for (const path of backupFolders) createFolder(path, isOnWindowsShare(path) ? 0o777 : 0o700);
 
   setUp.createDataFolder(data);
   await writeIfMissing(markerPathOf(data), isNew ? markerTexts.new : markerTexts.existing);
@@ -104,6 +107,10 @@ export async function writeFolder(
     if (existsSync(path) && readNewPassphrase(path) !== secret)
       throw new AttestryError("CONFLICT_EXISTS", `${path} has another secret, and is never overwritten. Remove it.`);
     await writeIfMissing(path, `${secret}\n`);
+  }
+  if (bucketKeyFile !== undefined) {
+    const { path, content } = bucketKeyFile;
+    if (!existsSync(path) || readFileSync(path, "utf8") !== content) await setUp.writePrivateFile(path, content);
   }
   const values = Object.fromEntries(Object.entries(answers).filter(([name]) => settingsByName.has(name)));
   const content = setUp.formatSettings({

@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { formatLocalDay, formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
+import { listBucketLocations, toBucketSettings } from "../backup/bucket-settings.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { fingerprintOf } from "../witness/peer-lists.ts";
 import { type FirstStartResult, generatedPassphrasePattern } from "./init-folder.ts";
@@ -47,6 +48,7 @@ export function printRecoverySheet(
     "kept in": passphraseFile,
   }).flatMap(([name, value]) => (value === undefined ? [] : `  ${name.padEnd(13)}${value}`));
   const restoreOptions = `--from ${quotePath(backupLocation ?? "BACKUP")}${keysLocation === undefined ? "" : ` --keys ${quotePath(keysLocation)}`}`;
+  const bucket = describeBucket(settingsFile);
   const dataOption = `--data ${quotePath(data)}`;
   const steps = [
     `Start the notary, as root or Administrator: attestry service install ${dataOption}\n     To try it in this terminal instead: attestry up ${dataOption}`,
@@ -65,7 +67,8 @@ export function printRecoverySheet(
     ...rows,
     "",
     "If this machine is lost: install Attestry on another, save the passphrase in a file, and run",
-    `  attestry restore ${restoreOptions} --data NEW_FOLDER --passphrase-file FILE`,
+    `  attestry restore ${restoreOptions}${bucket.options} --data NEW_FOLDER --passphrase-file FILE`,
+    ...bucket.lines,
     "It prints how to start the copy and open its portal. There the notary asks your witnesses, partner",
     "offices and ledgers what is missing, and says what to confirm, repeat and publish.",
     "────────────────────────────────────────────",
@@ -77,6 +80,23 @@ export function printRecoverySheet(
     ...steps.flatMap((step, index) => `  ${index + 1}. ${step}`.split("\n")),
   ];
   for (const line of lines) output.line(sanitize(line));
+}
+
+/** What a restore from S3 needs. The access key is not printed, since it changes more often than the sheet. */
+function describeBucket(settingsFile: SettingsFile): { readonly options: string; readonly lines: readonly string[] } {
+  const values = settingsFile.readAllValues();
+  if (listBucketLocations(values).length === 0) return { options: "", lines: [] };
+  const { endpoint, region } = toBucketSettings(values);
+  const options = Object.entries({ "--endpoint": endpoint, "--region": region, "--credentials-file": "KEY_FILE" });
+  return {
+    options: options.map(([flag, value]) => (value === undefined ? "" : ` ${flag} ${quotePath(value)}`)).join(""),
+    lines: [
+      "  KEY_FILE is a file that only you can read, with an access key from the bucket's administrator:",
+      "    [default]",
+      "    aws_access_key_id = ID",
+      "    aws_secret_access_key = SECRET",
+    ],
+  };
 }
 
 function isOnSameDisk(data: string, backupLocation: string | undefined): boolean {

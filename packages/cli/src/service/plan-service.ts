@@ -18,6 +18,7 @@ import { acceptedLogsPath } from "../witness/peer-lists.ts";
 import { chooseTls, type SettingValues, type TlsChoice } from "./choose-tls.ts";
 import { removeOptions } from "./installed-unit.ts";
 import type { Service, ServiceManager, ServiceStep } from "./service-manager.ts";
+import { planStorageSteps } from "./storage-variables.ts";
 import { tlsSettings } from "./tls-copies.ts";
 
 export interface InstallOptions extends TlsChoice {
@@ -32,8 +33,8 @@ export interface ServicePlan {
   readonly service: Service;
   /** The address at which people reach it. */
   readonly publicUrl: string;
-  /** The steps that record the choice of TLS. */
-  readonly tlsSteps: readonly ServiceStep[];
+  /** The steps that record the choice of TLS, and the terminal's variables for a bucket. */
+  readonly settingsSteps: readonly ServiceStep[];
   readonly manualSteps: readonly string[];
   /** The options that it keeps from the installed service. */
   readonly keptArgs: readonly string[];
@@ -55,7 +56,7 @@ export function serviceName({ name, witness: isWitness }: Pick<InstallOptions, "
 export async function planService(
   options: InstallOptions,
   givenArgs: readonly string[],
-  manager: Pick<ServiceManager, "readInstalled">,
+  manager: Pick<ServiceManager, "readInstalled" | "status">,
   commandLoaders: Readonly<Record<"up" | "witness", () => Promise<CommandModule>>>,
 ): Promise<ServicePlan> {
   const dataDir = dataFolder(options.data);
@@ -109,7 +110,9 @@ export async function planService(
   };
   const scheme = (values["tlsCert"] ?? values["tlsPfx"]) === undefined ? "http" : "https";
   const address = String(tls.publicUrl ?? publicUrl ?? `${scheme}://localhost:${port}`);
-  return { service, publicUrl: address, tlsSteps: tls.steps, manualSteps: tls.manualSteps, keptArgs };
+  const isInstalled = (): boolean => manager.status(name).state !== "missing";
+  const settingsSteps = [...tls.steps, ...planStorageSteps(dataDir, settingsFile, values, isInstalled)];
+  return { service, publicUrl: address, settingsSteps, manualSteps: tls.manualSteps, keptArgs };
 }
 
 /** A new choice of TLS replaces the earlier one. */

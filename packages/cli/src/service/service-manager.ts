@@ -108,6 +108,9 @@ export function createStep(description: string, action: () => unknown, fileConte
   return { description, ...(fileContent !== undefined && { fileContent }), run: async () => void (await action()) };
 }
 
+/** A step that only warns, also in a dry run. */
+export const createWarningStep = (text: string): ServiceStep => ({ description: text, run: async () => text });
+
 /** Why a service failed, from the last lines of its log: in our words, or else in systemd's. */
 export function findFailureReason(lastLines: string): string {
   const lastMatchOf = (pattern: RegExp): string | undefined => lastLines.match(pattern)?.at(-1);

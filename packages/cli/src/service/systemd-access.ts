@@ -5,6 +5,7 @@ import { AttestryError } from "@attestry/core";
 import {
   createCommandStep,
   createStep,
+  createWarningStep,
   type ProgramRunner,
   type Service,
   type ServiceStep,
@@ -21,7 +22,6 @@ export function planPathSteps(run: ProgramRunner, service: Service, account: str
   };
   const tryStep = (path: string, access: "read" | "write"): ServiceStep =>
     createStep(`Try to ${access} ${path} as ${account}`, () => checkAccess(run, account, path, access));
-  const warnStep = (text: string): ServiceStep => ({ description: text, run: async () => text });
   return [
     ...[dataDir, ...folders]
       .filter((path) => !existsSync(path))
@@ -37,7 +37,7 @@ export function planPathSteps(run: ProgramRunner, service: Service, account: str
     ),
     ...[dataDir, ...folders].map((path) => tryStep(path, "write")),
     ...readPaths.map((path) => tryStep(path, "read")),
-    ...[...missingShares.values()].map((problem) => warnStep(`${problem} The service will use it then.`)),
+    ...[...missingShares.values()].map((problem) => createWarningStep(`${problem} The service will use it then.`)),
   ];
 }
 

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { isOnWindowsShare } from "@attestry/files";
 import { homeFolder } from "./home-folder.ts";
 
 /** The settings that name what the service writes to. It reads every other path. */
@@ -28,6 +29,11 @@ const markerFiles: Readonly<Record<string, readonly string[]>> = {
 export function resolveDedicatedFolder(setting: string, path: string): string {
   const [folder, prefix] = setting === "securityLog" ? [dirname(path), basename(path)] : [path, "attestry"];
   checkUnitPath(folder);
+  if (setting === "backupScratch" && isOnWindowsShare(folder))
+    throw new AttestryError(
+      "USAGE",
+      `${folder} is on a share, where a service cannot keep its copies of keys and databases private. Give "backupScratch" a folder on a local disk.`,
+    );
   const names = existsSync(folder) ? readdirSync(folder) : [];
   const belongsToService = (name: string): boolean => name.includes(prefix) || name === "lost+found";
   if (names.every(belongsToService) || markerFiles[setting]?.some((marker) => names.includes(marker))) return folder;

@@ -86,7 +86,7 @@ async function findCredentials(env: Environment, region: string): Promise<S3Cred
   }
   if (configuredFile) return requireProfile(configuredFile, profile);
   const message =
-    "S3 needs credentials. Set AWS_SHARED_CREDENTIALS_FILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a role, run attestry install aws, and on EC2 set AWS_EC2_METADATA_DISABLED=false (docs/s3.md).";
+    "S3 needs credentials. Name their file in the settings (backupCredentialsFile; for the vault, credentialsFile), or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a role, run attestry install aws, and on EC2 set AWS_EC2_METADATA_DISABLED=false (docs/s3.md).";
   throw new AttestryError("USAGE", message);
 }
 

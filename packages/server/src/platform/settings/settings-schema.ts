@@ -2,6 +2,7 @@
  * A notary's settings, one row each. The options of `attestry up`, the top level of `settings.yaml`, the questions of
  * `attestry init` and the reference all follow from these rows. Every command loads this module, so it imports little.
  */
+import { bucketSettings } from "./bucket-settings.ts";
 import { anchoringSettings, pdfSettings, witnessSettings } from "./evidence-settings.ts";
 import {
   httpUrlFormat,
@@ -157,6 +158,7 @@ const backupSettings: SettingGroup = {
       example: "/var/tmp/attestry",
       path: "whole",
     },
+    ...bucketSettings,
   },
 };
 
