@@ -22,6 +22,8 @@ export interface RestoreClient {
    * @throws UNAVAILABLE_LOG from a copy that is behind
    */
   confirm(scope: "access" | "all"): Promise<RestoreReview>;
+  /** Says that no other copy of the notary runs, so that this one may use the backup, partners, ledgers and mail. */
+  takeOver(): Promise<RestoreReview>;
   /** The registers whose last number can still be given. Without it, a register leaves a safe gap. */
   lastNumbers(): Promise<LastNumberQuestion[]>;
   /** Safe to repeat. @throws MALFORMED_REQUEST; CONFLICT_EXISTS once a later number has been given out */
@@ -60,6 +62,7 @@ export function createRestoreClient(options: HttpOptions): RestoreClient {
       return origin;
     },
     confirm: (scope) => postJson(send, "/v1/restore/confirmation", { scope }),
+    takeOver: () => postJson(send, "/v1/restore/takeover", {}),
     lastNumbers: () => getList(send, "/v1/restore/numbers", "questions"),
     giveLastNumber: async (answer) => void (await postJson(send, "/v1/restore/numbers", answer)),
   };

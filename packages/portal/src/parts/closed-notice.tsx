@@ -1,4 +1,4 @@
-/** Says why the notary serves only proofs and verdicts, or tells its staff of lost entries. Its words are loaded only then. */
+/** Says why the notary serves only proofs and verdicts, or is a rehearsal; or tells its staff what a restore has left to do. Its words are loaded only then. */
 import type { VNode } from "preact";
 import { fetchStatus, type Session } from "../session.ts";
 import { useShell } from "../shell.ts";
@@ -12,7 +12,9 @@ export function ClosedNotice({ session }: { readonly session: Session | undefine
   const { language } = useShell();
   const { value } = useRemote(
     async () => {
-      const { lostEntries, closed = session?.signedIn && lostEntries, backupTime } = await fetchStatus();
+      const { lostEntries, takeover, backupTime, ...status } = await fetchStatus();
+      const forStaff = session?.signedIn && ((takeover !== "waiting" && takeover) || lostEntries);
+      const closed = takeover === "rehearsal" ? takeover : (status.closed ?? forStaff);
       return closed && { closed, backupTime, ...(await dictionaries[language]()) };
     },
     location.pathname + language + session?.signedIn,

@@ -64,6 +64,7 @@ export type ActionName =
   | "trust-published"
   | "time-stamps-chosen"
   | "restore-confirmed"
+  | "takeover-chosen"
   | "backup-waived"
   | "disclosure-changed"
   | "pairing-changed"

@@ -1,4 +1,5 @@
 /** The notary's HTTP server: all groups of routes over one notary. */
+
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { AccessControl } from "../access/access-control.ts";
 import { addAccessHook } from "../access/access-hook.ts";
@@ -33,6 +34,7 @@ import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/auditing.ts";
 import type { Succession } from "./backup/assess-copy.ts";
 import type { Backups } from "./backup/backups.ts";
+import type { WriterWatch } from "./backup/writer/writer-watch.ts";
 import type { CheckWatch } from "./checks/watch-checks.ts";
 import type { Networks } from "./networks.ts";
 import { describeOffice, type OfficeInfo } from "./office.ts";
@@ -98,6 +100,7 @@ export interface AppOptions extends AppSettings {
   readonly auditing?: Auditing;
   /** The notary's own backups; without it their routes do not exist. */
   readonly backups?: Backups;
+  readonly writerWatch?: WriterWatch;
   /** Lets the notary go on as its own successor. */
   readonly succession?: Succession;
   /** The alarms about stored data, which the status shows. */

@@ -1,4 +1,5 @@
 /** The options of a notary with its HTTP server, and what the caller gets when it runs. */
+
 import type { AccessControl } from "../access/access-control.ts";
 import type { OutboxDelays } from "../access/notices/notice-outbox.ts";
 import type { InvitationLink } from "../access/people/passkey-address.ts";
@@ -8,6 +9,7 @@ import type { PdfCertificate } from "../pdf/pades/index.ts";
 import type { Tls } from "../platform/http/tls.ts";
 import type { AppSettings } from "./app.ts";
 import type { BackupPlan } from "./backup/backups.ts";
+import type { HeartbeatTimes } from "./backup/writer/writer-watch.ts";
 import type { MissingFile } from "./checks/process-checks.ts";
 import type { CheckTimes, CheckWatch } from "./checks/watch-checks.ts";
 import type { PublicTimeStampOptions } from "./public-time-stamps.ts";
@@ -34,6 +36,8 @@ export interface ServerOptions
   readonly auditEvery?: number;
   /** Where and when the notary backs itself up. */
   readonly backups?: BackupPlan | undefined;
+  /** How often it shows in its backup that it runs, and how long a restored copy listens. Default: 20 and 90 seconds. */
+  readonly heartbeatTimes?: HeartbeatTimes | undefined;
   /** How long notices are bundled, and how soon they are sent again. */
   readonly noticeTimes?: OutboxDelays;
   /** When the notary runs its checks. Default: a minute after the start, and then every five minutes. */

@@ -63,7 +63,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   let registers: Registers | undefined;
   const baseServices = await startBaseServices(options, cleanup, (name) => registers?.isPublic(name) === true);
   const { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, logger } = baseServices;
-  const { peers } = notary;
+  const { peers, isolation } = notary;
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (isLoopbackHost && !isProxied ? undefined : defaultRateLimits);
   const { securityLog: _log, backups: _plan, registers: _chosen, ...appSettings } = options; // the app takes them opened
@@ -81,7 +81,11 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const timeStamps = await loadPublicTimeStamps(options, { notary, actions: access.actions, logger });
   const auditing = createScheduledAudits(options, baseServices, access);
   cleanup.defer(auditing.close);
-  const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
+  const { securityLog: securityLogPath = folder.securityLog } = options;
+  const securityLog = openSecurityLog(
+    () => (isolation.isIsolated() && securityLogPath !== "-" ? folder.securityLog : securityLogPath),
+    logger,
+  );
   cleanup.defer(securityLog.close);
   logGrants(access.actions, securityLog);
   const servedTls = createServedTls(options, securityLog);
@@ -113,6 +117,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     ...features,
     auditing,
     backups,
+    writerWatch: baseServices.writerWatch,
     alarms,
     notices,
     succession,
@@ -144,7 +149,10 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const hostingLedger = options.anchoring?.find((ledgerConfig) => ledgerConfig.registers !== undefined);
-  const ledger = hostingLedger?.registers && guardLocalHost(peers, hostingLedger, hostingLedger.registers);
+  const registerHost = hostingLedger?.registers && guardLocalHost(peers, hostingLedger, hostingLedger.registers);
+  const ledger = hostingLedger?.isLocal
+    ? registerHost
+    : registerHost?.then((opened) => isolation.ended.then(() => opened));
   const connectLedger = (): unknown => serveOnly || registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   const startWriting = async (): Promise<void> => {
     await upgrade?.();

@@ -1,4 +1,5 @@
 /** Opens what every feature builds on: the data folder, the log, notices and alarms, backups and time stamps. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Logger, pino } from "pino";
@@ -11,6 +12,7 @@ import { createNotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";
+import { type WriterWatch, watchWriter } from "./backup/writer/writer-watch.ts";
 import { prepareSharedKeys, type SharedKeys } from "./keys/shared/shared-keys.ts";
 import { parseTimeZone } from "./office.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
@@ -25,6 +27,7 @@ export interface BaseServices {
   readonly notices: Awaited<ReturnType<typeof loadNotices>>;
   readonly alarms: ReturnType<typeof loadAlarms>;
   readonly backups: ReturnType<typeof createBackups>;
+  readonly writerWatch: WriterWatch;
   readonly authority: ReturnType<typeof createNotaryAuthority>;
   readonly pdfSigning: PdfSigning | undefined;
   /** Undefined without a shared database. */
@@ -61,6 +64,7 @@ export async function startBaseServices(
   const notaryOptions = { ...options, agency, timeZone, signPdf };
   const notary = cleanup.adopt(await openNotary(notaryOptions), (resource) => resource.close());
   const { peers } = notary;
+  const { isIsolated } = notary.isolation;
   const notices = await loadNotices({
     folder,
     origin: notary.origin,
@@ -70,6 +74,7 @@ export async function startBaseServices(
     timeZone,
     peers,
     logger,
+    isIsolated,
     delays: options.noticeTimes,
   });
   cleanup.defer(notices.close);
@@ -86,17 +91,29 @@ export async function startBaseServices(
     logger,
   });
   cleanup.defer(alarms.close);
+  const isWriter = (): boolean =>
+    !options.serveOnly && !isIsolated() && readRetirementReason(folder.folder) === undefined;
   const backups = createBackups({
     plan: options.backups,
     notaryOptions: { data: folder.folder, database: options.database, passphrase: options.passphrase },
     peers: options.serveOnly ? undefined : peers,
-    shouldRunBackups: () => !options.serveOnly && readRetirementReason(folder.folder) === undefined,
+    isIsolated,
+    shouldRunBackups: isWriter,
+    onSnapshot: () => writerWatch.run(),
     onFailure: () => notary.compareSavedCheckpoint("The backup"),
     notices,
     logger,
   });
   cleanup.defer(backups.close);
-  finishBackups = backups.finish;
+  const writerWatch = watchWriter({
+    data: folder.folder,
+    notary,
+    backup: options.backups,
+    isWriter,
+    times: options.heartbeatTimes,
+    logger,
+  });
+  finishBackups = () => backups.finish().then(writerWatch.close);
   const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
   const { origin } = notary;
   await upgradeAuthorityRoot({ folder: folder.keys, passphrase, logger });
@@ -108,5 +125,18 @@ export async function startBaseServices(
   });
   const authority = createNotaryAuthority({ ...authorityOptions, getKeysVersion: () => sharedKeys?.timeStampDigest });
   pdfSigning = pdfCertificate && (await createPdfSigning(pdfCertificate, { authority, now, logger }));
-  return { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, sharedKeys, now, logger };
+  return {
+    folder,
+    agency,
+    notary,
+    notices,
+    alarms,
+    backups,
+    writerWatch,
+    authority,
+    pdfSigning,
+    sharedKeys,
+    now,
+    logger,
+  };
 }

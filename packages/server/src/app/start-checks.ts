@@ -9,6 +9,7 @@ import { folderChecks } from "./checks/folder-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
 import { partnerChecks } from "./checks/partner-checks.ts";
 import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
+import { registerLedgerChecks } from "./checks/register-ledger-checks.ts";
 import { statusChecks } from "./checks/status-checks.ts";
 import { storageChecks } from "./checks/storage-checks.ts";
 import { storedFileChecks } from "./checks/stored-file-checks.ts";
@@ -71,6 +72,8 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...(await run(folderChecks, { folder, now, running })),
       ...refreshItems,
       ...(await run(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
+      // A copy that only serves, or awaits the decision on its restore, connects to no ledger.
+      ...(options.serveOnly || notary.pause.isUndecided() ? [] : await run(registerLedgerChecks, deps.registers)),
       ...(await run(partnerChecks, { listPairings: deps.pairings.list, now })),
       ...(await run(watcherChecks, deps)),
       ...(await run(storedFileChecks, deps)),
@@ -87,8 +90,9 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     notices,
     path: folder.toldFindings,
     peers: notary.peers,
-    // A copy that only serves must not hide the silence of the notary that it was copied from.
+    // A copy that only serves, or is isolated, must not hide the silence of the notary that it was copied from.
     pingUrl: options.serveOnly ? undefined : options.pingUrl,
+    mayPing: () => !notary.isolation.isIsolated(),
     times: options.checkTimes,
     registry: notary.metrics.registry,
     now: deps.now,
@@ -97,7 +101,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
 }
 
 function describeProcess(options: ServerOptions, deps: CheckDeps, now: number): ProcessSubject {
-  const { backups, trustProxy, publicUrl, anchoring = [] } = options;
+  const { trustProxy, publicUrl, anchoring = [] } = options;
   return {
     now,
     notary: deps.notary,
@@ -109,7 +113,7 @@ function describeProcess(options: ServerOptions, deps: CheckDeps, now: number): 
     pdfProblem: options.pdfProblem,
     missingFiles: options.missingFiles ?? [],
     ledgers: anchoring,
-    backupLocations: [backups?.location, backups?.keysLocation].filter((location) => location !== undefined),
+    backupLocation: deps.writerWatch.getLastAnswer(),
     lostSecurityLines: deps.securityLog.failedLineCount,
   };
 }

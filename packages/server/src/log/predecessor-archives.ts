@@ -28,6 +28,11 @@ export function listEarlierOrigins(data: string): string[] {
     .map((path) => parseStoredJson(readFileSync(path, "utf8"), announcementSchema, path).predecessor);
 }
 
+/** The name that the log had before any successor, which all copies of one notary share. @throws USAGE_FILE */
+export function firstOriginOf(data: string, origin: string): string {
+  return listEarlierOrigins(data)[0] ?? origin;
+}
+
 /**
  * The origins of the logs whose backups this log may continue. These are its predecessors, and any other successor of a
  * predecessor whose snapshots were passed over when an older snapshot was restored.

@@ -44,6 +44,7 @@ import { joinPeers } from "./peers/join-peers.ts";
 import { leaderDuty } from "./peers/peers.ts";
 import { createRegistration, type RegistrationResult } from "./register-statements.ts";
 import { createRenewer } from "./renewal/renewer.ts";
+import { loadIsolation } from "./restricted-mode/isolation.ts";
 import { createLogPause } from "./restricted-mode/log-pause.ts";
 import {
   addLossMark,
@@ -95,6 +96,7 @@ async function assembleNotary(
   let restores: PendingRestores | undefined; // loaded once the log's state can be read
   const pause = createLogPause({
     folder: folder.folder,
+    needsNewName: () => isolation.getCode() === "rehearsal" && isolation.getState().isolated?.origin === signer.origin,
     listRestores: () => restores?.list(),
     isNextIndexTaken: () => continuity.refusal === undefined && getLogSize() < (continuity.missingHead?.size ?? 0),
   });
@@ -115,12 +117,14 @@ async function assembleNotary(
   const { serveOnly, peerTimes: times } = options;
   const canRegister = (): boolean => continuity.refusal === undefined;
   const peers = await joinPeers(storage, { ...signingDeps, canTakeDuties: canRegister, serveOnly, times }, resources);
+  const isolation = await loadIsolation(folder.folder, peers);
   const runBy = new Map(options.runBy); // pairings add to it
   const sizeByLedger = new Map<LedgerConfig, number>();
   const anchoring = await createAnchoring({
     ...signingDeps,
     storage,
     peers,
+    isolation,
     upgrade,
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
@@ -138,6 +142,7 @@ async function assembleNotary(
   const witnesses = createCurrentWitnesses(options, {
     folder: folder.folder,
     peers,
+    isolation,
     store,
     signer,
     logger,
@@ -316,6 +321,7 @@ async function assembleNotary(
       logger,
     }),
     pause,
+    isolation,
     get missingHead(): Notary["missingHead"] {
       return continuity.missingHead;
     },

@@ -1,4 +1,5 @@
 /** Connects a notary to its witnesses: those that its options name, and the offices that it is paired with. */
+
 import { parseNote, parseVerifierKey, type Trust } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { groupOf, satisfies } from "@attestry/core/tlog";
@@ -9,6 +10,7 @@ import type { HeadSigner } from "../log/head-signer.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import type { NotaryOptions, PartnerWitnesses, Sighting, WitnessOption } from "./notary.ts";
 import { leaderDuty, type Peers } from "./peers/peers.ts";
+import type { Isolation } from "./restricted-mode/isolation.ts";
 import { createWitnessComparer } from "./witness/compare-with-witnesses.ts";
 import { createCosignedWriter } from "./witness/merge-cosignatures.ts";
 import { createPaceStore } from "./witness/pace-store.ts";
@@ -21,6 +23,7 @@ interface WitnessDeps {
   readonly signer: HeadSigner;
   readonly store: LogStore;
   readonly peers: Peers | undefined;
+  readonly isolation: Isolation;
   readonly logger: Logger;
   readonly continuity: ContinuityCheck;
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
@@ -60,12 +63,18 @@ const startTimeoutMs = 2000;
 const partnerIntervalMs = 60_000;
 
 export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps): CurrentWitnesses {
-  const { folder, store, peers, logger, continuity, consistencyPath } = deps;
+  const { folder, store, peers, isolation, logger, continuity, consistencyPath } = deps;
   const keyChanges = deps.signer.keyChanges.map(({ bytes }) => bytes);
   const paceStore = createPaceStore(folder, peers?.notes);
   const save = createCosignedWriter(store, () => current.trust.witnesses);
   const lock = createLock();
   let getHead = (): CurrentHead | undefined => undefined;
+  let isClosed = false;
+
+  function toTarget({ verifierKeys, ...rest }: WitnessOption): WitnessTarget & Pick<WitnessOption, "intervalMs"> {
+    const target = { ...rest, keys: verifierKeys.map(parseVerifierKey) };
+    return isolation.isIsolated() ? { ...target, fetch: isolation.guardFetch(rest.fetch ?? fetch) } : target;
+  }
 
   function connect(configured: readonly WitnessOption[], partners: PartnerWitnesses) {
     const pace = options.witnessGroup === undefined ? {} : { intervalMs: partnerIntervalMs };
@@ -102,7 +111,8 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
             ...shared,
             targets: pacedTargets,
             paceStore,
-            isSender: () => continuity.refusal === undefined && (peers?.hasDuty(leaderDuty) ?? true),
+            isSender: () =>
+              !isolation.isIsolated() && continuity.refusal === undefined && (peers?.hasDuty(leaderDuty) ?? true),
             // A proof uses the first stored checkpoint after its entry, so no checkpoint may be stored without the
             // quorum.
             getHead: () => (client === undefined ? getHead() : client.cosignedHead),
@@ -116,8 +126,8 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
   async function askFirstTime(): Promise<void> {
     const { client, comparer, paced } = current;
     const head = getHead();
-    if (head?.size === 0)
-      await comparer.compareAll(); // an empty log has nothing to send
+    if (head?.size === 0 || isolation.isIsolated())
+      await comparer.compareAll(); // neither sends a head
     else if (head !== undefined) {
       client?.publish(head);
       await client?.awaitFirstResponses(startTimeoutMs);
@@ -148,6 +158,10 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
     },
     start(readHead) {
       getHead = readHead;
+      if (isolation.isIsolated())
+        isolation.ended
+          .then(() => lock.run(async () => isClosed || reconnect(current.configured, current.partners)))
+          .catch((err: unknown) => logger.error({ err }, "the witnesses are not asked"));
       return askFirstTime();
     },
     replace: (witnesses) => lock.run(() => reconnect(witnesses, current.partners)),
@@ -176,12 +190,11 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
         storedSizes: absent.map(({ lastSize }) => lastSize),
       };
     },
-    close: () => lock.run(() => current.close()),
+    close() {
+      isClosed = true;
+      return lock.run(() => current.close());
+    },
   };
-}
-
-function toTarget({ verifierKeys, ...rest }: WitnessOption): WitnessTarget & Pick<WitnessOption, "intervalMs"> {
-  return { ...rest, keys: verifierKeys.map(parseVerifierKey) };
 }
 
 const majorityOf = (count: number): number => (count === 0 ? 0 : Math.floor(count / 2) + 1);

@@ -33,6 +33,7 @@ import type { StatusHistory } from "./metrics/status-history.ts";
 import type { CatchUp } from "./peers/catch-up.ts";
 import type { Peers, PeerTimes } from "./peers/peers.ts";
 import type { RegistrationResult } from "./register-statements.ts";
+import type { Isolation } from "./restricted-mode/isolation.ts";
 import type { LogPause } from "./restricted-mode/log-pause.ts";
 import type { RestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
 import type { WitnessStatus } from "./witness/witness-client.ts";
@@ -187,6 +188,8 @@ export interface Notary
   readonly restrictedMode: RestrictedModeWatch;
   /** Whether the log takes no entry, since its next index may have been given out before a restore. */
   readonly pause: LogPause;
+  /** Whether this is a restored copy that must write nothing outside its folder and database. */
+  readonly isolation: Isolation;
   /** The largest head that the log once published, and that this copy is known to lack. */
   readonly missingHead: MissingHead | undefined;
   /** Asks the witnesses and partners what they have seen, and adds the ledgers' answers. Takes a few seconds at most. */

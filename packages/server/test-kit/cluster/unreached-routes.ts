@@ -6,12 +6,13 @@ export const unreachedRoutes: readonly { readonly reason: string; readonly route
     routes: ["GET /v1/network", "POST /v1/network/files", "POST /v1/network/plan"],
   },
   {
-    reason: "Their stories restore a backup into a data folder, or start one whose backup cannot be reached.",
+    reason: "Their stories restore a backup into a data folder.",
     routes: [
       "POST /v1/backups/waiver",
       "POST /v1/restore/confirmation",
       "POST /v1/restore/decision",
       "POST /v1/restore/numbers",
+      "POST /v1/restore/takeover",
     ],
   },
   {

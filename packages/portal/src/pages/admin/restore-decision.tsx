@@ -61,6 +61,7 @@ export function WhatToPublish({ context, review }: { context: AdminContext; revi
   const { gap, partners = [], closed, decision } = review;
   const backupTime = review.backupTime ?? review.confirmedBackupTime;
   const hasNewName = gap !== undefined && decision === undefined;
+  if (review.takeover === "rehearsal") return null;
   if (!hasNewName && (closed === undefined || partners.length === 0)) return null;
   return (
     <>

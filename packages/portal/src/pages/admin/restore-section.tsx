@@ -2,7 +2,7 @@
 
 import type { RestoredGrant, RestoreReview } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
-import { createRestoreClient } from "@attestry/core/internal/restore-client";
+import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { VNode } from "preact";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
@@ -21,12 +21,45 @@ const grantKinds = ["person", "token", "issuer", "link"] as const;
 const clientOptionsOf = ({ session }: AdminContext) => ({ url: location.origin, fetch: fetchAs(session) });
 
 export function RestoreSection({ context }: { readonly context: AdminContext }): VNode {
-  const words = context.words.restore;
-  const { language } = useShell();
   const client = createRestoreClient(clientOptionsOf(context));
   const { value: review, problem, reloads, reload } = useReloadable(client.review);
   if (review === undefined)
     return problem ? <FailureAlert words={context.words} error={problem} /> : <p>{context.words.loading}</p>;
+  const words = context.words.restore.takeover;
+  return (
+    <>
+      {review.takeover !== undefined && (
+        <>
+          <h3>{words.heading}</h3>
+          <p>{words[review.takeover]}</p>
+          <ConfirmButton
+            words={context.words}
+            id="take-over"
+            label={words.label}
+            title={words.title}
+            text={words.confirmText}
+            onConfirm={client.takeOver}
+            onDone={() => location.reload()} // the header's notice changes too
+          />
+        </>
+      )}
+      {problem && <FailureAlert words={context.words} error={problem} />}
+      <ReopeningSteps context={context} client={client} review={review} reloads={reloads} reload={reload} />
+    </>
+  );
+}
+
+interface ReopeningStepsProps {
+  readonly context: AdminContext;
+  readonly client: RestoreClient;
+  readonly review: RestoreReview;
+  readonly reloads: number;
+  reload(): void;
+}
+
+function ReopeningSteps({ context, client, review, reloads, reload }: ReopeningStepsProps): VNode {
+  const words = context.words.restore;
+  const { language } = useShell();
   const { closed, backupTime, grants, decision, gap } = review;
   const intro = backupTime !== undefined && <p>{words.intro(formatTime(new Date(backupTime), language))}</p>;
   // The log takes no entry before the decision, so no other step could be carried out.
@@ -47,7 +80,7 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
   if (closed === undefined && gap?.isRepeated !== false)
     return (
       <>
-        <p role="status">{words.open}</p>
+        {(review.takeover ?? "waiting") === "waiting" && <p role="status">{words.open}</p>}
         <WhatToPublish context={context} review={review} />
       </>
     );
@@ -66,7 +99,6 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
     <>
       {intro}
       {gap?.isRepeated === false && <p>{words.decision.done}</p>}
-      {problem && <FailureAlert words={context.words} error={problem} />}
       <SuccessNotice context={context} successCount={reloads} />
       <LastNumbers context={context} />
       <h3>{words.access.heading}</h3>

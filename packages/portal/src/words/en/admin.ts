@@ -366,6 +366,7 @@ export const words = {
       "disclosure-changed": "Step of a disclosure",
       "time-stamps-chosen": "Public time stamps turned on or off",
       "backup-waived": "Went on without the backup",
+      "takeover-chosen": "Said that no other copy runs",
       "restore-confirmed": "Restore confirmed",
       "trust-published": "Trust file’s fingerprint marked as announced",
       "issuer-added": "Issuer enrolled",

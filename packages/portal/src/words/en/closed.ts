@@ -1,7 +1,7 @@
 /** English words of the notice on a notary that is closed. */
 export const words = {
   behind: {
-    heading: "This system lacks its newest registrations.",
+    heading: "This system is closed, since it lacks its newest registrations.",
     text: "You can still check documents. Records, searches and signing in are closed. Ask the agency.",
   },
   restored: {
@@ -11,6 +11,18 @@ export const words = {
   "acts-to-repeat": {
     heading: "The registers are closed to the public for now.",
     text: "This system was restored from a backup, and the agency is repeating its latest work.",
+  },
+  rehearsal: {
+    heading: "This is a rehearsal.",
+    text: "It is a copy of the office’s system, for practice. Nothing that is done here counts.",
+  },
+  unknown: {
+    heading: "Work here is not backed up, and no mail is sent.",
+    text: "This system was restored from a backup. An administrator must confirm that the old server is gone.",
+  },
+  replaced: {
+    heading: "Another copy of this system has taken over.",
+    text: "Work here is not backed up. Ask an administrator before you go on.",
   },
   seen: {
     heading: "A paper has turned up that the last restore lost.",

@@ -6,6 +6,21 @@ export const restore = {
   behindLink: "How to go on",
   intro: (time: string): string =>
     `The notary was restored from the backup of ${time}. It knows nothing of what was done since, so ask the staff.`,
+  takeover: {
+    heading: "Does another server still run?",
+    waiting:
+      "The old server has been silent since the restore. If it stays silent for two minutes, this one takes over. You can go on meanwhile.",
+    unknown:
+      "This server cannot reach the old one’s backup, so it cannot tell. Until you answer, it makes no backup and sends nothing out. If you are only practicing, leave it so.",
+    rehearsal:
+      "Yes, so this is a rehearsal. You can try every step. This copy leaves the office’s backup, stored files, partners, ledgers and mail alone. Have it stopped and deleted when you are done.",
+    replaced:
+      "A restored copy has taken over the backup, so the work here is not backed up. If that copy is the office now, have this server stopped. Otherwise have the copy stopped, and say so here.",
+    label: "The other server is gone",
+    title: "Is this the office’s only server from now on?",
+    confirmText:
+      "It takes over the backup, stored files, partners, ledgers and mail. All that was entered here counts, tests included. What was entered only on the other server is missing here.",
+  },
   decision: {
     heading: "Is anything missing?",
     unknown: "Nothing proves that the backup has everything.",
@@ -23,7 +38,7 @@ export const restore = {
       "Searches, signing in and checking papers go on. New registrations, and opening stored files, pause only if they would get a lost entry’s number.",
     text: "To be safe, the log goes on under a new name, so that no entry’s number is used twice. It keeps all that this copy has, and every paper stays valid.",
     label: "Go on under a new name",
-    title: "Is this the only copy that runs?",
+    title: "Go on under a new name?",
     confirmText:
       "This cannot be undone. The notary does not answer for a moment, or for some minutes if its log is large.",
     done: "The log goes on under a new name.",

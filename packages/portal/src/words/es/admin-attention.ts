@@ -11,6 +11,10 @@ export const attention: typeof en = {
     "deputies-missing": ({ about, names }) => `${about}: solo hay una persona nombrada como ${names}.`,
     "members-awaited": ({ about, names }) =>
       `${about}: sus reglas y cargos esperan a otros miembros de su cadena de bloques: ${names}. Avise a su personal técnico.`,
+    "register-ledger-degraded": ({ about }) => `${about}: un nodo de su cadena de bloques no se puede usar. El trabajo sigue por otro.`,
+    "register-ledger-unconnected": ({ about }) => `${about}: no hay conexión con su cadena de bloques. Las solicitudes esperan y no se expiden extractos.`,
+    "register-ledger-unreachable": ({ about }) => `${about}: su cadena de bloques no contesta. Las solicitudes esperan y no se expiden extractos.`,
+    "register-ledger-other-rules": ({ about }) => `${about}: su cadena de bloques tiene reglas o cargos distintos de los de su oficina.`,
     "holidays-ending": ({ about, day }) => `${about}: su lista de días festivos termina el ${day}.`,
     "partner-waiting": ({ about }) => `${about} aún no ha confirmado la asociación.`,
     "partner-silent": ({ about }) =>
@@ -75,6 +79,14 @@ export const attention: typeof en = {
     "registers-key-unfinished": () => "No se terminó de sustituir la clave de los nombres.",
     "registers-key-missing": () => "Falta la clave que protege los nombres.",
     "notary-unready": () => "No se puede inscribir nada nuevo.",
+    "takeover-waiting": () =>
+      "Este sistema restaurado espera hasta dos minutos para ver si el servidor anterior sigue funcionando.",
+    "takeover-unknown": () =>
+      "Este sistema restaurado no hace copias de seguridad ni envía correo hasta que usted diga que el servidor anterior ya no funciona.",
+    "takeover-rehearsal": () => "Este sistema es un simulacro.",
+    "takeover-replaced": () =>
+      "Otro servidor se hizo cargo de la copia de seguridad, así que el trabajo de aquí no se respalda.",
+    "backup-unreachable": () => "No se puede acceder al lugar de las copias de seguridad.",
     "notary-closed": () => "El sistema solo verifica, hasta que se reabra.",
     "lost-entries-seen": () =>
       "Un documento muestra trabajo perdido en la última restauración. La bitácora debe continuar con otro nombre.",

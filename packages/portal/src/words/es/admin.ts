@@ -366,6 +366,7 @@ export const words: typeof en = {
       "disclosure-changed": "Paso de una entrega de pruebas",
       "time-stamps-chosen": "Sellos de tiempo públicos activados o desactivados",
       "backup-waived": "Se continuó sin la copia de seguridad",
+      "takeover-chosen": "Se declaró que no funciona otra copia",
       "restore-confirmed": "Restauración confirmada",
       "trust-published": "Huella del archivo de confianza marcada como anunciada",
       "issuer-added": "Emisor inscrito",

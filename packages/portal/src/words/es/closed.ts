@@ -3,7 +3,7 @@ import type { words as en } from "../en/closed.ts";
 
 export const words: typeof en = {
   behind: {
-    heading: "A este sistema le faltan sus entradas más recientes.",
+    heading: "Este sistema está cerrado, porque le faltan sus entradas más recientes.",
     text: "Aún puede comprobar documentos. Las inscripciones, las búsquedas y el acceso están cerrados. Pregunte a la oficina.",
   },
   restored: {
@@ -13,6 +13,18 @@ export const words: typeof en = {
   "acts-to-repeat": {
     heading: "Los registros están cerrados al público por ahora.",
     text: "Este sistema se restauró de una copia de seguridad, y la oficina está repitiendo su trabajo más reciente.",
+  },
+  rehearsal: {
+    heading: "Esto es un simulacro.",
+    text: "Es una copia del sistema de la oficina, para practicar. Nada de lo que se haga aquí tiene efecto.",
+  },
+  unknown: {
+    heading: "El trabajo de aquí no se respalda, y no se envía correo.",
+    text: "Este sistema se restauró de una copia de seguridad. Un administrador debe confirmar que el servidor anterior ya no funciona.",
+  },
+  replaced: {
+    heading: "Otra copia de este sistema tomó el relevo.",
+    text: "El trabajo de aquí no se respalda. Consulte a un administrador antes de seguir.",
   },
   seen: {
     heading: "Apareció un documento que se perdió en la última restauración.",

@@ -8,6 +8,21 @@ export const restore: typeof en = {
   behindLink: "Cómo continuar",
   intro: (time) =>
     `El servicio se restauró de la copia de seguridad del ${time}. No sabe nada de lo que se hizo después, así que pregunte al personal.`,
+  takeover: {
+    heading: "¿Sigue funcionando otro servidor?",
+    waiting:
+      "El servidor anterior no ha dado señales desde la restauración. Si sigue así dos minutos, este toma el relevo. Mientras tanto puede continuar.",
+    unknown:
+      "Este servidor no puede acceder a la copia de seguridad del anterior, así que no puede saberlo. Hasta que usted responda, no hace copias ni envía nada. Si solo está practicando, déjelo así.",
+    rehearsal:
+      "Sí, así que esto es un simulacro. Puede probar cada paso. Este sistema no toca la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos ni el correo de la oficina. Pida que lo detengan y lo borren al terminar.",
+    replaced:
+      "Un servidor restaurado se hizo cargo de la copia de seguridad, así que el trabajo de aquí no se respalda. Si ese es ahora el de la oficina, pida que detengan este. Si no, pida que detengan el otro, y dígalo aquí.",
+    label: "El otro servidor ya no funciona",
+    title: "¿Será este el único servidor de la oficina?",
+    confirmText:
+      "Se hace cargo de la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos y el correo. Todo lo que se ingresó aquí cuenta, incluidas las pruebas. Lo que se ingresó solo en el otro servidor falta aquí.",
+  },
   decision: {
     heading: "¿Falta algo?",
     unknown: "Nada demuestra que la copia de seguridad lo tenga todo.",
@@ -25,7 +40,7 @@ export const restore: typeof en = {
       "Las búsquedas, el acceso y la comprobación de documentos siguen funcionando. Las entradas nuevas y la apertura de archivos guardados solo quedan en pausa si recibirían el número de una entrada perdida.",
     text: "Por seguridad, la bitácora continúa con otro nombre, para que ningún número de entrada se use dos veces. Conserva todo lo que tiene esta copia, y todos los documentos siguen siendo válidos.",
     label: "Continuar con otro nombre",
-    title: "¿Es esta la única copia en marcha?",
+    title: "¿Continuar con un nombre nuevo?",
     confirmText:
       "No se puede deshacer. El servicio no responde por un momento, o por unos minutos si su bitácora es grande.",
     done: "La bitácora continúa con otro nombre.",

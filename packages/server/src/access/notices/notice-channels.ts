@@ -1,6 +1,8 @@
 /** Sends messages by mail or to a webhook, and records how that went. Error messages never contain a secret. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
+import { describeIsolation } from "../../platform/folder/writer-state.ts";
 import type { DeliveryRecorder } from "./delivery-record.ts";
 import type { MailConfig } from "./mail/mail-config.ts";
 import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";
@@ -50,6 +52,8 @@ export interface NoticeSender {
 }
 
 export interface NoticeSenderDeps {
+  /** Whether this is a restored copy that must send nothing. */
+  readonly isIsolated?: (() => boolean) | undefined;
   getConfig(): NoticeConfig;
   /** The agency, or else the notary's name. */
   readonly sender: MailSender;
@@ -70,11 +74,12 @@ export function describeRefusal({ address, status, explanation = "" }: Recipient
   return `The mail server refused ${address} with status ${status}.${explanation}`;
 }
 
-export function createNoticeSender({ getConfig, sender, host, recorder }: NoticeSenderDeps): NoticeSender {
+export function createNoticeSender({ getConfig, sender, host, recorder, isIsolated }: NoticeSenderDeps): NoticeSender {
   const smtp = createSmtpClient(host);
   const limiter = createMailLimiter();
 
   function requireChannel<Channel extends NoticeChannel>(channel: Channel): NonNullable<NoticeConfig[Channel]> {
+    if (isIsolated?.()) throw new AttestryError("UNAVAILABLE_SERVER", describeIsolation("mail or webhook"));
     const config = getConfig()[channel];
     if (config === undefined) throw new AttestryError("USAGE", `The settings have no ${channel} for notices.`);
     return config;

@@ -94,6 +94,8 @@ export interface NoticeDeps {
    * the leader sends those of a notary that has ended.
    */
   readonly peers?: Peers | undefined;
+  /** Whether this is a restored copy that must send nothing. Its notices wait in the outbox. */
+  readonly isIsolated?: (() => boolean) | undefined;
   readonly delays?: OutboxDelays | undefined;
 }
 
@@ -108,6 +110,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     sender: agency ?? { name: host ?? origin },
     host,
     recorder,
+    isIsolated: deps.isIsolated,
   });
 
   function forgetRemovedReceivers(): void {

@@ -28,7 +28,9 @@ export async function assessCopy(notary: Notary, settings: CopySettings): Promis
   const restores = notary.restrictedMode.restores.list();
   const isInDoubt = (): boolean =>
     notary.missingHead !== undefined || notary.status.blockingError?.code === "UNAVAILABLE_LOG";
-  const isFresh = restores.some(({ decision, isAccessConfirmed }) => decision !== "successor" && !isAccessConfirmed);
+  const isFresh =
+    notary.pause.needsNewName() ||
+    restores.some(({ decision, isAccessConfirmed }) => decision !== "successor" && !isAccessConfirmed);
   if (!isFresh && notary.missingHead === undefined && !(restrictedMode?.reason === "behind" && isInDoubt()))
     return undefined;
   const sightings = await notary.askOthers();

@@ -11,6 +11,7 @@ import { backupLocksFileName } from "../../platform/folder/backup-locks.ts";
 import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
+import { writerStateFileName } from "../../platform/folder/writer-state.ts";
 import { addressLockFileName, addressNoteFileName } from "../../platform/own-notary/address-note.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
@@ -43,6 +44,7 @@ const excludedPaths = new Set([
   "deliveries.json",
   "audit.failed",
   pendingSuccessorFileName, // a restored copy must choose a name of its own
+  writerStateFileName,
   lastBackupFileName,
   backupFailureFileName,
   backupLocksFileName,

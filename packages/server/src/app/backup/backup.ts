@@ -29,13 +29,11 @@ import { pullSharedKeys } from "../keys/shared/shared-keys.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder, checkOutsideObjectStore } from "./check-location.ts";
-import { checkLogExtendsBackup } from "./check-log.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
 import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
-import { findLongestState } from "./increments/read-backup.ts";
 import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
 import { lockSnapshot } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
@@ -57,6 +55,7 @@ import {
   openVaultObjectStore,
   storageIdOf,
 } from "./vault-objects.ts";
+import { checkNumberIsFree, checkWriter } from "./writer/check-writer.ts";
 
 export interface BackupResult {
   readonly snapshot: Snapshot;
@@ -84,7 +83,7 @@ const movedMessage = "This notary was moved";
  * Damaged entries, damaged vault objects and alarms do not prevent the backup: the snapshot lists them, and no earlier
  * snapshot is removed.
  * @param awaitTurn is called before the snapshot is written and before anything is removed
- * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this
+ * @throws CONFLICT_EXISTS when the location has another log's backup, or another writer; VERIFY_CONSISTENCY when it has entries that this
  * log lacks; UNAVAILABLE_STORAGE when it has lost snapshots; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
  */
 export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<void>): Promise<BackupResult> {
@@ -106,8 +105,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   await rememberShares(data, [options.location, options.keysLocation ?? options.location]).catch(() => {});
   const snapshotNumbers = await listSnapshotNumbers(repository);
   const previous = await readNewestSnapshot(repository, snapshotNumbers);
-  if (previous !== undefined)
-    await checkLogExtendsBackup(liveLog, await findLongestState(repository, previous), options);
+  const author = await checkWriter(repository, liveLog, previous, options);
   const writer = await createBackupWriter(repository, chooseRereadFiles(repository, options, snapshotNumbers[0] ?? 0));
   const {
     time,
@@ -134,6 +132,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     time,
     version,
     origin: log.store.origin,
+    writer: author,
     treeSize: log.head.size,
     rootHash: encodeHex(log.head.rootHash),
     lastCheckpoint: new TextDecoder().decode(lastHead.note),
@@ -149,6 +148,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   if (isFinal && readRetirementReason(data) === undefined)
     await retireFolder(data, `${movedMessage} on ${time.slice(0, 10)}.`);
   await awaitTurn?.();
+  await checkNumberIsFree(repository, snapshot);
   await writeSnapshot(repository, snapshot);
   // harmless: optional; the backup of a full or read-only disk is complete without this note
   await rememberSnapshot(options, snapshot.number).catch(() => {});
@@ -159,7 +159,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     locks.isLocked,
   );
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
-  if (problems.length === 0) await pruneIncrements(repository);
+  if (problems.length === 0) await pruneIncrements(repository, author.replaced);
   await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
   if (problems.length === 0) await saveBackupTime(data, time);
   const { bytesWritten, repairedCount } = writer.stats;

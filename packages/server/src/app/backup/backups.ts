@@ -1,5 +1,7 @@
 /** The backups that a notary makes of itself, on a schedule or on request, and its trials of a restore. One runs at a time. */
+
 import { hostname } from "node:os";
+import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
@@ -12,6 +14,7 @@ import {
   saveRestoreTrialResult,
 } from "../../platform/folder/backup-state.ts";
 import { readChangeTimes, readLastBackupTime } from "../../platform/folder/last-backup.ts";
+import { describeIsolation } from "../../platform/folder/writer-state.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder } from "./check-location.ts";
@@ -51,7 +54,7 @@ export interface Backups {
   failureMessage(): string | undefined;
   /**
    * Starts the job after the one that is running, unless it runs or waits already. A trial without any backup makes one first.
-   * @throws CONFLICT_EXISTS when no location is set
+   * @throws CONFLICT_EXISTS when no location is set; CONFLICT_LOCKED on an isolated copy
    */
   start(job: BackupTask["job"]): Promise<BackupsState>;
   /** How far behind the backup is; undefined where no increments are written, or before the first one. */
@@ -66,10 +69,13 @@ export interface BackupDeps {
   readonly plan: BackupPlan | undefined;
   readonly notaryOptions: Pick<BackupOptions, "data" | "database" | "passphrase">;
   readonly peers: Peers | undefined;
-  /** False for a copy that only serves, or is retired. */
+  isIsolated(): boolean;
+  /** False for a copy that only serves, or is retired or isolated. */
   shouldRunBackups(): boolean;
   /** Called after a failed backup, which may have saved a checkpoint that the log lacks. Never rejects. */
   onFailure(): Promise<void>;
+  /** Called after each snapshot, before it counts as done. Never rejects. */
+  onSnapshot(): Promise<void>;
   readonly notices: Pick<Notices, "send" | "formatTime">;
   readonly logger: Pick<Logger, "error" | "warn" | "info">;
 }
@@ -83,14 +89,16 @@ export function createBackups({
   plan,
   notaryOptions,
   peers,
+  isIsolated,
   shouldRunBackups,
+  onSnapshot,
   onFailure,
   notices,
   logger,
 }: BackupDeps): Backups {
   const { data } = notaryOptions;
   for (const location of [plan?.location, plan?.keysLocation])
-    if (location !== undefined) checkOutsideDataFolder(location, data);
+    if (location !== undefined) checkOutsideDataFolder(location, data, resolve);
   const queuedJobs = new Set<BackupTask["job"]>();
   let notBefore = now() + (plan?.firstDelaySeconds ?? 60);
   /** The jobs in the queue that were asked for at this notary. */
@@ -138,6 +146,7 @@ export function createBackups({
 
   /** While no notary has the duty, as when the log refuses entries, a job runs where it was asked for. */
   function mayRun(job: BackupTask["job"]): boolean {
+    if (isIsolated()) return false;
     if (shared === undefined) return true;
     if (shared.isBusyElsewhere()) return false;
     return hasDuty() || (shared.readRunnerFacts() === undefined && requestedJobs.has(job));
@@ -179,6 +188,7 @@ export function createBackups({
     const checkTurn = async (): Promise<void> => shared?.refresh().then(endJobIfDutyMoved);
     const { problem, isFirstSnapshot } = await runInChildProcess({ job, options }, { signal, checkTurn, logger });
     if (signal.aborted) return;
+    if (job === "backup" && problem === undefined) await onSnapshot();
     // Every notary shows the problem, and its paths may be the same on all their machines.
     const source = shared === undefined ? "" : `The notary on ${hostname()} reports: `;
     await saveResult(job, problem && source + problem).finally(async () => {
@@ -283,6 +293,7 @@ export function createBackups({
     finish: async () => increments?.finish(),
     failureMessage: () => (isSetUp() ? readFailure()?.message : undefined),
     async start(job) {
+      if (isIsolated()) throw new AttestryError("CONFLICT_LOCKED", describeIsolation("backup"));
       await shared?.refresh();
       if (!isSetUp())
         throw new AttestryError(

@@ -16,13 +16,17 @@ import {
 import { realPathOf } from "../../platform/system/mounts.ts";
 import { isRemoteLocation } from "./repository/open-backup-store.ts";
 
-/** Refuses a place in the data folder. @throws USAGE */
-export function checkOutsideDataFolder(location: string, dataPath: string): void {
-  if (
-    isRemoteLocation(location) ||
-    !(realPathOf(resolve(location)) + sep).startsWith(realPathOf(resolve(dataPath)) + sep)
-  )
-    return;
+/**
+ * Refuses a place in the data folder.
+ * @param toFullPath default: follows links, for which a share must answer
+ * @throws USAGE
+ */
+export function checkOutsideDataFolder(
+  location: string,
+  dataPath: string,
+  toFullPath = (path: string): string => realPathOf(resolve(path)),
+): void {
+  if (isRemoteLocation(location) || !(toFullPath(location) + sep).startsWith(toFullPath(dataPath) + sep)) return;
   throw new AttestryError(
     "USAGE",
     `${location} is in the data folder, and would be lost with it. Choose another location.`,
@@ -30,7 +34,7 @@ export function checkOutsideDataFolder(location: string, dataPath: string): void
 }
 
 /** The folders of a backup (docs/format/backup.md). */
-const backupFolders = ["chunks/", "increments/", "keys/", "objects/", "snapshots/", "stops/"];
+const backupFolders = ["chunks/", "increments/", "keys/", "objects/", "snapshots/", "heartbeats/"];
 
 /** Compares addresses only, and sends no request. @throws USAGE */
 export function checkOutsideObjectStore(

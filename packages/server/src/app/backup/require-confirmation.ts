@@ -1,4 +1,5 @@
 /** Closes a copy that may lack withdrawals, until an administrator has confirmed it (docs/restore.md). */
+
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
@@ -6,6 +7,7 @@ import { accessSchema } from "../../access/access-schema.ts";
 import { openLogKeys } from "../../log/head-signer.ts";
 import { createSharedNotes } from "../../notary/peers/join-peers.ts";
 import { peersSchema } from "../../notary/peers/peers-schema.ts";
+import { writeWriterNote } from "../../notary/restricted-mode/isolation.ts";
 import { writeRestoreNote } from "../../notary/restricted-mode/pending-restores.ts";
 import { openTables } from "../../platform/db/open-tables.ts";
 import { openStorage } from "../../platform/db/storage.ts";
@@ -16,6 +18,7 @@ import {
   saveUnconfirmedRestores,
   type UnconfirmedRestore,
 } from "../../platform/folder/unconfirmed-restores.ts";
+import { nextTerm, readWriterState, saveWriterState } from "../../platform/folder/writer-state.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { openStoredLog } from "./stored-log.ts";
@@ -51,7 +54,9 @@ export async function requireConfirmation(
   // Other notaries may start on the database before this folder's does.
   const { es256: signer } = await openLogKeys(folder.keys, { passphrase, create: false });
   const peers = resources.adopt(await openTables(storage, peersSchema), (resource) => resource.close());
-  await writeRestoreNote(createSharedNotes(peers, { signer, keyChanges: [] }), restore);
+  const notes = createSharedNotes(peers, { signer, keyChanges: [] });
+  await writeRestoreNote(notes, restore);
+  await writeWriterNote(notes, readWriterState(data));
 }
 
 /** Does not migrate the file, so that an earlier version can still run the copy. */
@@ -66,7 +71,7 @@ function clearEmbeddedTables(path: string): void {
  * @returns the time of its newest entry
  * @throws CONFLICT_LOCKED while its notary runs; as `openStoredLog` and `requireConfirmation`
  */
-export async function markAsCopied(location: CopyLocation): Promise<string> {
+export async function markAsCopied(location: CopyLocation, isRehearsal = false): Promise<string> {
   const { data, database } = location;
   checkRestoreFinished(data);
   await using log = await openStoredLog(data, database);
@@ -74,6 +79,13 @@ export async function markAsCopied(location: CopyLocation): Promise<string> {
   cleanup.defer(acquireFolderLock(data, "The notary is running. Stop it first."));
   const backupTime = toIsoTime(log.head.time);
   await markAsRestored(data, log.head.size);
+  const earlier = readWriterState(data);
+  const oldNotary = isRehearsal || earlier.isolated?.oldNotary === "running" ? "running" : undefined;
+  await saveWriterState(data, {
+    term: nextTerm(earlier.term),
+    changedAt: Math.max(Date.now(), earlier.changedAt + 1),
+    isolated: { origin: log.store.origin, oldNotary },
+  });
   await requireConfirmation(location, { backupTime, erased: [] });
   return backupTime;
 }

@@ -16,6 +16,7 @@ import {
   retireFolder,
 } from "../../platform/folder/restore-markers.ts";
 import { type LaterErasure, readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
+import { saveWriterState } from "../../platform/folder/writer-state.ts";
 import { loadSettings } from "../../platform/settings/settings-file.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import {
@@ -31,6 +32,7 @@ import { findMissingEntries, type HeadSources, type MissingEntries } from "./fin
 import { acquireFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { chooseSnapshot, type SnapshotChoice } from "./increments/read-backup.ts";
+import { rememberSnapshot } from "./known-snapshots.ts";
 import { describePendingObject, leaveUnfinished, listPendingIds, type PendingObject } from "./pending-objects.ts";
 import { readLastIncrement } from "./repository/increment.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
@@ -48,8 +50,9 @@ import {
   restoreObject,
   storageIdOf,
 } from "./vault-objects.ts";
+import { readSource, type WriterChoice } from "./writer/read-source.ts";
 
-export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStoreChoice {
+export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStoreChoice, WriterChoice {
   /** A new or empty folder, or that of an unfinished restore. */
   readonly data: string;
   /** An empty database. Default: files in the data folder. */
@@ -65,6 +68,8 @@ export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStore
   readonly prepare?: boolean | undefined;
   /** Accepts a backup that the given passphrase does not protect, and that anybody could therefore have made. */
   readonly allowUnprotected?: boolean | undefined;
+  /** Makes the copy a rehearsal, even if the old notary shows no sign of life. */
+  readonly isRehearsal?: boolean | undefined;
   /** Called after each vault object. */
   readonly onObject?: (() => void) | undefined;
 }
@@ -125,8 +130,9 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const { data, database, successor: origin, passphrase } = options;
   if (origin !== undefined) checkOrigin(origin);
   const newObjectStore = readNewObjectStore(options);
-  const repository = await openRepository(options, "read");
-  checkProtected(repository, options);
+  const wholeBackup = await openRepository(options, "read");
+  checkProtected(wholeBackup, options);
+  const { repository, newestNumber, source, state } = await readSource(wholeBackup, options);
   const firstChoice = await chooseSnapshot(repository, options);
   using cleanup = new DisposableStack();
   acquireRestoreFolder(data, cleanup);
@@ -171,8 +177,13 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
       ? (findReasonToRetire(missing, snapshot, unreadableSnapshots.length > 0) ?? retirementReason)
       : undefined;
   if (reasonToRetire !== undefined) await retireFolder(data, reasonToRetire);
-  const isPlannedMove = snapshot.isFinal && successor === undefined && reasonToRetire === undefined;
+  const isPlannedMove =
+    snapshot.isFinal && !options.isRehearsal && successor === undefined && reasonToRetire === undefined;
   const lostSubjects = [...new Set(missing?.lostProofs.map(({ subject }) => subject))];
+  const oldNotary = options.isRehearsal || snapshot.writer?.isRehearsal ? ("running" as const) : undefined;
+  const isolated = { origin: snapshot.origin, source, oldNotary, hasOwnStore: newObjectStore !== undefined };
+  await saveWriterState(data, isPlannedMove && oldNotary === undefined ? state : { ...state, isolated });
+  await rememberSnapshot(options, newestNumber);
   if (!isPlannedMove)
     await requireConfirmation(options, {
       backupTime: snapshot.time,

@@ -62,6 +62,7 @@ async function restoreAndAudit(
   const { snapshot, problems, notArrived } = await restore({
     ...backupLocation,
     data: copyPath,
+    writer: 2, // the newest snapshot is on trial, whoever else has written
     allowUnprotected: options.allowUnprotected,
     onObject: () => checkFreeSpace(scratch, 0),
   });

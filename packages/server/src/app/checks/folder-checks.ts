@@ -185,7 +185,10 @@ export const folderChecks: Checks<FolderSubject> = {
   },
 };
 
-export function checkSpace(about: string, { bavail, blocks, bsize }: fs.StatsFs): CheckResult {
+export function checkSpace(
+  about: string,
+  { bavail, blocks, bsize }: Pick<fs.StatsFs, "bavail" | "blocks" | "bsize">,
+): CheckResult {
   const freeMegabytes = Math.floor((bavail * bsize) / 1e6);
   if (freeMegabytes < 100) return { code: "disk-full", about, freeMegabytes };
   return { code: bavail < blocks / 10 ? "disk-low" : "disk-free", about, freeMegabytes };

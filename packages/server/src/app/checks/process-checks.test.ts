@@ -61,14 +61,11 @@ test("a register's last holiday is a warning from a month before it", async () =
   assert.deepEqual(await find(officeChecks, "holidays", { listRules }), expected);
 });
 
-test("the backups' disk is measured if their folder exists; it is low below a tenth, and full below 100 MB", async (t) => {
+test("the backups' disk is low below a tenth, and full below 100 MB", async (t) => {
   const folder = temporaryFolder(t);
-  const backupLocations = [folder, join(folder, "later"), "s3://bucket/backup"];
-  const findings = await find(processChecks, "backup-disk", { backupLocations });
-  assert.deepEqual(
-    findings.map((finding) => finding.replace(/^disk-(free|low|full) /, "")),
-    [folder],
-  );
+  const backupLocation = { disks: [{ path: folder, bavail: 0, blocks: 1, bsize: 1 }], failure: "It is full." };
+  const findings = await find(processChecks, "backup-disk", { backupLocation });
+  assert.deepEqual(findings, [`disk-full ${folder}`, "backup-unreachable"]);
   const codeAt = (bavail: number) =>
     checkSpace(folder, { bavail, blocks: 10_000, bsize: 1e6 } as Parameters<typeof checkSpace>[1]).code;
   assert.deepEqual([1000, 999, 100, 99].map(codeAt), ["disk-free", "disk-low", "disk-low", "disk-full"]);

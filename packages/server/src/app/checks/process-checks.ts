@@ -1,12 +1,9 @@
 /** The checks of what only the notary's own process knows: the certificates that it uses, its clock, its backups' disk. */
-import type { StatsFs } from "node:fs";
-import { statfs } from "node:fs/promises";
 import { isAttestryError } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { findLostEntries } from "../../notary/routes/status-routes.ts";
-import { isRemoteLocation } from "../backup/repository/open-backup-store.ts";
+import type { LocationAnswer } from "../backup/writer/process.ts";
 import type { PdfSigning } from "../pdf-signing.ts";
 import { checkTls, type TlsSubject } from "./check-tls.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf, expiryOf } from "./expiry.ts";
@@ -19,19 +16,17 @@ export interface MissingFile {
 }
 
 export interface ProcessSubject extends TlsSubject {
-  readonly notary: Pick<Notary, "restrictedMode" | "missingHead" | "gaps" | "unconfirmedSeconds">;
+  readonly notary: Pick<Notary, "restrictedMode" | "isolation" | "missingHead" | "gaps" | "unconfirmedSeconds">;
   /** Why the last renewal of its TLS certificate was refused. */
   readonly renewalProblem: string | undefined;
   readonly pdfSigning: Pick<PdfSigning, "expiresAt" | "check"> | undefined;
   readonly pdfProblem: string | undefined;
   readonly missingFiles: readonly MissingFile[];
   readonly ledgers: readonly Pick<LedgerConfig, "name" | "roots">[];
-  readonly backupLocations: readonly string[];
+  /** What the last heartbeat found there. */
+  readonly backupLocation: LocationAnswer | undefined;
   readonly lostSecurityLines: number;
 }
-
-/** A share that does not answer keeps one of Node's few threads waiting, so it is not asked again meanwhile. */
-const pendingStats = new Map<string, Promise<StatsFs>>();
 
 export const processChecks: Checks<ProcessSubject> = {
   tls: checkTls,
@@ -64,16 +59,14 @@ export const processChecks: Checks<ProcessSubject> = {
         : { ...checkExpiry("stamp-root", Math.max(...roots.map(expiryOf)), now), about: name.replace(/^tsa /, "") },
     ),
 
-  async "backup-disk"({ backupLocations }) {
-    const findings = [];
-    for (const path of backupLocations.filter((location) => !isRemoteLocation(location))) {
-      const reading = pendingStats.get(path) ?? statfs(path).finally(() => pendingStats.delete(path));
-      pendingStats.set(path, reading);
-      // The first backup creates the folder, or says why it cannot.
-      const stats = await reading.catch(fallbackIf(isMissing, undefined));
-      if (stats !== undefined) findings.push(checkSpace(path, stats));
-    }
-    return findings;
+  "backup-disk": ({ backupLocation: { disks = [], failure } = {} }) => [
+    ...disks.map((disk) => checkSpace(disk.path, disk)),
+    ...(failure === undefined ? [] : [{ code: "backup-unreachable", problem: failure } as const]),
+  ],
+
+  takeover({ notary }) {
+    const code = notary.isolation.getCode();
+    return code === undefined ? [] : { code: `takeover-${code}` };
   },
 
   date({ notary }) {

@@ -43,6 +43,8 @@ export interface CheckWatchDeps {
   /** This machine's name among the notaries of a database. */
   readonly host?: string;
   readonly pingUrl?: string | undefined;
+  /** Default: always. */
+  readonly mayPing?: () => boolean;
   readonly times?: CheckTimes | undefined;
   readonly registry: Registry;
   /** Seconds of Unix time. */
@@ -147,7 +149,8 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
     const failures = items.filter(({ result }) => result === "fail");
     const isUntold = hasChannel ? failures.some(({ check }) => check === "notices") : failures.length > 0;
     if (isUntold) pingItems = pingItems.filter(({ result }) => result !== "pass");
-    else if (pingUrl !== undefined) pingItems = [toCheckItem("ping", await ping(pingUrl))];
+    else if (pingUrl !== undefined && deps.mayPing?.() !== false)
+      pingItems = [toCheckItem("ping", await ping(pingUrl))];
   }
 
   const help = "The worst result of each check: 0 passes, 1 is not known, 2 warns, 3 fails.";

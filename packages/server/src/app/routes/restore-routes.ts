@@ -1,4 +1,5 @@
 /** The review and the confirmation after a restore, for administrators (docs/restore.md). */
+
 import { AttestryError } from "@attestry/core";
 import type { RestoreReview } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -13,14 +14,18 @@ import {
   createRepeatedFact,
   earliestBackupTime,
 } from "../../notary/restricted-mode/pending-restores.ts";
+import { isClosedToGrants } from "../../notary/restricted-mode/restricted-mode.ts";
 import { toGapJson } from "../../notary/routes/status-routes.ts";
-import { gapSchema } from "../../notary/routes/status-schemas.ts";
+import { gapSchema, takeoverSchema } from "../../notary/routes/status-schemas.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;
+/** How long a review waits for the backup's location, which may hang. */
+const lookTimeoutMs = 10_000;
 
 const grantSchema: TSchema = defineResource(
   "RestoredGrant",
@@ -61,6 +66,7 @@ const reviewSchema: TSchema = defineResource("RestoreReview", "What an administr
   closed: Type.Optional(Type.Enum(["behind", "restored", "acts-to-repeat"], { description: "As in the status" })),
   backupTime: Type.Optional(Type.String({ description: "What was done after this time must be repeated" })),
   confirmedBackupTime: Type.Optional(Type.String({ description: "The `backupTime` of the last confirmed restore" })),
+  takeover: Type.Optional(takeoverSchema),
   decision: Type.Optional(decisionSchema),
   gap: Type.Optional(gapSchema),
   partners: Type.Optional(
@@ -85,12 +91,16 @@ const confirmationBody = Type.Object(
 );
 
 export async function restoreRoutes(app: FastifyInstance, context: RouteContext): Promise<void> {
-  const { notary, access, disclosureService, registers, pairings, succession } = context;
+  const { notary, access, disclosureService, registers, pairings, succession, writerWatch, backups } = context;
   if (access === undefined) return;
   forbidCaching(app);
   const { restores } = notary.restrictedMode;
+  const { isolation } = notary;
 
   const describeReview = async (): Promise<RestoreReview> => {
+    const look = isolation.isIsolated() ? writerWatch?.run() : undefined;
+    const isUnanswered = look && (await withTimeout(lookTimeoutMs, look, () => true));
+    const takeover = isolation.getCode() ?? (isUnanswered && isolation.isIsolated() ? "waiting" : undefined);
     const decision = await succession?.assess();
     const closed = (await notary.restrictedMode.check())?.reason;
     const gap = (await notary.readGaps()).at(-1);
@@ -104,6 +114,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       ...(closed !== undefined && { closed }),
       ...(backupTime !== undefined && { backupTime }),
       ...(confirmedBackupTime !== undefined && { confirmedBackupTime }),
+      ...(takeover !== undefined && { takeover }),
       ...(decision !== undefined && { decision }),
       ...(gap !== undefined && { gap: toGapJson(gap) }),
       ...(partners.length > 0 && { partners }),
@@ -131,6 +142,27 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       response: { 200: Type.Object({ origin: Type.String({ description: "The name under which the log goes on" }) }) },
     },
     handler: async () => ({ origin: (await succession?.decide()) ?? notary.origin }),
+  });
+
+  app.post("/v1/restore/takeover", {
+    config: { ...config, leavesRestoreUndecided: true },
+    schema: {
+      summary: "Say that no other copy of this notary runs",
+      description:
+        "A restored copy then uses the backup, partners, ledgers and mail, as soon as it is reopened. A notary whose backup another copy has taken over takes it back. Safe to repeat.",
+      response: { 200: reviewSchema },
+    },
+    async handler(request) {
+      const isClosed = isClosedToGrants(await notary.restrictedMode.check());
+      const mayBeReplaced = isolation.getCode() === "replaced" || backups?.failureMessage() !== undefined;
+      const takesBack = !isolation.isIsolated() && !isClosed && mayBeReplaced;
+      if (!isolation.isIsolated() && !takesBack) return describeReview();
+      // A closed copy's log may be paused. It takes over only after its confirmation, which is logged.
+      if (!isClosed) await access.actions.record(principalOf(request), "takeover-chosen", {});
+      await writerWatch?.takeOver();
+      if (takesBack) await backups?.start("backup");
+      return describeReview();
+    },
   });
 
   app.post<{ Body: { readonly scope: ConfirmationScope } }>("/v1/restore/confirmation", {

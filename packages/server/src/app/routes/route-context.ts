@@ -7,6 +7,7 @@ import type { FeatureRouteContext } from "../all-features.ts";
 import type { Auditing } from "../audit/auditing.ts";
 import type { Succession } from "../backup/assess-copy.ts";
 import type { Backups } from "../backup/backups.ts";
+import type { WriterWatch } from "../backup/writer/writer-watch.ts";
 import type { CheckWatch } from "../checks/watch-checks.ts";
 import type { Networks } from "../networks.ts";
 import type { PublicTimeStamps } from "../public-time-stamps.ts";
@@ -17,6 +18,7 @@ export interface RouteContext extends FeatureRouteContext, StatusRouteContext, N
   /** Audits of the notary's own data. */
   readonly auditing?: Auditing | undefined;
   readonly backups?: Backups | undefined;
+  readonly writerWatch?: WriterWatch | undefined;
   readonly checks?: CheckWatch | undefined;
   readonly timeStamps?: PublicTimeStamps | undefined;
   readonly succession?: Succession | undefined;

@@ -164,7 +164,7 @@ export function createApiClientWebhooks({
   }
 
   async function* takeDueHooks(maxCount: number): AsyncGenerator<WebhookRow> {
-    if (!isLeader() || isClosedToGrants(notary.restrictedMode.current())) return;
+    if (!isLeader() || notary.isolation.isIsolated() || isClosedToGrants(notary.restrictedMode.current())) return;
     let remaining = maxCount;
     for (const hook of await webhookStore.list()) {
       if (remaining === 0 || (retries.get(hook.id)?.dueAt ?? 0) > now()) continue;

@@ -53,7 +53,7 @@ export async function loadPairings({
   logger,
 }: PairingsDeps): Promise<Pairings> {
   const { now } = access;
-  const fetch = createUntrustedFetch(allowedNetworks, maxResponseBytes);
+  const fetch = notary.isolation.guardFetch(createUntrustedFetch(allowedNetworks, maxResponseBytes));
   const store = createPairingStore(access, notary.origin);
   const memory = createWitnessMemory({ ...access, folder, logger });
   const hasAlarm = (pairing: Pairing): boolean => watch.hasAlarm(pairing);

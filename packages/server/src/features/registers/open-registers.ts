@@ -32,6 +32,7 @@ import { createExpiryTask } from "./records/extracts/revoke-expired.ts";
 import { createErasureFinisher } from "./records/finish-erasures.ts";
 import { findEntryStaleReason, findRecordStaleReason } from "./records/ledger-staleness.ts";
 import type { Registers } from "./registers.ts";
+import { readLedgerConditions } from "./ledger/ledger-health.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { checkSettings, deferOriginChanges } from "./rules/pending-work.ts";
@@ -229,6 +230,7 @@ export async function openRegisters({
     baseUrl: () => baseUrl,
     mailAlerts,
     restrictedMode: notary.restrictedMode,
+    isIsolated: notary.isolation.isIsolated,
     logger,
   });
   // Closed in reverse order: first the parts that start transactions, then the transactions, then the alerts that they
@@ -326,6 +328,10 @@ export async function openRegisters({
     createCourt: (vault) => createCourt(context, { notary, vault }),
     revokeExpired,
     listLedgerWaits: context.ledgers.listWaits,
+    readLedgerConditions: () =>
+      readLedgerConditions(context.ledgers, () =>
+        ruleBook.registers.map((name) => ruleBook.current(name).rules).filter(({ ledger }) => ledger !== undefined),
+      ),
     connectLedger: (registers, host) =>
       connectLedger({ context, logParty: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async setListenUrl(url) {

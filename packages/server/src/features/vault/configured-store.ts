@@ -1,7 +1,9 @@
 /** The object store that `objects` in `vault.json` names. Its driver is loaded only if it is named there. */
+
 import { resolve } from "node:path";
 import type { Bucket } from "../../platform/s3/bucket.ts";
 import { type AzureObjectsConfig, openAzureObjects } from "./azure-drivers.ts";
+import { guardSharedStore } from "./objects/guard-shared-store.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 
 export interface S3ObjectsConfig {
@@ -24,9 +26,9 @@ export function describeObjectStore(config: ObjectsConfig): string {
 
 /** @param folder the data folder @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function openConfiguredStore(config: ObjectsConfig, folder: string): Promise<ObjectStore> {
-  if (config.kind !== "s3") return openAzureObjects(config, folder);
+  if (config.kind !== "s3") return guardSharedStore(await openAzureObjects(config, folder), folder);
   const { openS3Store } = await import("./objects/s3-store.ts");
-  return openS3Store(await openConfiguredBucket(config, folder));
+  return guardSharedStore(await openS3Store(await openConfiguredBucket(config, folder)), folder);
 }
 
 /** Opens the bucket without sending a request. @throws USAGE */

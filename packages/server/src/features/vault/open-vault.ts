@@ -30,7 +30,7 @@ export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin"> &
-    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds" | "addReadinessCheck">>;
+    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds" | "addReadinessCheck" | "behind" | "isolation">>;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set so far. */
   readonly loggedClasses?: () => RecordClasses;
@@ -117,6 +117,9 @@ export async function openVault({
   cleanup.move(); // from here on, the vault is responsible for closing the parts
   if (sharedKeys !== undefined) notary.addReadinessCheck?.(sharedKeys.checkReady);
   const sweep = async (): Promise<void> => {
+    // What this copy's catalog lacks may be the newest files of another copy that uses the same store.
+    if (storeConfig !== undefined && (notary.behind !== undefined || notary.isolation?.getCode() === "replaced"))
+      return;
     if (peers?.hasDuty(leaderDuty) !== false) logger.debug(await vault.sweep(), "vault swept");
   };
   const sweepJob = runEvery("cleaning up the vault", 24 * 3_600_000, sweep, { logger });

@@ -14,6 +14,7 @@ import type { MismatchTracker } from "../../log/map/mismatches.ts";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { Peers } from "../peers/peers.ts";
+import type { Isolation } from "../restricted-mode/isolation.ts";
 import { createAnchorSealCheck, createSealedAnchorStore } from "./anchor-seals.ts";
 import { checkStoredProof } from "./check-stored-proof.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
@@ -38,6 +39,7 @@ export interface AnchoringOptions extends AnchorStoreOptions, TrustSourceOptions
   readonly upgrade: AnchorUpgrade | undefined;
   /** The other notaries of a shared database. Only one at a time anchors on each ledger. */
   readonly peers?: Peers | undefined;
+  readonly isolation?: Isolation | undefined;
   /** The newest durable head. */
   readHead(): CurrentHead;
   readonly keyChanges: readonly KeyChange[];

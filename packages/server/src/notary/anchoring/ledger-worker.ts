@@ -19,7 +19,9 @@ import {
 import type { Logger } from "pino";
 import type { SeenHead } from "../../log/continuity.ts";
 import type { CurrentHead } from "../../log/store/log-store.ts";
+import { describeIsolation } from "../../platform/folder/writer-state.ts";
 import type { Peers } from "../peers/peers.ts";
+import type { Isolation } from "../restricted-mode/isolation.ts";
 import type { LedgerConfig, LedgerDetails, OpenLedger } from "./ledger-config.ts";
 import { type LedgerHealthWatch, watchHealth } from "./ledger-health.ts";
 import { watchOverdue } from "./watch-overdue.ts";
@@ -30,6 +32,8 @@ export interface LedgerWorkerOptions {
   readonly origin: string;
   /** The other notaries of a shared database. */
   readonly peers?: Peers | undefined;
+  /** An isolated copy only reads a ledger that is outside its folder. */
+  readonly isolation?: Isolation | undefined;
   /** The newest durable head. */
   readHead(): CurrentHead;
   /** The log's ES256 key. */
@@ -79,6 +83,7 @@ const monthMs = 30 * 86_400_000;
 
 export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   const { config, origin, signer, readHead, peers, signal, logger } = options;
+  const isolation = config.isLocal !== true && options.isolation?.isIsolated() ? options.isolation : undefined;
   const firstQuery = Promise.withResolvers<void>();
   let openLedger: OpenLedger | undefined;
   let anchorer: Anchorer | undefined;
@@ -124,7 +129,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       const duty = dutyOf(ledger);
       anchorer = await createAnchorer({
         ledger: refuseAnchorsBefore(options.keyChanges.at(-1), ledger),
-        ...(peers && { hasTurn: () => peers.hasDuty(duty) }),
+        ...((peers ?? isolation) && { hasTurn: () => !isolation?.isIsolated() && (peers?.hasDuty(duty) ?? true) }),
         kind: config.kind,
         store: options.store,
         origin,
@@ -154,6 +159,15 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
     const name = openLedger?.ledger.name ?? config.name;
     const [newest] = await options.store.list(name, origin, { states: [state], limit: 1, order: "descending" });
     return newest?.size ?? 0;
+  }
+
+  /** Opening a network proposes an unknown log to its members. And no ledger has anything to tell of a new name. */
+  async function awaitTakeover(): Promise<void> {
+    const isolated = isolation?.getState().isolated;
+    if (isolated === undefined || isolated.origin === origin || signal.aborted) return;
+    problem = { code: "UNAVAILABLE_LEDGER", message: describeIsolation("ledger"), since: Date.now() };
+    firstQuery.resolve();
+    await Promise.race([isolation?.ended, once(signal, "abort")]);
   }
 
   async function openWithRetry(): Promise<void> {
@@ -210,6 +224,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         readNewestAnchorSize: readNewestStoredSize,
         signal,
       });
+      await awaitTakeover();
       await openWithRetry();
       if (!signal.aborted) await once(signal, "abort");
       await anchorer?.close();

@@ -1,6 +1,7 @@
 /**
  * Keeps a restored log from giving out an index that a lost entry may have. The log pauses until somebody has decided how
  * it goes on. If a script has kept the old log, it pauses again only while a lost proof shows the next index to be taken.
+ * A rehearsal takes no entry under the office's name: one such proof would show a fork, and close the office.
  */
 import { AttestryError } from "@attestry/core";
 import { readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
@@ -9,6 +10,8 @@ import { isUndecided, type PendingRestore } from "./pending-restores.ts";
 export interface LogPause {
   /** Whether the log pauses because a restore awaits its decision. */
   isUndecided(): boolean;
+  /** Whether this is a rehearsal that still has the name of the office's log. */
+  needsNewName(): boolean;
   /** @throws UNAVAILABLE_LOG while the log takes no entry */
   check(): void;
   /** Lets the old log go on until the notary stops. Resolves when the work of `onDecided` is done. */
@@ -24,7 +27,7 @@ export interface LogPause {
   suspendDuring<T>(work: () => Promise<T>): Promise<T>;
 }
 
-export interface LogPauseDeps {
+export interface LogPauseDeps extends Pick<LogPause, "needsNewName"> {
   readonly folder: string;
   /** Undefined until they are loaded. */
   listRestores(): readonly PendingRestore[] | undefined;
@@ -33,7 +36,7 @@ export interface LogPauseDeps {
 
 const remedy = "An administrator ends that in the portal, at /admin/restore, or with attestry reopen --decide.";
 
-export function createLogPause({ folder, listRestores, isNextIndexTaken }: LogPauseDeps): LogPause {
+export function createLogPause({ folder, listRestores, isNextIndexTaken, needsNewName }: LogPauseDeps): LogPause {
   let keepsOldLog = false;
   let isSuspended = false;
   let waitingWork: (() => Promise<void>) | undefined;
@@ -52,7 +55,13 @@ export function createLogPause({ folder, listRestores, isNextIndexTaken }: LogPa
 
   return {
     isUndecided: awaitsDecision,
+    needsNewName,
     check() {
+      if (needsNewName() && !isSuspended)
+        throw new AttestryError(
+          "UNAVAILABLE_LOG",
+          `Registration is paused, since the old notary still runs, and this rehearsal needs a name of its own. ${remedy}`,
+        );
       if (awaitsDecision() && !isSuspended)
         throw new AttestryError(
           "UNAVAILABLE_LOG",

@@ -90,6 +90,7 @@ export function describeStatus(notary: Notary): NotaryStatus {
   const { head, queued, witnesses, formerWitnessKeys, anchoring } = notary.status;
   const { running, leader } = notary.peers?.status() ?? {};
   const closed = notary.restrictedMode.current()?.reason;
+  const takeover = notary.isolation.getCode();
   const lostEntries = findLostEntries(notary);
   const backupTime = earliestBackupTime(notary.restrictedMode.restores);
   return {
@@ -102,6 +103,7 @@ export function describeStatus(notary: Notary): NotaryStatus {
     ...(notary.timeZone !== undefined && { timeZone: notary.timeZone }),
     ...(notary.behind !== undefined && { behind: notary.behind }),
     ...(closed !== undefined && { closed }),
+    ...(takeover !== undefined && { takeover }),
     ...(backupTime !== undefined && { backupTime }),
     ...(lostEntries !== undefined && { lostEntries }),
     ...(notary.gaps.length > 0 && { gaps: notary.gaps.map(toGapJson) }),

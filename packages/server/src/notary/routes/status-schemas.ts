@@ -102,6 +102,11 @@ export const gapSchema: TSchema = defineResource(
   },
 );
 
+export const takeoverSchema: TSchema = Type.Enum(["waiting", "unknown", "rehearsal", "replaced"], {
+  description:
+    "Why a restored copy uses no backup, partner, ledger or mail. waiting: the old notary has not been silent for long enough. unknown: its backup cannot be read. rehearsal: it has run since the restore. With replaced, another copy has taken over this notary's backup.",
+});
+
 export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's keys, size and health", {
   origin: Type.String(),
   version: Type.String(),
@@ -124,6 +129,7 @@ export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's k
         "Why the notary serves only proofs and verdicts. With acts-to-repeat only its registers are closed, and only to the public.",
     }),
   ),
+  takeover: Type.Optional(takeoverSchema),
   backupTime: Type.Optional(Type.String({ description: "While a restore is unconfirmed: the time of its backup" })),
   lostEntries: Type.Optional(
     Type.Enum(["seen", "unrepeated"], {

@@ -63,13 +63,14 @@ export interface SecurityLog {
 const maxLinesPerMinute = { perClient: 60, total: 300 };
 
 /**
- * @param path The file, or "-" for standard error.
+ * @param path The file, or "-" for standard error. A function is asked for each line.
  * @throws USAGE_FILE when the file cannot be opened, unless the disk is full or this is an installed service
  */
-export function openSecurityLog(path: string, logger: Logger): SecurityLog {
+export function openSecurityLog(path: string | (() => string), logger: Logger): SecurityLog {
+  const getPath = typeof path === "string" ? () => path : path;
   // An installed service skips this check, because its installation has already tried the path. A network share that is
   // down now must not keep the service from starting.
-  if (!process.env["ATTESTRY_SERVICE"]) checkWritable(path);
+  if (!process.env["ATTESTRY_SERVICE"]) checkWritable(getPath());
   let failedLineCount = 0;
   let linesThisMinute = 0;
   /** This minute's refusals by client. The key `undefined` counts the clients that came after the overall limit. */
@@ -77,7 +78,7 @@ export function openSecurityLog(path: string, logger: Logger): SecurityLog {
 
   function append(event: SecurityEvent): void {
     try {
-      appendLine(path, `${JSON.stringify({ time: new Date().toISOString(), ...event })}\n`);
+      appendLine(getPath(), `${JSON.stringify({ time: new Date().toISOString(), ...event })}\n`);
     } catch (error) {
       failedLineCount += 1;
       logger.error({ ...event, problem: describeSystemError(error) }, "the security log could not be written");

@@ -2,10 +2,12 @@
  * Adds increments to the newest snapshot of a folder with embedded storage. It keeps nothing on the disk: whenever it
  * is unsure of what the backup has, its next increment builds on the snapshot itself.
  */
+
 import { randomBytes } from "node:crypto";
 import { basename, join } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
+import { readWriterState } from "../../../platform/folder/writer-state.ts";
 import { version } from "../../../platform/system/version.ts";
 import type { BackupOptions } from "../backup-options.ts";
 import { checkLogExtendsBackup } from "../check-log.ts";
@@ -23,7 +25,7 @@ import {
   partName,
 } from "../repository/increment.ts";
 import { type BackupRepository, openRepository } from "../repository/repository.ts";
-import { readSnapshot, stateIdOf } from "../repository/snapshot.ts";
+import { readSnapshot, stateIdOf, termOf } from "../repository/snapshot.ts";
 import { openStoredLog } from "../stored-log.ts";
 import { type StoredFiles, watchFolder } from "./folder-watch.ts";
 import { createObjectQueue, type ObjectQueue } from "./object-queue.ts";
@@ -216,6 +218,7 @@ async function beginChain(options: BackupOptions, snapshotNumber: number): Promi
   // A new version gets a new snapshot, so that the last one of the old version stays as it was.
   if (snapshot?.isFollowed !== true || snapshot.version !== version || snapshot.origin !== log.store.origin)
     return undefined;
+  if (termOf(snapshot) !== readWriterState(options.data).term) return undefined;
   await checkLogExtendsBackup(log, await findLongestState(repository, snapshot), options);
   return {
     repository,

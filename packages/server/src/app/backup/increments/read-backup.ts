@@ -15,6 +15,7 @@ import {
   readSnapshot,
   type Snapshot,
   stateIdOf,
+  termOf,
 } from "../repository/snapshot.ts";
 
 export interface SnapshotChoice {
@@ -112,7 +113,7 @@ async function findLongestSnapshot(repository: BackupRepository, newest: Snapsho
   const earlierIncrement = await readLastIncrement(repository, newest.number - 1);
   if (earlierIncrement === undefined || earlierIncrement.treeSize <= treeSize) return newest;
   const earlier = await readSnapshot(repository, newest.number - 1);
-  return earlier?.origin === newest.origin ? earlier : newest;
+  return earlier?.origin === newest.origin && termOf(earlier) === termOf(newest) ? earlier : newest;
 }
 
 async function readHistory(repository: BackupRepository, snapshot: Snapshot): Promise<History> {

@@ -129,12 +129,14 @@ async function isOvertaken(
 /**
  * Removes the increments of all but the two newest snapshots, since no restore takes them. Those of the second newest
  * stand in if the newest is damaged.
+ * @param keptNumber the last snapshot of an earlier writer. It keeps its increments for as long as it exists.
  */
-export async function pruneIncrements(repository: BackupRepository): Promise<void> {
+export async function pruneIncrements(repository: BackupRepository, keptNumber?: number): Promise<void> {
   const names = (await Promise.all(["increments", "keys/increments"].map(repository.list))).flat();
   const numbers = await listSnapshotNumbers(repository);
   const snapshotOf = (name: string): number => Number(/^(?:keys\/)?increments\/(\d{8})\//.exec(name)?.[1]);
-  const oldNames = names.filter((name) => snapshotOf(name) < (numbers[0] ?? 0) && snapshotOf(name) !== numbers[1]);
+  const kept = numbers.filter((number, index) => index === 1 || number === keptNumber);
+  const oldNames = names.filter((name) => snapshotOf(name) < (numbers[0] ?? 0) && !kept.includes(snapshotOf(name)));
   // Locks end in the order of writing, so after one retained file the thousands of later ones are not tried.
   let isRetained = false;
   await forEachConcurrently(

@@ -59,7 +59,10 @@ export const incrementIdOf = (repository: BackupRepository, increment: Increment
 };
 
 /** The numbers of a snapshot's increments, oldest first. The first has number 1. */
-export async function listIncrementNumbers(repository: BackupRepository, snapshotNumber: number): Promise<number[]> {
+export async function listIncrementNumbers(
+  repository: Pick<BackupRepository, "list">,
+  snapshotNumber: number,
+): Promise<number[]> {
   const names = await repository.list(incrementFolder(snapshotNumber));
   return names.flatMap((name) => /\/(\d{8})$/.exec(name)?.slice(1).map(Number) ?? []).sort((a, b) => a - b);
 }

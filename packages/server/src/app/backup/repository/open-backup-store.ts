@@ -81,8 +81,8 @@ function createFolderStore(root: string): BackupStore {
     },
     async remove(name) {
       await rm(join(root, name), { force: true }).catch(throwStorageError);
-      // harmless: optional; each snapshot has a folder of increments, which goes with its last file
-      if (/^(keys\/)?increments\//.test(name)) await rmdir(dirname(join(root, name))).catch(() => {});
+      // harmless: optional; each snapshot has folders of increments and of heartbeats, which go with their last files
+      if (/^(keys\/)?(increments|heartbeats)\//.test(name)) await rmdir(dirname(join(root, name))).catch(() => {});
     },
   };
 }

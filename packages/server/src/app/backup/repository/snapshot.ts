@@ -16,6 +16,8 @@ export interface Snapshot {
   /** The version of the program that made it. */
   readonly version: string;
   readonly origin: string;
+  /** Absent before version 0.6. */
+  readonly writer?: SnapshotWriter;
   readonly treeSize: number;
   /** The log's root hash, in hexadecimal. */
   readonly rootHash: string;
@@ -36,6 +38,24 @@ export interface Snapshot {
   /** The damage that was found at the notary, as sentences. */
   readonly problems: readonly string[];
 }
+
+/** The copy of the notary that has made a snapshot. */
+export interface SnapshotWriter {
+  /** As `WriterState.term`. */
+  readonly term: number;
+  readonly host: string;
+  /** The name that the log had before any successor. */
+  readonly firstOrigin: string;
+  /** The last snapshot of the writer before this one, and that writer's term. */
+  readonly replaced?: number;
+  readonly replacedTerm?: number;
+  /** Whether that writer has worked beside this one. */
+  readonly hasRival?: boolean;
+  /** A rehearsal may be backed up to a place of its own. What is restored from there is a rehearsal too. */
+  readonly isRehearsal?: boolean;
+}
+
+export const termOf = ({ writer }: Snapshot): number => writer?.term ?? 0;
 
 export interface Erasures {
   /** The ids of the erased vault objects. */
@@ -61,6 +81,17 @@ const snapshotSchema: Schema<Snapshot> = v.object({
   time: textSchema,
   version: textSchema,
   origin: textSchema,
+  writer: v.exactOptional(
+    v.object({
+      term: countSchema,
+      host: textSchema,
+      firstOrigin: textSchema,
+      replaced: v.exactOptional(countSchema),
+      replacedTerm: v.exactOptional(countSchema),
+      isRehearsal: v.exactOptional(v.boolean()),
+      hasRival: v.exactOptional(v.boolean()),
+    }),
+  ),
   treeSize: countSchema,
   rootHash: textSchema,
   lastCheckpoint: textSchema,

@@ -6,6 +6,8 @@ export type ServiceCode =
   | "not-checked"
   | `notary-${"ready" | "unready" | "closed"}`
   | `lost-entries-${"seen" | "unrepeated"}`
+  | `takeover-${"waiting" | "unknown" | "rehearsal" | "replaced"}`
+  | "backup-unreachable"
   | "repair-needed"
   | "guard-alarm"
   | "date-unconfirmed"
@@ -21,6 +23,9 @@ export type ServiceCode =
   | `notices-${"on" | "untried" | "missing" | "stuck"}`
   | `ping-${"answered" | "failed"}`;
 
+const isolationText = "It uses no backup, shared store, partner, ledger or mail.";
+const takeoverAdvice = "say so at /admin/restore, or with attestry reopen --take-over.";
+
 export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "not-checked": {
     ...unknown(({ problem }) => [`Not checked: ${problem}`]),
@@ -34,6 +39,30 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     'See "When something is wrong" in docs/operate.md.',
   ]),
   "notary-closed": warn("the notary is closed", ({ problem = "" }) => [problem, "See docs/restore.md."]),
+  "takeover-waiting": warn("this copy has not taken over yet", () => [
+    `This restored copy listens for the old notary. ${isolationText}`,
+    "Wait two minutes. If the old notary stays silent, this copy takes over once it is reopened.",
+  ]),
+  "takeover-unknown": fail("this copy has not taken over", () => [
+    `This restored copy cannot reach the old notary's backup, so it cannot tell whether that notary runs. ${isolationText}`,
+    `If the old notary is gone, ${takeoverAdvice}`,
+  ]),
+  "takeover-rehearsal": fail("this copy is a rehearsal", () => [
+    `This copy is a rehearsal. ${isolationText}`,
+    `Stop it and delete it when you are done. If the old notary is gone, ${takeoverAdvice}`,
+  ]),
+  "takeover-replaced": fail(
+    "another copy has taken over",
+    () => [
+      "A restored copy has taken over this notary's backup, so the work here is not backed up.",
+      `If that copy is the office now, stop this notary. Otherwise stop the copy, and ${takeoverAdvice}`,
+    ],
+    { runsBeforeNotice: 1 },
+  ),
+  "backup-unreachable": warn("the backup cannot be reached", ({ problem }) => [
+    `The backup's location cannot be written to. ${problem}`,
+    "Check its share or bucket. The office works meanwhile, and the backup catches up by itself.",
+  ]),
   "lost-entries-seen": fail(
     "entries that a restore lost have turned up",
     () => [

@@ -71,6 +71,7 @@ export interface WebhookAlertsDeps {
   readonly mailAlerts: Pick<MailAlerts, "deliver">;
   /** Alerts wait while the copy is closed: their records may have been sealed since, or their subscriptions ended. */
   readonly restrictedMode: Pick<RestrictedModeWatch, "check">;
+  isIsolated(): boolean;
   readonly logger: Logger;
 }
 
@@ -92,6 +93,7 @@ export function createWebhookAlerts({
   baseUrl,
   mailAlerts,
   restrictedMode,
+  isIsolated,
   logger,
 }: WebhookAlertsDeps): WebhookAlerts {
   const { reader, issuer, now } = context;
@@ -184,7 +186,7 @@ export function createWebhookAlerts({
 
   /** Reserves each due delivery, so that no other notary makes it. One that is due after the longest pause was edited. */
   async function* claimDueDeliveries(maxCount: number): AsyncGenerator<ReservedDelivery> {
-    if ((await restrictedMode.check()) !== undefined) return;
+    if (isIsolated() || (await restrictedMode.check()) !== undefined) return;
     void maintenanceTask.run();
     const deliveries = await listDueDeliveries(store, now(), maxCount, maxRetryDelaySeconds + reservationSeconds);
     const reservedUntil = now() + reservationSeconds;

@@ -1,0 +1,42 @@
+/** What a restore learns of its backup's writers before it reads any data. */
+import { nextTerm, type RestoreSource, type WriterState } from "../../../platform/folder/writer-state.ts";
+import { findLongestState } from "../increments/read-backup.ts";
+import { describeLocation } from "../repository/open-backup-store.ts";
+import { type BackupRepository, noBackupError } from "../repository/repository.ts";
+import { listSnapshotNumbers, readNewestSnapshot, termOf } from "../repository/snapshot.ts";
+import { readActivity } from "./heartbeats.ts";
+import { chooseWriter } from "./rivals.ts";
+
+export interface WriterChoice {
+  /** If two copies have written to the backup: 1 for the earlier, 2 for the later. */
+  readonly writer?: number | undefined;
+}
+
+export interface SourceFacts {
+  /** The backup as the chosen writer has left it. */
+  readonly repository: BackupRepository;
+  readonly newestNumber: number;
+  readonly source: RestoreSource;
+  /** The copy's state, without its isolation. */
+  readonly state: WriterState;
+}
+
+/** @throws USAGE_FILE; as `chooseWriter` */
+export async function readSource(
+  wholeBackup: BackupRepository,
+  options: WriterChoice & { readonly location: string; readonly snapshot?: number | undefined },
+): Promise<SourceFacts> {
+  const newest = await readNewestSnapshot(wholeBackup, await listSnapshotNumbers(wholeBackup));
+  const activity = newest && (await readActivity(wholeBackup, newest.writer?.firstOrigin ?? newest.origin));
+  if (newest === undefined || activity === undefined) throw noBackupError(options.location);
+  const seenAt = Date.now();
+  const hasHeartbeat = activity.heartbeats.length > 0;
+  const repository = await chooseWriter(wholeBackup, newest, options);
+  const known = { term: termOf(newest), treeSize: (await findLongestState(wholeBackup, newest)).treeSize };
+  return {
+    repository,
+    newestNumber: newest.number,
+    source: { location: describeLocation(options.location), activityId: activity.id, seenAt, hasHeartbeat },
+    state: { term: nextTerm(known.term), changedAt: seenAt, known, isChosen: repository !== wholeBackup },
+  };
+}

@@ -1,0 +1,150 @@
+/**
+ * A notary's part in the rule that a backup has one writer. The writer sends heartbeats. A restored copy listens for them,
+ * and takes over once it is reopened and the old notary is gone.
+ */
+import { runEvery } from "@attestry/core/internal/every";
+import type { Logger } from "pino";
+import { firstOriginOf } from "../../../log/predecessor-archives.ts";
+import type { Notary } from "../../../notary/notary.ts";
+import { isClosedToGrants } from "../../../notary/restricted-mode/restricted-mode.ts";
+import { type IsolatedCopy, nextTerm, type RestoreSource } from "../../../platform/folder/writer-state.ts";
+import { withTimeout } from "../../../platform/system/with-timeout.ts";
+import { describeLocation } from "../repository/open-backup-store.ts";
+import type { BackupLocation } from "../repository/repository.ts";
+import { judgeOldNotary, type Observation } from "./judge-old-notary.ts";
+import { createLocationClient, type LocationClient } from "./location-client.ts";
+import type { LocationAnswer } from "./process.ts";
+
+export interface HeartbeatTimes {
+  readonly intervalMs: number;
+  /** After this long without a heartbeat, a notary counts as gone. */
+  readonly silenceMs: number;
+}
+
+export interface WriterWatch {
+  /** Sends a heartbeat; or, on an isolated copy, looks at the backup and takes over if it may. Never rejects. */
+  run(): Promise<void>;
+  /** A person says that no other copy runs. A closed copy takes over once it is reopened. @throws UNAVAILABLE_STORAGE */
+  takeOver(): Promise<void>;
+  /** The answer to the last heartbeat; undefined before the first. */
+  getLastAnswer(): LocationAnswer | undefined;
+  /** Call it after the last changes were backed up. */
+  close(): Promise<void>;
+}
+
+export interface WriterWatchDeps {
+  readonly data: string;
+  readonly notary: Pick<Notary, "isolation" | "restrictedMode" | "origin" | "peers">;
+  /** Where the notary backs itself up. */
+  readonly backup: BackupLocation | undefined;
+  /** False for a copy that only serves, or is retired. */
+  isWriter(): boolean;
+  readonly times?: HeartbeatTimes | undefined;
+  readonly logger: Pick<Logger, "warn" | "info">;
+}
+
+/** An NFS client may show a new file only after 60 seconds. */
+const defaultTimes: HeartbeatTimes = { intervalMs: 20_000, silenceMs: 90_000 };
+/** What is left of the 30 seconds that service managers allow for a stop. */
+const stopTimeoutMs = 2000;
+
+export function watchWriter({
+  data,
+  notary,
+  backup,
+  isWriter,
+  times = defaultTimes,
+  logger,
+}: WriterWatchDeps): WriterWatch {
+  const { isolation } = notary;
+  const source = isolation.getState().isolated?.source;
+  const ownLocation = backup && describeLocation(backup.location);
+  const createClient = (location: BackupLocation): LocationClient =>
+    createLocationClient({ backup: location, firstOrigin: firstOriginOf(data, notary.origin) });
+  const ownClient = backup && createClient(backup);
+  const sourceClient =
+    source?.hasHeartbeat && source.location !== ownLocation
+      ? createClient({ ...backup, location: source.location })
+      : undefined;
+  const firstLooks = new Map<string, Pick<RestoreSource, "activityId" | "seenAt">>(
+    source && [[source.location, source]],
+  );
+  let highestTerm = 0;
+  let lastAnswer: LocationAnswer | undefined;
+
+  async function observe(location: string | undefined, client: LocationClient | undefined): Promise<Observation[]> {
+    const askedAt = Date.now();
+    const activity = (await client?.ask())?.activity;
+    if (location === undefined || activity === undefined) return [];
+    const first = firstLooks.get(location) ?? { activityId: activity.id, seenAt: Date.now() };
+    firstLooks.set(location, first);
+    highestTerm = Math.max(highestTerm, ...activity.heartbeats.map(({ term }) => term));
+    const elapsedMs = askedAt - first.seenAt;
+    return [{ location, isOwnLocation: client === ownClient, activity, firstId: first.activityId, elapsedMs }];
+  }
+
+  async function findOldNotary(): Promise<ReturnType<typeof judgeOldNotary>> {
+    const observations = await Promise.all([observe(ownLocation, ownClient), observe(source?.location, sourceClient)]);
+    return judgeOldNotary(observations.flat(), { ...times, expectsHeartbeat: source?.hasHeartbeat === true });
+  }
+
+  async function listen({ oldNotary }: IsolatedCopy): Promise<void> {
+    const finding = oldNotary ?? (await findOldNotary());
+    const isReopened = finding === "gone" && !isClosedToGrants(await notary.restrictedMode.check());
+    await isolation.update(({ isolated, ...state }) => {
+      if (isolated === undefined || isolated.oldNotary !== oldNotary) return undefined; // somebody else has decided
+      if (isReopened) return { ...state, term: nextTerm(state.term, highestTerm) };
+      // This lasts, so that a forgotten rehearsal does not take over while the office's machine restarts.
+      const isNewRehearsal = finding === "running" && oldNotary === undefined;
+      return isNewRehearsal ? { ...state, isolated: { ...isolated, oldNotary: finding } } : undefined;
+    });
+    const isOpenQuestion = isolation.isIsolated() && (finding === "waiting" || finding === "unknown");
+    isolation.setCode(isOpenQuestion ? finding : undefined);
+    if (!isolation.isIsolated()) logger.info("this copy has taken over");
+  }
+
+  async function sendHeartbeat(isStopped: boolean): Promise<void> {
+    if (ownClient === undefined || !isWriter()) return;
+    lastAnswer = await ownClient.ask({ term: isolation.getState().term, isStopped });
+    highestTerm = lastAnswer.highestTerm ?? highestTerm;
+    isolation.setCode(highestTerm > isolation.getState().term ? "replaced" : undefined);
+  }
+
+  async function run(): Promise<void> {
+    const { isolated } = isolation.getState();
+    await (isolated === undefined ? sendHeartbeat(false) : listen(isolated));
+  }
+
+  const nextDelayMs = (): number => (isolation.isIsolated() ? times.intervalMs / 4 : times.intervalMs);
+  const schedule = runEvery("watching the backup's writer", nextDelayMs, run, { logger });
+  void isolation.ended.then(() => {
+    sourceClient?.close();
+    schedule.wake(0);
+  });
+
+  return {
+    run: schedule.run,
+    getLastAnswer: () => lastAnswer,
+    async takeOver() {
+      await isolation.update(({ isolated, ...state }) =>
+        isolated === undefined
+          ? { ...state, term: nextTerm(state.term, highestTerm), isChosen: true }
+          : { ...state, isolated: { ...isolated, oldNotary: "gone" } },
+      );
+      // It does not wait for the schedule, whose look may hang on a share.
+      const { isolated } = isolation.getState();
+      if (isolated !== undefined) await listen(isolated);
+    },
+    async close() {
+      const stopping = schedule.stop();
+      const isLastWriter = !isolation.isIsolated() && (notary.peers?.status().running ?? 1) <= 1;
+      if (isLastWriter)
+        await withTimeout(
+          stopTimeoutMs,
+          stopping.then(() => sendHeartbeat(true)),
+        );
+      ownClient?.close();
+      sourceClient?.close();
+    },
+  };
+}
