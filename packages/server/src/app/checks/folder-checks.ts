@@ -21,6 +21,7 @@ import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
+import { readOmissions } from "../backup/omissions.ts";
 import { checkDelivery } from "./check-delivery.ts";
 import { findLockWarning } from "./codes/backup-lock-codes.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
@@ -115,7 +116,7 @@ export const folderChecks: Checks<FolderSubject> = {
     return findings;
   },
 
-  backup({ folder: { folder }, now, running }) {
+  async backup({ folder: { folder }, now, running }) {
     const lastBackupTime = readLastBackupTime(folder);
     const { failure } = running?.backupState ?? readBackupState(folder);
     if (failure !== undefined && secondsOf(failure.time) >= (lastBackupTime ?? 0))
@@ -125,16 +126,26 @@ export const folderChecks: Checks<FolderSubject> = {
     const maxAgeSeconds = Math.max(daySeconds, running?.backupIntervalSeconds ?? 0) + 7200;
     const isOld = now - lastBackupTime > maxAgeSeconds;
     const lockWarning = findLockWarning(readLockState(folder), now * 1000);
+    const pendingCount = running?.incrementState?.pendingCount ?? (await readOmissions(folder)).pendingCount;
+    const toRecent = (facts: Pick<CheckResult, "time" | "count">): CheckResult =>
+      pendingCount > 0
+        ? { code: "backup-copying", ...facts, count: pendingCount }
+        : { code: "backup-recent", ...facts };
     if (running?.incrementState !== undefined) {
       const { lagSeconds: count, problem } = running.incrementState;
       const facts = { count, time: toIsoTime(now - count) };
       if (count > maxLagSeconds) return { code: "backup-lagging", ...facts, ...(problem && { problem }) };
-      return isOld ? { code: "backup-old", time } : (lockWarning ?? { code: "backup-recent", ...facts });
+      return isOld ? { code: "backup-old", time } : (lockWarning ?? toRecent(facts));
     }
     const changeTimes = Object.entries(running?.changeTimes ?? readChangeTimes(folder));
     const changedFiles = changeTimes.flatMap(([path, changedAt]) => (changedAt > lastBackupTime ? path : []));
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
-    return isOld ? { code: "backup-old", time } : (lockWarning ?? { code: "backup-recent", time });
+    return isOld ? { code: "backup-old", time } : (lockWarning ?? toRecent({ time }));
+  },
+
+  async "backup-files"({ folder: { folder } }) {
+    const { skippedFiles } = await readOmissions(folder);
+    return skippedFiles.map(({ path, reason }) => ({ code: "backup-skipped", about: path, problem: reason }));
   },
 
   restore({ folder: { folder }, now }) {
