@@ -184,7 +184,9 @@ export function createBackups({
 
   async function runJob(plan: BackupPlan, job: BackupTask["job"], signal: AbortSignal): Promise<void> {
     const lastBackupTime = readLastBackupTime(data);
-    const options = { ...plan, ...notaryOptions, isFollowed };
+    // While increments fail, only a snapshot can copy the large files.
+    const defersLargeObjects = isFollowed && shouldRunBackups() && increments?.state()?.problem === undefined;
+    const options = { ...plan, ...notaryOptions, isFollowed, defersLargeObjects };
     const checkTurn = async (): Promise<void> => shared?.refresh().then(endJobIfDutyMoved);
     const { problem, isFirstSnapshot } = await runInChildProcess({ job, options }, { signal, checkTurn, logger });
     if (signal.aborted) return;
