@@ -45,5 +45,5 @@ export async function leaveUnfinished(row: VaultObjectRow, objects: ObjectStore)
 }
 
 export function describePendingObject({ object, subject = "an upload" }: PendingObject): string {
-  return `The stored record ${object} (${subject}) had not reached the backup; its entry had. Record the loss, and then store the file again from its source: attestry vault erase ${object} --order ORDER --purpose TEXT`;
+  return `The stored record ${object} (${subject}) had not reached the backup; its entry had. Put it back from its source: attestry repair --original FILE`;
 }

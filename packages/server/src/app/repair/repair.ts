@@ -42,6 +42,7 @@ import { removeOrphanedContent } from "./remove-orphaned-content.ts";
 import { createRepairEvidence, type RepairEvidence } from "./repair-evidence.ts";
 import { dropForeignCode, restoreContent, restoreRenewals } from "./repair-files.ts";
 import { repairSettings } from "./repair-settings.ts";
+import { hashOriginal, restoreOriginals } from "./restore-originals.ts";
 import { saveFindings } from "./save-findings.ts";
 
 export interface RepairOptions {
@@ -52,6 +53,8 @@ export interface RepairOptions {
   readonly passphrase?: string | undefined;
   /** A backup from which to take the data that cannot be derived from the log. */
   readonly from?: BackupCopyLocation | undefined;
+  /** Paths of files that were once stored. Each replaces lost content that has its hash. */
+  readonly originals?: readonly string[] | undefined;
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[] | undefined;
   /**
@@ -112,6 +115,7 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   const storage = resources.adopt(await openStorage(folder, database), (resource) => resource.close());
   if (storage.database !== undefined && existsSync(folder.keySharing))
     await createKeyExchange({ folder, passphrase: options.passphrase }).pull(storage.database);
+  const originals = await Array.fromAsync(options.originals ?? [], hashOriginal);
   const backupCopy = from && resources.use(await restoreBackupCopy(data, from));
   const evidence = createRepairEvidence(data);
   const report = options.savesFindings ? await saveFindings(auditOptionsOf(options), evidence) : undefined;
@@ -125,6 +129,7 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
     keys = await repairFeatures(job);
     release = acquireLock();
   }
+  if (keys !== undefined) repaired.push(...(await restoreOriginals({ storage, database, keys }, originals)));
   let findings = await collectFindings(job);
   const damagedObjectIds = new Set(
     findings.flatMap(({ at }) => (typeof at["object"] === "string" ? [at["object"]] : [])),
