@@ -48,6 +48,15 @@ export interface MissingApprovals {
   readonly needed: number;
 }
 
+export interface RegisterLedgerHealth {
+  /** Whether the ledger has exactly the rules and officials that were asked about. */
+  readonly hasRules: boolean;
+  /** The version of the ledger's rules; 0 before the first. */
+  readonly rulesVersion: number;
+  /** One sentence for each node that cannot be used now. */
+  readonly nodeProblems: readonly string[];
+}
+
 /**
  * How long the log's signature on a step (its "admission") is valid, in seconds by the ledger's clock. The signature
  * names the rules and record versions that it is for. Once it has expired the ledger refuses the step, so the log knows
@@ -68,6 +77,8 @@ export interface RegisterLedger {
    *   newer ones
    */
   follow(rules: Rules): Promise<void>;
+  /** Asks the ledger now, and sends nothing. */
+  readHealth(rules: Rules): Promise<RegisterLedgerHealth>;
   /** Sends nothing. Undefined if these rules wait for no other member. */
   readMissingApprovals?(rules: Rules): Promise<MissingApprovals | undefined>;
   /**

@@ -71,6 +71,11 @@ export function createMemoryRegisterLedger(contract: string = "5a".repeat(20)): 
         });
       inForce = rules;
     },
+    readHealth: async (rules) => ({
+      hasRules: isInForce(rules),
+      rulesVersion: inForce?.version ?? 0,
+      nodeProblems: [],
+    }),
     async send(rules, steps) {
       await ledger.adopt(
         rules,

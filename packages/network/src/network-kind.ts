@@ -221,6 +221,7 @@ export interface ChainAccess {
   readonly url: string;
   /** All fallback nodes, the best first. */
   readonly urls: readonly string[];
+  readonly chainId: number;
   readonly contract: string;
   readonly account: EvmAccount;
   /** The number of confirmations after which a block is final; undefined if the chain reports finality itself. */

@@ -69,7 +69,11 @@ export function configure(command: Command): void {
       .command(name)
       .summary(summary)
       .description(summary)
-      .requiredOption("--ledger <url>", "a node of the ledger (JSON-RPC)")
+      .requiredOption(
+        "--ledger <url>",
+        "a node of the ledger (JSON-RPC); repeat it for nodes that take over",
+        (url: string, earlier: readonly string[] = []) => [...earlier, url],
+      )
       .option("--key <file>", "key of the sending account (default: keys/ledger.key in the data folder)")
       .option(
         "--max-gas-price <gwei>",

@@ -19,9 +19,9 @@ export async function approveRules(command: Command, output: Output, register: s
   const isUnchecked = options.unchecked === true;
   if (isUnchecked && !options.dryRun && (id ?? "").length < 32)
     throw new AttestryError("USAGE", "--unchecked needs the proposal's long id. Read the rules first, with --dry-run.");
-  const url = nodeUrl(options.ledger);
+  const nodeUrls = options.ledger.map(nodeUrl);
   const log = await readPinnedLog(options, output);
-  const ballot = await readRulesBallot({ register, id, nodeUrl: url, log, isUnchecked });
+  const ballot = await readRulesBallot({ register, id, nodeUrls, log, isUnchecked });
   const rules = parseRules(ballot.text);
   const { version, draft } = rules;
   const shown = describeBallot(ballot, log);
@@ -34,7 +34,12 @@ export async function approveRules(command: Command, output: Output, register: s
     output.line(`  ${next}`);
     return 0;
   }
-  const connection = { url, chainId: ballot.address.chainId, account: await loadSender(options, output), finality: 0 };
+  const connection = {
+    url: nodeUrls,
+    chainId: ballot.address.chainId,
+    account: await loadSender(options, output),
+    finality: 0,
+  };
   const ledger = await openRegisterLedger(connection, `0x${ballot.address.contract}`, partyOf(log.publicKey));
   const isInForce = await ledger.follow(rules).then(
     () => true,

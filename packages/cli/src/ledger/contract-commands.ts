@@ -21,7 +21,7 @@ import {
 import { readPinnedLog } from "./pinned-log.ts";
 
 export interface ContractOptions extends LogOptions {
-  readonly ledger: string;
+  readonly ledger: readonly string[];
   readonly contract: string;
   readonly key?: string;
   readonly data?: string;
@@ -40,14 +40,18 @@ type Evm = typeof import("@attestry/ledger/evm");
 /** The driver is imported on demand, since it loads slowly and would delay `--help`. */
 const loadEvm = (): Promise<Evm> => import("@attestry/ledger/evm");
 
+async function connectThroughNodes(evm: Evm, { ledger, contract }: ContractOptions): Promise<ContractRef> {
+  const url = evm.createChainClient(ledger.map(nodeUrl), { contract });
+  return evm.connect({ url, chainId: await evm.readChainId(url), contract });
+}
+
 async function connectContract(
   options: ContractOptions,
   output: Output,
 ): Promise<{ evm: Evm; contract: ContractRef; account: EvmAccount }> {
   const evm = await loadEvm();
   const account = await loadSender(options, output);
-  const url = nodeUrl(options.ledger);
-  const contract = await evm.connect({ url, chainId: await evm.readChainId(url), contract: options.contract });
+  const contract = await connectThroughNodes(evm, options);
   return { evm, contract, account };
 }
 
@@ -75,7 +79,8 @@ export async function showAccount({ output }: CommandContext, { key, data }: Con
 export async function deployContract({ output }: CommandContext, options: ContractOptions): Promise<ExitCode> {
   const evm = await loadEvm();
   const account = await loadSender(options, output);
-  const url = nodeUrl(options.ledger);
+  const urls = options.ledger.map(nodeUrl);
+  const url = evm.createChainClient(urls, { contract: options.replaces });
   const chainId = await evm.readChainId(url);
   const log = options.notary === undefined ? undefined : await readPinnedLog(options, output);
   if (log !== undefined)
@@ -93,7 +98,7 @@ export async function deployContract({ output }: CommandContext, options: Contra
   output.line(
     `The contract is at ${deployment.contract} on chain ${chainId} (block ${deployment.block}, ${deployment.gasUsed} gas).`,
   );
-  output.note(`Anchor there: attestry up --ledger ${url} --contract ${deployment.contract}`);
+  output.note(`Anchor there: attestry up --ledger ${urls.join(" --ledger ")} --contract ${deployment.contract}`);
   return 0;
 }
 
@@ -105,8 +110,7 @@ function parseWriter(text: string): { member: string; account: string } {
 
 export async function showStatus({ output }: CommandContext, options: ContractOptions): Promise<ExitCode> {
   const evm = await loadEvm();
-  const url = nodeUrl(options.ledger);
-  const contract = await evm.connect({ url, chainId: await evm.readChainId(url), contract: options.contract });
+  const contract = await connectThroughNodes(evm, options);
   const consortium = await evm.readConsortium(contract);
   output.printJson(consortium);
   for (const member of consortium.members) output.line(`member    ${member}`);

@@ -18,7 +18,7 @@ export interface BallotRequest {
   readonly register: string;
   /** Default: the rules that wait for the ledger, or else those in force. */
   readonly id: string | undefined;
-  readonly nodeUrl: string;
+  readonly nodeUrls: readonly string[];
   readonly log: LogWithKey;
   readonly isUnchecked: boolean;
 }
@@ -38,7 +38,7 @@ export async function readRulesBallot(request: BallotRequest): Promise<RulesBall
   const { text, currentText } = await fetchRuleFiles(request);
   const rules = parseRules(text);
   if (rules.ledger === undefined) throw new AttestryError("USAGE", `The register "${register}" is not on a ledger.`);
-  const contract = await readContractRules(request.nodeUrl, rules.ledger);
+  const contract = await readContractRules(request.nodeUrls, rules.ledger);
   const logParty = partyOf(log.publicKey);
   const ballot = { text, address: rules.ledger, previousText: undefined, versions: [], changesLogKey: false };
   if (contract.matches(rules, logParty)) return { ...ballot, kind: "in-force" };

@@ -40,8 +40,11 @@ export async function configureLedgers(
 ): Promise<LedgerConfig[]> {
   const nodes = Array.isArray(options.ledger) ? (options.ledger as readonly string[]).map(nodeUrl) : [];
   const contracts = options.contract ?? [];
-  if (nodes.length !== contracts.length) {
-    throw new AttestryError("USAGE", "--ledger and --contract require each other, one contract for each ledger.");
+  const nodesByChain = contracts.length === 1 && nodes.length > 0 ? [nodes] : nodes.map((url) => [url]);
+  if (nodesByChain.length !== contracts.length) {
+    const message =
+      "--ledger and --contract require each other, one contract for each ledger. Several nodes of one chain take one --contract.";
+    throw new AttestryError("USAGE", message);
   }
   const intervalSeconds = options.anchorEvery;
   const schedule =
@@ -79,7 +82,9 @@ export async function configureLedgers(
     ...(isLocal ? [localLedger({ folder: join(dataDir, "ledger"), ...schedule })] : []),
     ...(account === undefined
       ? []
-      : nodes.map((url, index) => evmLedger({ url, contract: contracts[index] ?? "", account, ...evmSettings }))),
+      : nodesByChain.map(([url = "", ...fallbackUrls], index) =>
+          evmLedger({ url, fallbackUrls, contract: contracts[index] ?? "", account, ...evmSettings }),
+        )),
     ...ledgersFromFiles,
     ...authorities.map((authority) => timeStampAuthority({ ...authority, ...schedule })),
   ];

@@ -1,4 +1,4 @@
-/** One ledger over several nodes of the same chain, with failover to the next when a node does not answer. */
+/** One ledger over several peers of a Fabric channel, with failover to the next when a peer does not answer. */
 import { isAttestryError } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { LedgerConfig, OpenLedger } from "@attestry/server";
@@ -6,10 +6,8 @@ import type { LedgerConfig, OpenLedger } from "@attestry/server";
 /** @param nodes one configuration for each node of the ledger, in order of preference */
 export function createFailoverLedger(nodes: readonly [LedgerConfig, ...LedgerConfig[]]): LedgerConfig {
   const [first] = nodes;
-  const registerHosts = nodes.flatMap(({ registers }) => registers ?? []);
   return {
     ...first,
-    ...(registerHosts.length > 0 && { registers: Promise.any(registerHosts) }),
     async open(log) {
       const connections = nodes.map((): Promise<OpenLedger> | undefined => undefined);
       let currentIndex = 0;

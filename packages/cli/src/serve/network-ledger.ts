@@ -50,13 +50,9 @@ function createEvmNetworkLedger(
   access: ChainAccess,
   options: NetworkLedgerOptions,
 ): LedgerConfig {
-  const { url: preferredUrl, urls, contract, account, finality } = access;
-  const ledgerForUrl = (url: string): LedgerConfig =>
-    evmLedger({ ...(finality === undefined ? {} : { finality }), ...options, url, contract, account });
-  const ledger = createFailoverLedger([
-    ledgerForUrl(preferredUrl),
-    ...urls.filter((url) => url !== preferredUrl).map(ledgerForUrl),
-  ]);
+  const { url, urls: fallbackUrls, chainId, contract, account, finality } = access;
+  const chain = { url, fallbackUrls, chainId, contract, account };
+  const ledger = evmLedger({ ...(finality === undefined ? {} : { finality }), ...options, ...chain });
   return {
     ...ledger,
     async open(log) {

@@ -3,12 +3,11 @@
 import { type Address, getAddress, isAddress } from "viem";
 import { ledgerRefusalError } from "../ledger-errors.ts";
 import { type ContractRef, type Hex, noContractError, runtimeBytecode } from "./anchors-contract.ts";
-import { createRpcClient, type Rpc } from "./rpc-client.ts";
+import { createChainClient, createRpcClient, type Nodes, type Rpc } from "./rpc-client.ts";
 import { callRpc, countSchema, quantitySchema } from "./rpc-results.ts";
 
 export interface ConnectOptions {
-  /** The node's JSON-RPC address, http or https. */
-  readonly url: string;
+  readonly url: Nodes;
   /** Required EIP-155 chain id of the node. */
   readonly chainId: number;
   /** 0x-prefixed address of the contract. */
@@ -29,8 +28,8 @@ export async function connect(options: ConnectOptions): Promise<ContractRef> {
  * @param code its expected code
  */
 export async function connectToContract(options: ConnectOptions, name: string, code: Hex): Promise<ContractRef> {
-  const rpc = createRpcClient(options.url);
-  const { chainId } = options;
+  const { url, chainId } = options;
+  const rpc = createChainClient(url, { chainId });
   const contract = parseAddress(options.contract.toLowerCase()); // no checksum is needed: the code there is checked
   await checkChain(rpc, chainId);
   const deployedCode = await rpc.call("eth_getCode", [contract, "latest"]);
@@ -71,6 +70,6 @@ export function parseAddress(text: string): Address {
 }
 
 /** The chain id according to the node. @throws UNAVAILABLE_LEDGER, USAGE when the address is malformed */
-export async function readChainId(url: string): Promise<number> {
+export async function readChainId(url: Nodes): Promise<number> {
   return callRpc(createRpcClient(url), countSchema, "eth_chainId");
 }

@@ -6,12 +6,11 @@ import { type Address, encodeDeployment, keyCoordinates } from "./anchors-contra
 import { connect, parseAddress } from "./connect-contract.ts";
 import { type Consortium, type LogKey, readConsortium } from "./consortium.ts";
 import type { EvmAccount } from "./evm-account.ts";
-import { createRpcClient } from "./rpc-client.ts";
+import { createChainClient, type Nodes } from "./rpc-client.ts";
 import { broadcast, sendWithoutWaiting, transact } from "./transact.ts";
 
 export interface DeployOptions {
-  /** The node's JSON-RPC address, http or https. */
-  readonly url: string;
+  readonly url: Nodes;
   readonly chainId: number;
   /** The account that pays for the deployment. It has no rights in the contract unless it is listed below. */
   readonly account: EvmAccount;
@@ -56,7 +55,7 @@ export async function deployContract(options: DeployOptions): Promise<Deployment
     logs: [...mergeLogs(predecessor, options.logs)].map(([origin, { x, y }]) => ({ origin, keyX: x, keyY: y })),
     predecessor: replaces === undefined ? zeroAddress : parseAddress(replaces),
   });
-  const request = { rpc: createRpcClient(url), chainId, account, getCallData: async () => data };
+  const request = { rpc: createChainClient(url, { chainId }), chainId, account, getCallData: async () => data };
   const previousTransaction = idleChain && (await sendWithoutWaiting(request));
   if (idleChain && previousTransaction) await broadcast(idleChain.urls, previousTransaction).then(idleChain.start);
   const { block, gasUsed, createdContract } = await transact({ ...request, previousTransaction });

@@ -33,6 +33,7 @@ export type { Finality } from "./finality.ts";
 export { contractInFirstBlock } from "./genesis-contract.ts";
 export { type ContractRules, readContractRules } from "./register/contract-rules.ts";
 export { deployRegister, type EvmRegisterOptions, openRegisterLedger } from "./register/evm-register.ts";
+export { createChainClient, type Nodes } from "./rpc-client.ts";
 export { createTrialCall } from "./trial-call.ts";
 export { findValidators, readValidatorSets } from "./validators.ts";
 export { type Vote, voteTogether } from "./vote.ts";

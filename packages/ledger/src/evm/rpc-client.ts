@@ -1,5 +1,5 @@
 /**
- * JSON-RPC 2.0 requests to an Ethereum node (https://ethereum.github.io/execution-apis/), with errors mapped to ours.
+ * JSON-RPC 2.0 requests to Ethereum nodes (https://ethereum.github.io/execution-apis/), with errors mapped to ours.
  *
  * The library viem only encodes and signs. We avoid its network client, which might retry unasked, or put the node's
  * full URL into an error.
@@ -16,6 +16,8 @@ import {
   withParser,
 } from "@attestry/core/internal/schema";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
+import { withFailover } from "./node-failover.ts";
+import type { ExpectedChain } from "./node-survey.ts";
 import { bytesSchema, checkRpcResult, quantitySchema } from "./rpc-results.ts";
 
 /** The error in a node's answer. */
@@ -35,15 +37,43 @@ export interface Rpc {
   ask(method: string, parameters: readonly unknown[]): Promise<RpcResponse>;
   /** @throws UNAVAILABLE_LEDGER when there is no answer, or the answer is an error */
   call(method: string, parameters: readonly unknown[]): Promise<unknown>;
+  /** Only for several nodes: asks them all, and says why each unusable one is so. */
+  listNodeProblems?(): Promise<string[]>;
 }
 
 /**
- * @param url http or https; user name and password in it are sent as Basic authentication
- * @param timeoutMs the time limit of a request
- * @param token sent as a bearer token, unless the address has a user name
- * @throws USAGE if the address is not http or https
+ * A node's JSON-RPC address; the addresses of several nodes of one chain, in order of preference; or a client. Callers that
+ * share a client use the same node, and none of them is shown an older block than another has seen.
  */
-export function createRpcClient(url: string, timeoutMs = 10_000, token?: string): Rpc {
+export type Nodes = string | readonly string[] | Rpc;
+
+const defaultTimeoutMs = 10_000;
+
+/**
+ * @param nodes http or https; user name and password in an address are sent as Basic authentication
+ * @param timeoutMs the time limit of a request to one node
+ * @param token sent as a bearer token, unless the address has a user name
+ * @throws USAGE if an address is not http or https
+ */
+export function createRpcClient(nodes: Nodes, timeoutMs: number = defaultTimeoutMs, token?: string): Rpc {
+  return createChainClient(nodes, { timeoutMs, token });
+}
+
+interface ChainClientOptions extends ExpectedChain {
+  readonly timeoutMs?: number;
+  readonly token?: string | undefined;
+}
+
+/** As `createRpcClient`, for a caller that knows which chain several nodes must serve. */
+export function createChainClient(nodes: Nodes, options: ChainClientOptions): Rpc {
+  if (typeof nodes === "object" && "ask" in nodes) return nodes;
+  const { timeoutMs = defaultTimeoutMs, token, ...expected } = options;
+  const [first, ...others] = [...new Set([nodes].flat())].map((url) => createNodeClient(url, timeoutMs, token));
+  if (first === undefined) throw new AttestryError("USAGE", "Give the address of a node.");
+  return others.length === 0 ? first : withFailover([first, ...others], expected, timeoutMs);
+}
+
+function createNodeClient(url: string, timeoutMs: number, token: string | undefined): Rpc {
   const { address, node, headers } = parseUrl(url);
   if (token !== undefined) headers["authorization"] ??= `Bearer ${token}`;
   const request = async (method: string, params: readonly unknown[]): Promise<RpcResponse> => {

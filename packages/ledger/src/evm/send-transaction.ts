@@ -1,7 +1,8 @@
 /**
  * Sends an account's transactions, one at a time, and makes sure that each is included: dropped ones are sent again,
  * stuck ones replaced with a higher fee, gaps in the nonces filled. Each is passed to `save` before it is sent. No fee
- * passes the account's ceiling.
+ * passes the account's ceiling. A transaction keeps its nonce until a block has used that, since another node may still
+ * have it, and it must not be executed twice.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -14,7 +15,7 @@ import { toContractError } from "./contract-errors.ts";
 import type { EvmAccount } from "./evm-account.ts";
 import { chooseFee, type GasFee, raiseFee, readFeeQuote } from "./fee.ts";
 import { feeCeilingOf, stuckAtCeilingError } from "./fee-ceiling.ts";
-import type { Rpc } from "./rpc-client.ts";
+import { type Rpc, toQuantity } from "./rpc-client.ts";
 import { callRpc, checkRpcResult, countSchema, hexSchema, quantitySchema } from "./rpc-results.ts";
 import { signTransaction } from "./sign-transaction.ts";
 
@@ -45,6 +46,8 @@ export interface TransactionRequest {
   getCallData(): Promise<Hex>;
   /** The gas limit; estimated by default. */
   readonly gas?: number | undefined;
+  /** Set if a repeat of this call does no harm, as with an anchor. It then gets a new nonce whenever that is quicker. */
+  readonly isIdempotent?: boolean;
   /** An earlier transaction for the same purpose. */
   readonly previousTransaction?: SentTransaction | undefined;
   /** Is awaited before the transaction is sent. A caller that resumes after a crash must store it durably here. */
@@ -71,8 +74,11 @@ export function sendTransaction(request: TransactionRequest): Promise<SentTransa
     const state =
       previousTransaction === undefined
         ? "gone"
-        : await readTransactionState(request.rpc, previousTransaction, nonces, isKnown);
+        : await readTransactionState(request, previousTransaction, nonces, isKnown);
     if (previousTransaction === undefined || state === "gone") return signAndSend(request, nonces.pending);
+    if (request.isIdempotent && (state === "contested" || state === "after-gap"))
+      return signAndSend(request, nonces.pending);
+    if (state === "after-gap") return fillGap(request, nonces.pending).then(() => previousTransaction);
     if (state === "done") return previousTransaction;
     if (state === "dropped") return resend(request, previousTransaction);
     const newestBlock = await readNewestBlock(request.rpc);
@@ -101,28 +107,45 @@ async function readNonces(rpc: Rpc, address: Address): Promise<Nonces> {
  * - `done`: it succeeded in a block.
  * - `waiting`: a node has it as pending.
  * - `dropped`: no node has it, and its nonce is the next free one.
- * - `gone`: it reverted, another transaction took its nonce, or a lower nonce is unused. It is signed again with the
- *   next free nonce. The old one may still be included; for anchors that is harmless, since their contract refuses a
- *   second anchor for the same size of the log.
+ * - `contested`: its nonce seems to be taken by another transaction, but in no block yet.
+ * - `after-gap`: a lower nonce is unused.
+ * - `gone`: it reverted, or a block has another transaction with its nonce. It is signed again with the next free nonce.
  */
-type TransactionState = "done" | "waiting" | "dropped" | "gone";
+type TransactionState = "done" | "waiting" | "dropped" | "contested" | "after-gap" | "gone";
 
 async function readTransactionState(
-  rpc: Rpc,
-  { nonce, hashes }: SentTransaction,
+  { rpc, account }: TransactionRequest,
+  sent: SentTransaction,
   nonces: Nonces,
   isKnown: boolean,
 ): Promise<TransactionState> {
+  const { nonce } = sent;
   if (nonce < nonces.confirmed) {
-    const receiptSchema = v.nullable(looseObject({ status: v.nullish(hexSchema) }));
-    const receipts = await Promise.all(
-      hashes.map((hash) => callRpc(rpc, receiptSchema, "eth_getTransactionReceipt", hash)),
-    );
-    return receipts.some((result) => result?.status === "0x1") ? "done" : "gone";
+    if (await hasSucceeded(rpc, sent)) return "done";
+    // The two answers may be from different nodes. Once a block's number was read, only nodes with that block answer.
+    const block = toQuantity(await readNewestBlock(rpc));
+    if ((await callRpc(rpc, countSchema, "eth_getTransactionCount", account.address, block)) <= nonce) return "waiting";
+    return (await hasSucceeded(rpc, sent)) ? "done" : "gone";
   }
-  if (nonce > nonces.pending) return "gone";
+  if (nonce > nonces.pending) return "after-gap";
   if (isKnown) return "waiting";
-  return nonce === nonces.pending ? "dropped" : "gone";
+  return nonce === nonces.pending ? "dropped" : "contested";
+}
+
+async function hasSucceeded(rpc: Rpc, { hashes }: SentTransaction): Promise<boolean> {
+  const receiptSchema = v.nullable(looseObject({ status: v.nullish(hexSchema) }));
+  const receipts = await Promise.all(
+    hashes.map((hash) => callRpc(rpc, receiptSchema, "eth_getTransactionReceipt", hash)),
+  );
+  return receipts.some((receipt) => receipt?.status === "0x1");
+}
+
+/** Uses up a nonce, with an empty transaction to the account itself. */
+function fillGap({ rpc, chainId, account }: TransactionRequest, nonce: number): Promise<SentTransaction> {
+  return signAndSend(
+    { rpc, chainId, account, to: account.address, getCallData: async () => "0x", save: async () => {} },
+    nonce,
+  );
 }
 
 async function isAnyKnown(rpc: Rpc, { hashes }: SentTransaction): Promise<boolean> {

@@ -78,6 +78,7 @@ export async function submitAnchor(
     account,
     to: contract,
     getCallData,
+    isIdempotent: true,
     previousTransaction: previousJournal?.step === step ? previousJournal.sent : undefined,
     save: (sent) => {
       const fromBlock = previousJournal?.fromBlock ?? Math.max(0, sent.block - maxReorgDepthBlocks);

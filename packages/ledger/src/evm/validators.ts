@@ -2,7 +2,7 @@
 import { encodeHex } from "@attestry/core";
 import { validatorsOf } from "@attestry/core/internal/evm";
 import { anyObject, looseObject, v } from "@attestry/core/internal/schema";
-import { createRpcClient } from "./rpc-client.ts";
+import { createRpcClient, type Nodes } from "./rpc-client.ts";
 import { bytesSchema, checkRpcResult, readBlock } from "./rpc-results.ts";
 
 const blockSchema = looseObject({ mixHash: v.nullish(bytesSchema), extraData: v.nullish(bytesSchema) });
@@ -22,7 +22,7 @@ export function findValidators(block: unknown): string[] | undefined {
  * for the chain: under proof of stake, or where a contract names the validators.
  * @throws UNAVAILABLE_LEDGER
  */
-export async function readValidatorSets(url: string): Promise<string[][]> {
+export async function readValidatorSets(url: Nodes): Promise<string[][]> {
   const rpc = createRpcClient(url);
   const [first = [], newest] = await Promise.all(
     ["0x0", "latest"].map(async (tag) => findValidators(await readBlock(rpc, anyObject, tag))),

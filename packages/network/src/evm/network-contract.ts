@@ -13,7 +13,7 @@ import {
 } from "@attestry/ledger/evm";
 import { writeJson } from "../network-folder.ts";
 import type { Ballot, VoteCount } from "../network-kind.ts";
-import { type EvmMemberCard, type EvmNetwork, evmPathsOf, readContractAddress } from "./evm-network.ts";
+import { type EvmMemberCard, type EvmNetwork, evmPathsOf, evmSettingsOf, readContractAddress } from "./evm-network.ts";
 
 /**
  * The contract's address.
@@ -77,7 +77,7 @@ async function voteOnActions(
   { network, url, urls, contract }: ContractAccess,
   actions: readonly (readonly [what: string, action: ConsortiumAction])[],
 ): Promise<Ballot> {
-  const contractRef = await connect({ url, chainId: await readChainId(url), contract });
+  const contractRef = await connect({ url: [url, ...urls], chainId: evmSettingsOf(network.plan).chainId, contract });
   const votes: VoteCount[] = [];
   for (const [subject, action] of actions) {
     const { members, writers, proposals } = await readConsortium(contractRef);

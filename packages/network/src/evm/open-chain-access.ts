@@ -1,17 +1,16 @@
 /** Gives a member's notary access to a chain, and registers its log there. */
 import { existsSync } from "node:fs";
-import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
+import { AttestryError, type PublicKey } from "@attestry/core";
 import {
   connect,
   hasLogKey,
   keyCoordinates,
   openAccountFile,
-  readChainId,
   readConsortium,
   voteTogether,
 } from "@attestry/ledger/evm";
 import type { ChainAccess, LogRegistration } from "../network-kind.ts";
-import { type EvmNetwork, evmPathsOf, readContractAddress } from "./evm-network.ts";
+import { type EvmNetwork, evmPathsOf, evmSettingsOf, readContractAddress } from "./evm-network.ts";
 import { type ContractAccess, loadLocalAccounts } from "./network-contract.ts";
 import { type EvmNodeAddress, listNodeAddresses } from "./node-addresses.ts";
 
@@ -51,26 +50,13 @@ export async function openChainAccess(network: EvmNetwork, name?: string, exclud
   return {
     url,
     urls,
+    chainId: evmSettingsOf(network.plan).chainId,
     contract,
     account: await openAccountFile(paths.accountKeyFile(card.name)),
     finality: undefined,
     network,
-    registerLog: (log) => tryEachNode(urls, (nodeUrl) => registerLog({ url: nodeUrl, urls, contract, network }, log)),
+    registerLog: (log) => registerLog({ url, urls, contract, network }, log),
   };
-}
-
-/** Asks the nodes in turn, and returns the first answer. */
-async function tryEachNode<T>(urls: readonly string[], request: (url: string) => Promise<T>): Promise<T> {
-  let failure: unknown;
-  for (const url of urls) {
-    try {
-      return await request(url);
-    } catch (error) {
-      if (!isAttestryError(error) || error.code !== "UNAVAILABLE_LEDGER") throw error;
-      failure ??= error;
-    }
-  }
-  throw failure;
 }
 
 /** Registers a notary's log with its key, by the votes of the members whose accounts are here. */
@@ -78,7 +64,7 @@ async function registerLog(
   { url, urls, contract, network }: ContractAccess,
   log: { readonly origin: string; readonly publicKey: PublicKey },
 ): Promise<LogRegistration> {
-  const contractRef = await connect({ url, chainId: await readChainId(url), contract });
+  const contractRef = await connect({ url: urls, chainId: evmSettingsOf(network.plan).chainId, contract });
   const key = keyCoordinates(log);
   if (await hasLogKey(contractRef, log.origin, key)) return { registered: true };
   const { proposals } = await readConsortium(contractRef);

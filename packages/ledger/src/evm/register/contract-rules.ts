@@ -8,6 +8,7 @@ import { type Hex, keyCoordinates } from "../anchors-contract.ts";
 import { connectToContract, parseAddress } from "../connect-contract.ts";
 import { hasLogKey } from "../consortium.ts";
 import { readEventPages } from "../event-pages.ts";
+import type { Nodes } from "../rpc-client.ts";
 import { callRpc, checkRpcResult, countSchema, hexSchema } from "../rpc-results.ts";
 import { abi } from "./register-abi.ts";
 import { encodeRuleTable, hashOfRules } from "./rule-table.ts";
@@ -24,7 +25,7 @@ export interface ContractRules {
 }
 
 /** @throws as `connect` */
-export async function readContractRules(url: string, { chainId, contract }: LedgerAddress): Promise<ContractRules> {
+export async function readContractRules(url: Nodes, { chainId, contract }: LedgerAddress): Promise<ContractRules> {
   const code = artifact.runtimeBytecode as Hex;
   const register = await connectToContract({ url, chainId, contract: `0x${contract}` }, "AttestryRegister", code);
   const { rpc, contract: to } = register;

@@ -15,7 +15,7 @@ import { readEventPages } from "../event-pages.ts";
 import type { EvmAccount } from "../evm-account.ts";
 import { type EvmConnection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
 import { readFollowingHeaders } from "../later-headers.ts";
-import { createRpcClient, toQuantity } from "../rpc-client.ts";
+import { createChainClient, type Nodes, toQuantity } from "../rpc-client.ts";
 import { callRpc, checkRpcResult, countSchema, hexSchema } from "../rpc-results.ts";
 import { transact } from "../transact.ts";
 import { createBatchSender } from "./batch-sender.ts";
@@ -27,8 +27,7 @@ import { readRuleApprovals } from "./rule-approvals.ts";
 import { encodeRuleTable, hashOfRules, type RuleTable } from "./rule-table.ts";
 
 export interface EvmRegisterOptions {
-  /** The node's JSON-RPC address. */
-  readonly url: string;
+  readonly url: Nodes;
   readonly chainId: number;
   /**
    * Pays for transactions. Rules need the approval of more than half of the anchor contract's members; this account
@@ -51,7 +50,7 @@ export async function deployRegister(
   const args = [parseAddress(consortium)] as const;
   const data = encodeDeployData({ abi, bytecode: artifact.bytecode as Hex, args });
   const { createdContract } = await transact(
-    { rpc: createRpcClient(url), chainId, account, getCallData: async () => data },
+    { rpc: createChainClient(url, { chainId }), chainId, account, getCallData: async () => data },
     50,
   );
   if (createdContract === undefined) throw ledgerRefusalError("refused", "The node created no contract.");
@@ -189,6 +188,11 @@ export async function openRegisterLedger(
       const neededOfOthers = needed - (missingMembers.length - members.length);
       return neededOfOthers > 0 ? { members, needed: neededOfOthers } : undefined;
     },
+    readHealth: async (rules) => ({
+      nodeProblems: (await rpc.listNodeProblems?.()) ?? [],
+      hasRules: (await readRulesHash()) === hashOfRules(encodeRuleTable(rules, log)),
+      rulesVersion: await readRulesVersion(),
+    }),
     async send(rules, steps, signer) {
       await backfillRecords(
         rules,

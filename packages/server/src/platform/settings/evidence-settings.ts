@@ -67,7 +67,8 @@ export const anchoringSettings: SettingGroup = {
     },
     contract: {
       flags: "--contract <address...>",
-      description: "the address of Attestry's contract on each ledger",
+      description:
+        "the address of Attestry's contract on each ledger; with one contract, all nodes serve one chain, and stand in for each other",
       example: "[0x5FbDB2315678afecb367f032d93F642f64180aa3]",
     },
     fabric: {

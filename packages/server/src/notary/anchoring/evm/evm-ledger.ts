@@ -1,6 +1,6 @@
 /** A contract on an EVM chain as a ledger that a log can be anchored on, and that hosts registers. */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { EvmAccount, EvmRegisterOptions } from "@attestry/ledger/evm";
+import type { EvmAccount, EvmRegisterOptions, Nodes } from "@attestry/ledger/evm";
 import type { LedgerConfig, OpenLedger, RegisterHost, Schedule } from "../ledger-config.ts";
 import { hostOf, scheduleOf } from "../ledger-settings.ts";
 import { toStoredLedgerName } from "./stored-ledger-name.ts";
@@ -13,6 +13,8 @@ export const loadEvm = (): Promise<Evm> => import("@attestry/ledger/evm");
 export interface EvmLedgerSettings extends Partial<Schedule> {
   /** The node's address; may contain a user name and password. */
   readonly url: string;
+  /** Other nodes of the same chain, in order of preference. They take over while that node fails or lags. */
+  readonly fallbackUrls?: readonly string[];
   /** The chain that the node must be on. Default: the one that it reports at first contact. */
   readonly chainId?: number;
   readonly contract: string;
@@ -29,9 +31,10 @@ export interface EvmLedgerSettings extends Partial<Schedule> {
 
 /** @throws USAGE for an invalid address */
 export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
-  const { url, finality } = options;
+  const { url, fallbackUrls = [], finality } = options;
   const contract = checkContract(options.contract);
   const registerHost = Promise.withResolvers<RegisterHost>();
+  let sharedClient: Nodes | undefined; // anchors and registers send from one account, so they must see the same nonces
   return {
     registers: registerHost.promise,
     name: `${hostOf(url)} ${contract}`,
@@ -42,19 +45,21 @@ export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
       const evm = await loadEvm();
       const { createEvmLedger, readChainId } = evm;
       const account = evm.withMaxGasPrice(options.account, options.maxGasPrice);
-      const chainId = options.chainId ?? (await readChainId(url));
-      const host = createRegisterHost(evm, { url, chainId, account, finality }, contract);
+      sharedClient ??= evm.createChainClient([url, ...fallbackUrls], { chainId: options.chainId, contract });
+      const nodes = sharedClient;
+      const chainId = options.chainId ?? (await readChainId(nodes));
+      const host = createRegisterHost(evm, { url: nodes, chainId, account, finality }, contract);
       registerHost.resolve(withMemberNames(host, options.readMemberNames));
       const ledger = createEvmLedger({
         name: toStoredLedgerName(chainId, contract),
-        url,
+        url: nodes,
         chainId,
         contract,
         account,
         ...(finality === undefined ? {} : { finality }),
       });
       const entry = { kind: "evm", name: `chain ${chainId}`, chainId, contract: contract.toLowerCase() };
-      const readValidatorSets = options.readValidatorSets ?? (() => evm.readValidatorSets(url));
+      const readValidatorSets = options.readValidatorSets ?? (() => evm.readValidatorSets(nodes));
       return {
         ledger,
         about: { chainId, contract, account: account.address },
