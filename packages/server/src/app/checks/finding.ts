@@ -8,6 +8,7 @@ import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
 import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
 import { type PartnerCode, partnerCodes } from "./codes/partner-codes.ts";
+import { type RegisterLedgerCode, registerLedgerCodes } from "./codes/register-ledger-codes.ts";
 import { type ServiceCode, serviceCodes } from "./codes/service-codes.ts";
 import { type StorageCode, storageCodes } from "./codes/storage-codes.ts";
 import { type StoredFileCode, storedFileCodes } from "./codes/stored-file-codes.ts";
@@ -18,6 +19,7 @@ export type FindingCode =
   | FeedCode
   | OfficeCode
   | PartnerCode
+  | RegisterLedgerCode
   | ServiceCode
   | StorageCode
   | BackupLockCode
@@ -28,6 +30,7 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...officeCodes,
   ...serviceCodes,
   ...partnerCodes,
+  ...registerLedgerCodes,
   ...feedCodes,
   ...watcherCodes,
   ...storageCodes,

@@ -81,6 +81,7 @@ export function createRegisters(
   | "setListenUrl"
   | "connectLedger"
   | "listLedgerWaits"
+  | "readLedgerConditions"
   | "mailAlerts"
   | "createCounter"
   | "createCourt"

@@ -51,6 +51,7 @@ import type { Court } from "./court/court.ts";
 import type { Expunger } from "./court/expunge.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
+import type { LedgerCondition } from "./ledger/ledger-health.ts";
 import type { WaitingRules } from "./ledger/ledger-waits.ts";
 import type { NumberGaps } from "./numbers/number-gaps.ts";
 import type { RegisterPapers } from "./papers/register-papers.ts";
@@ -313,6 +314,8 @@ export interface Registers extends OwnRecordService {
   setListenUrl(url: string): Promise<string[]>;
   /** The rules that wait for the other members of their register's ledger. */
   listLedgerWaits(): WaitingRules[];
+  /** Asks the ledger of each register that is on one. */
+  readLedgerConditions(): Promise<LedgerCondition[]>;
   /**
    * Requires a ledger to accept these registers' steps too; runs in the background.
    * @param host undefined if there is no ledger

@@ -1,0 +1,32 @@
+/** The codes of the check of registers' ledgers. */
+import type { LedgerCondition } from "../../../features/registers/ledger/ledger-health.ts";
+import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "./code-definition.ts";
+
+export type RegisterLedgerCode = `register-ledger-${LedgerCondition["code"]}`;
+
+export const registerLedgerCodes: Readonly<Record<RegisterLedgerCode, CodeDefinition>> = {
+  "register-ledger-working": pass(({ about }) => `The ledger of the register "${about}" answers, and has its rules.`),
+  "register-ledger-degraded": warn(
+    "a node of a register's ledger cannot be used",
+    ({ about, problem }) => [
+      `The register "${about}" works, but not through all of its ledger's nodes. ${problem}`,
+      "Start the node, or tell the member that runs it.",
+    ],
+    afterHalfAnHour, // a node's daily backup stops it for up to 20 minutes
+  ),
+  "register-ledger-unconnected": fail("a register is not connected to its ledger", ({ about }) => [
+    `The register "${about}" has not been connected to its ledger since the notary started. Its steps wait, and it gives no extracts.`,
+    "Check the ledger's nodes, and the setting ledger or network. The notary's log has the reason.",
+  ]),
+  "register-ledger-unreachable": fail("a register's ledger does not answer", ({ about, problem }) => [
+    `The ledger of the register "${about}" does not answer. Its steps wait, and it gives no extracts. ${problem}`,
+    "Start a node. See docs/ledgers.md.",
+  ]),
+  "register-ledger-unapproved": unknown(({ about }) => [
+    `The ledger of the register "${about}" answers, but its members have yet to approve the rules.`,
+  ]),
+  "register-ledger-other-rules": fail("a register's ledger has other rules", ({ about, problem }) => [
+    `The ledger of the register "${about}" has other rules or officers than the notary. ${problem}`,
+    "Ask the ledger's members what they have approved, and whether the notary or the ledger was restored. See docs/register-rules.md.",
+  ]),
+};
