@@ -23,10 +23,8 @@ import {
   encodeHistory,
   type History,
   hashesIn,
-  headOf,
   isGranted,
   isPublicRegister,
-  ledgerRecord,
   type RecordState,
   type Rules,
   recordSubject,
@@ -34,7 +32,6 @@ import {
   signPaper,
   versionStatus,
 } from "@attestry/core/register";
-import type { ProvenRecord } from "@attestry/ledger";
 import { findNewestEntry } from "../../../../log/find-entries.ts";
 import type { Notary } from "../../../../notary/notary.ts";
 import { buildExtractLink, paperFactsOf, remainingQrBytes } from "../../../../pdf/extract-code.ts";
@@ -56,6 +53,7 @@ import { hasExpired } from "../record-expiry.ts";
 import { findRecoveryRemarks } from "../recovery/read-recoveries.ts";
 import { readRelatedSteps } from "../related-steps.ts";
 import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
+import { type PendingBlock, proveOnLedger } from "./ledger-proof.ts";
 import { laterDigestOf, listDigestOf } from "./list-digest.ts";
 
 export interface IssueExtractOptions {
@@ -94,6 +92,8 @@ interface RenderedExtract {
 
 /** Maximum steps in a proof file. */
 const maxSteps = 500;
+/** How long a first extract waits for its block to become final. Clients give up after 30 seconds. */
+const finalityTimeoutMs = 25_000;
 
 /**
  * @param readLists gives what the public sees of the other records that the extract lists
@@ -107,6 +107,7 @@ export async function issueExtract(
   options: IssueExtractOptions,
   readLists: (context: ReadContext, record: RegisterRecord) => Promise<ExtractLists>,
 ): Promise<IssuedExtract> {
+  const deadline = performance.now() + finalityTimeoutMs;
   for (;;) {
     const record = await (options.describeRecord?.() ?? describeForStaff(context, register, number));
     const lists = await readLists(context, record);
@@ -122,6 +123,10 @@ export async function issueExtract(
     });
     // The record may have changed while the PDF was rendered, or an instrument may have been recorded on its land.
     if (issued === undefined) continue;
+    if ("awaitFinal" in issued) {
+      await issued.awaitFinal(deadline);
+      continue;
+    }
     const instrumentsOf = ({ parcelIndexes }: ExtractLists) => parcelIndexes.map(({ instruments }) => instruments);
     if (isDeepStrictEqual(instrumentsOf(await readLists(context, record)), instrumentsOf(lists))) return issued;
   }
@@ -241,7 +246,7 @@ async function registerExtract(
   record: RecordState,
   { pdf, shownRecord, factsDigest, listDigest }: RenderedExtract,
   { notary, describeRecord }: IssueExtractOptions,
-): Promise<IssuedExtract> {
+): Promise<IssuedExtract | PendingBlock> {
   const { reader, issuer } = tx;
   const { register, number, version } = record;
   const lastStep = (await reader.readSteps(register, number)).at(-1);
@@ -253,6 +258,7 @@ async function registerExtract(
     );
   await checkCurrentOnLedger(tx, record);
   const onLedger = await proveOnLedger(tx, record);
+  if (onLedger !== undefined && "awaitFinal" in onLedger) return onLedger;
   const history = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
   const extract = { register, record: number, version, step: sha256(lastStep.step) };
   const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
@@ -321,25 +327,6 @@ async function gatherHistory(
       ),
     }),
   };
-}
-
-/** Proof that the ledger has the current record; undefined without a ledger. @throws UNAVAILABLE_LEDGER */
-async function proveOnLedger(
-  { ledgers, ruleBook }: ReadContext,
-  record: RecordState,
-): Promise<ProvenRecord | undefined> {
-  const { register, number } = record;
-  const { rules } = ruleBook.current(register);
-  if (rules.ledger === undefined) return undefined;
-  const ledger = ledgers.ledgerOf(register);
-  if (ledger === undefined)
-    throw new AttestryError(
-      "UNAVAILABLE_LEDGER",
-      "The register's ledger cannot be reached yet. Try again in a moment.",
-    );
-  const ledgerState = ledgerRecord(rules, record);
-  if (record.ledger === undefined) await ledgers.backfill(rules, [ledgerState]);
-  return ledger.prove(recordSubject(register, number), ledgerState.version, headOf(ledgerState));
 }
 
 /** The notary's earlier keys, as far as they are still known. */
