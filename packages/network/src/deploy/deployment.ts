@@ -26,9 +26,12 @@ export interface NetworkDeployment {
   readonly portStep?: number;
   /**
    * How a member's notary on Azure anchors.
-   * @param nearbyNodes The member's nodes in the notary's region, with private addresses as `host`.
+   * @param nodes The member's nodes that the notary can reach, those of its own region first. `host` is the private
+   * address. For a node in another region it is a placeholder, which is filled in only in `NotaryAccess.hosts`.
    */
-  notaryAccessOf(member: string, nearbyNodes: readonly PlacedNode[]): NotaryAccess;
+  notaryAccessOf(member: string, nodes: readonly PlacedNode[]): NotaryAccess;
+  /** Whether that notary turns to another node when one is down. Only then does it get nodes in other regions. */
+  readonly hasNotaryFailover?: boolean;
 }
 
 export type PlacedNode = MemberNode & {

@@ -51,7 +51,8 @@ export function describeBesu(
       alerts: [ledgerStoppedAlert],
     },
     portStep: 1,
-    notaryAccessOf: (member, nearbyNodes) => notaryAccessOf(chain, member, nearbyNodes),
+    notaryAccessOf: (member, nodes) => notaryAccessOf(chain, member, nodes),
+    hasNotaryFailover: true,
   };
 }
 
@@ -144,16 +145,20 @@ export function folderFilesOf({ plan, cards, genesis }: ChainDefinition, folder:
   };
 }
 
-function notaryAccessOf(chain: ChainDefinition, member: string, nearbyNodes: readonly PlacedNode[]): NotaryAccess {
+function notaryAccessOf(chain: ChainDefinition, member: string, nodes: readonly PlacedNode[]): NotaryAccess {
+  const dialedHostOf = ({ name, host }: PlacedNode): string => (isIP(host) === 0 ? `${name}.ledger.internal` : host);
   const plan = withNodes(chain.plan, ({ rpc: _, ...node }) => {
-    const host = nearbyNodes.find(({ name }) => name === node.name)?.host;
-    return host === undefined ? node : { ...node, rpc: `http://${host}:${ports.rpc}` };
+    const reachable = nodes.find(({ name }) => name === node.name);
+    return reachable === undefined ? node : { ...node, rpc: `http://${dialedHostOf(reachable)}:${ports.rpc}` };
   });
   const sourcePath = `keys/${member}/account.key`;
   return {
     files: folderFilesOf({ ...chain, plan }, "network"),
     key: { sourcePath, path: `network/${sourcePath}`, isHex: true },
     port: ports.rpc,
+    hosts: Object.fromEntries(
+      nodes.filter(({ host }) => isIP(host) === 0).map((node) => [dialedHostOf(node), node.host]),
+    ),
     ...(findGenesisContract(chain.genesis) === undefined && { contractFile: "network/contract.json" }),
     argumentsOf: (data) => ["--network", `${data}/network`, "--member", member],
   };

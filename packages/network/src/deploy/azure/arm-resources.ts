@@ -4,6 +4,7 @@
  */
 
 import { AttestryError } from "@attestry/core";
+import type { AzureRegion } from "./region-parameters.ts";
 
 /**
  * The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. It is
@@ -54,10 +55,12 @@ export const publicAddressIdOf = (name: string): string => resourceIdOf("Microso
 export const vaultIdOf = (name: string): string => resourceIdOf("Microsoft.KeyVault/vaults", name);
 export const securityGroupIdOf = (name: string): string =>
   resourceIdOf("Microsoft.Network/networkSecurityGroups", name);
+export const interfaceIdOf = (machine: string): string => resourceIdOf("Microsoft.Network/networkInterfaces", machine);
+export const networkNameOf = (region: string): string => `ledger-${region}`;
 export const networkIdOf = (region: string): string =>
-  resourceIdOf("Microsoft.Network/virtualNetworks", `ledger-${region}`);
+  resourceIdOf("Microsoft.Network/virtualNetworks", networkNameOf(region));
 export const subnetIdOf = (region: string, name: string): string =>
-  resourceIdOf("Microsoft.Network/virtualNetworks/subnets", `ledger-${region}`, name);
+  resourceIdOf("Microsoft.Network/virtualNetworks/subnets", networkNameOf(region), name);
 
 export const clientIdOf = (identity: string): string =>
   `reference(${identityIdOf(identity)}, '${apiVersions.identity}').clientId`;
@@ -76,7 +79,7 @@ export function fillPlaceholders(variable: string, values: Readonly<Record<strin
 }
 
 export function createNetworkResource(
-  region: string,
+  region: AzureRegion,
   ranges: readonly string[],
   subnets: readonly object[],
   group?: string,
@@ -84,8 +87,8 @@ export function createNetworkResource(
   return {
     type: "Microsoft.Network/virtualNetworks",
     apiVersion: apiVersions.network,
-    name: `ledger-${region}`,
-    location: region,
+    name: networkNameOf(region.name),
+    location: `[${region.location}]`,
     dependsOn: group === undefined ? [] : [`[${securityGroupIdOf(group)}]`],
     properties: { addressSpace: { addressPrefixes: ranges }, subnets },
   };

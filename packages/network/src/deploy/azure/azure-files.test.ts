@@ -3,8 +3,10 @@
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
+import { evaluateResources, privateAddressOf } from "../../../../cli/test-kit/deployments/arm-resources.ts";
+import { roles as allRoles } from "../../../../server/src/access/roles.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { findBusyServer, noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
 import { nodeImage } from "../../node-image.ts";
@@ -157,7 +159,7 @@ test("the template's changes to the PostgreSQL server run one after another", ()
 test("the deployment fills in every placeholder in the notary's script", () => {
   for (const template of [{ variables, resources: deployed }, alone["county/mainTemplate.json"] as Schema]) {
     const { source } = template.resources.find(({ name }: Schema) => name === "notary/configure").properties;
-    for (const [mark] of template.variables.notaryScript.matchAll(/__[A-Z]+__/g))
+    for (const [mark] of template.variables.notaryScript.matchAll(/__[A-Z0-9]+__/g))
       assert.ok(source.script.includes(mark), mark);
   }
 });
@@ -248,4 +250,130 @@ test("the guides name each size that a template bills by default", () => {
     for (const size of sizes) assert.ok(guide.includes(size), `${page} lacks ${size}`);
   }
   assert.equal(alone["county/mainTemplate.json"]?.parameters.vmSize.defaultValue, "Standard_D2s_v5");
+});
+
+// The rules are those of Microsoft's arm-ttk (Test-AzMarketplacePackage), whose tests' names are in the comments.
+test("templates and forms meet the Marketplace's rules for regions, secrets and administrators", () => {
+  for (const files of [makeFiles(), makeFiles(true), alone]) {
+    const { parameters, resources } = files["county/mainTemplate.json"] as Schema;
+    const { steps, outputs } = (files["county/createUiDefinition.json"] as Schema).parameters;
+    // Location-Should-Not-Be-Hardcoded, Resources-Should-Have-Location, Location-Should-Be-In-Outputs
+    for (const { location = "global" } of resources) assert.match(location, /^global$|^\[.*parameters\(/);
+    assert.match(parameters.location.defaultValue, /^(\[resourceGroup\(\)\.location\])?$/);
+    assert.equal(outputs.location, "[location()]");
+    // adminUsername-Should-Not-Be-A-Literal
+    assert.doesNotMatch(JSON.stringify(resources), /"(administratorLogin|adminUsername)":"(?!\[parameters)/);
+    // Credential-Confirmation-Should-Not-Be-Hidden, PasswordBoxes-Must-Have-Min-Length
+    for (const { name, type, options, constraints } of steps.flatMap(({ elements }: Schema) => elements)) {
+      if (type !== "Microsoft.Common.PasswordBox") continue;
+      assert.notEqual(options?.hideConfirmation, true, name);
+      assert.ok(Number(/\{(\d+)/.exec(constraints.regex)?.[1]) >= (constraints.required ? 12 : 1), name);
+      assert.equal(new RegExp(constraints.regex).test(""), !constraints.required, name);
+    }
+  }
+});
+
+test("a lone notary is in the region that init was given, unless the deployment names another", () => {
+  const regionsWith = (values: Record<string, string>): Set<string> =>
+    new Set(evaluateResources(alone["county/mainTemplate.json"], values).map(({ location = "global" }) => location));
+  assert.deepEqual(regionsWith({}), new Set(["usgovtexas", "global"]));
+  assert.deepEqual(regionsWith({ location: "usgovarizona" }), new Set(["usgovarizona", "global"]));
+  assert.deepEqual(alone["county/createUiDefinition.json"]?.parameters.config.basics.location.allowedValues, [
+    "usgovtexas",
+  ]);
+});
+
+test("the notary signs in to PostgreSQL as the administrator that the deployment names", () => {
+  const resources = evaluateResources(alone["county/mainTemplate.json"], { databaseAdministrator: "clerk" });
+  assert.equal(resources.find(({ type }) => type.endsWith("flexibleServers")).properties.administratorLogin, "clerk");
+  assert.match(resources.find(({ name }) => name.endsWith("/database")).properties.value, /^postgres:\/\/clerk:/);
+});
+
+test("the notary knows a node in each of its member's regions, and only it reaches their JSON-RPC", () => {
+  const resources = evaluateResources(makeFiles(true)["court/mainTemplate.json"]);
+  const find = (type: string, name: string): Schema =>
+    resources.find((one) => one.type.endsWith(type) && one.name === name).properties;
+  const scriptOf = (machine: string): string => find("runCommands", `${machine}/configure`).source.script;
+  function placeOf(machine: string): { network: string; subnet: Schema } {
+    const [network, subnet] = find("networkInterfaces", machine)
+      .ipConfigurations[0].properties.subnet.id.split("/")
+      .slice(-2);
+    return {
+      network,
+      subnet: find("virtualNetworks", network).subnets.find(({ name }: Schema) => name === subnet).properties,
+    };
+  }
+  const hasRoute = (from: string, to: string): boolean =>
+    from === to ||
+    resources.some(
+      ({ name, properties }) =>
+        name.startsWith(`${from}/`) &&
+        properties.allowVirtualNetworkAccess &&
+        properties.remoteVirtualNetwork.id.endsWith(`/${to}`),
+    );
+
+  const nodes = ["court-1", "court-2", "court-3"];
+  const container = /^exec docker run --name notary.*\n.*/m.exec(scriptOf("notary"))?.[0] ?? "";
+  const dialed = [...scriptOf("notary").matchAll(/rpc: http:\/\/(.+):8545/g)].map(
+    ([, host]) => new RegExp(`--add-host ${host}:(\\S+)`).exec(container)?.[1] ?? host,
+  );
+  assert.deepEqual(
+    dialed,
+    nodes.map((node) => privateAddressOf(resources, node)),
+  );
+  const notary = placeOf("notary");
+  for (const node of nodes) {
+    const { network, subnet } = placeOf(node);
+    assert.ok(hasRoute(notary.network, network), `to ${node}`);
+    assert.ok(hasRoute(network, notary.network), `from ${node}`);
+    const rules = find("networkSecurityGroups", subnet.networkSecurityGroup.id.split("/").at(-1))
+      .securityRules.map(({ properties }: Schema) => properties)
+      .filter((rule: Schema) => rule.destinationPortRange === "8545")
+      .sort((a: Schema, b: Schema) => a.priority - b.priority)
+      .map((rule: Schema) => `${rule.access} ${rule.sourceAddressPrefix}`);
+    assert.deepEqual(rules, [`Allow ${notary.subnet.addressPrefix}`, "Deny VirtualNetwork"]);
+    assert.match(scriptOf(node), /-p'? '?8545:8545/);
+  }
+  assert.doesNotMatch(JSON.stringify(makeFiles()), /Peerings|-p'? '?8545:8545/, "without a notary nothing is opened");
+});
+
+const portalFile = /portal\.json <<'END_OF_FILE'\n(.*?)^END_OF_FILE/ms.exec(variables.notaryScript)?.[1] ?? "";
+const rolesByGroup: Record<string, string[]> = JSON.parse(portalFile).providers[0].roles;
+
+test("single sign-on has a group for each role of the staff, and the guides name all groups", () => {
+  const staffRoles = allRoles.filter((role) => role !== "device" && role !== "issuer");
+  assert.deepEqual(Object.values(rolesByGroup).flat().sort(), staffRoles.sort());
+  const readGuide = (page: string): string =>
+    readFileSync(new URL(`../../../../../docs/${page}`, import.meta.url), "utf8");
+  assert.deepEqual(JSON.parse(/"roles": (\{.*?\})/s.exec(readGuide("sign-in.md"))?.[1] ?? ""), rolesByGroup);
+  const registered = /for role in (.*); do/.exec(readGuide("network-machines.md"))?.[1]?.split(" ");
+  assert.deepEqual(
+    registered?.map((name) => `Attestry.${name}`),
+    Object.keys(rolesByGroup),
+  );
+});
+
+test("an earlier deployment gets the group for registrars, unless its groups were edited", {
+  skip: spawnSync("jq", ["--version"]).status !== 0 && "there is no jq",
+}, (t) => {
+  const [release, data] = [temporaryFolder(t), temporaryFolder(t)];
+  writeFileSync(`${release}/portal.json`, portalFile);
+  function startWith(roles: object): object {
+    writeFileSync(`${data}/portal.json`, JSON.stringify({ providers: [{ id: "entra", roles }] }));
+    const { status, stderr } = runPart(
+      /^application=.*\n.*\n.*portal\.json[\s\S]*?^fi$/m,
+      `release='${release}' data='${data}' entra=secret`,
+    );
+    assert.equal(status, 0, stderr);
+    return JSON.parse(readFileSync(`${data}/portal.json`, "utf8")).providers[0].roles;
+  }
+  const earlier = {
+    "Attestry.Clerk": ["creator", "reader"],
+    "Attestry.Custodian": ["custodian"],
+    "Attestry.Auditor": ["auditor"],
+    "Attestry.Admin": ["administrator"],
+  };
+  assert.deepEqual(startWith(earlier), { ...earlier, "Attestry.Registrar": ["registrar"] });
+  const edited = { ...earlier, "Attestry.Clerk": ["reader"] };
+  assert.deepEqual(startWith(edited), edited);
 });

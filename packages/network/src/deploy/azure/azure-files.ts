@@ -11,6 +11,7 @@ import { renderShellScript } from "../shell-script.ts";
 import { checkRegion, isGovernment } from "./arm-resources.ts";
 import { createMemberTemplate } from "./member-template.ts";
 import { formatNodeScript } from "./node-machine.ts";
+import { chooseNotaryNodes } from "./notary-nodes.ts";
 import { createPortalForm } from "./portal-form.ts";
 import { portalLink } from "./portal-link.ts";
 
@@ -23,28 +24,29 @@ export function generateAzureFiles(
   plan: NetworkPlan,
   { withNotary = false, filesUrl }: DeploymentFileOptions,
 ): GeneratedFiles {
-  const { metrics } = deployment;
+  const { metrics, hasNotaryFailover = false } = deployment;
   const allMachines = assignMachines(deployment, (node) => azureDnsNameOf(deployment, node));
   const azureMachines = allMachines.filter((_, index) => deployment.nodes[index]?.host === undefined);
   if (azureMachines.length === 0) {
     throw new AttestryError("USAGE", 'Every node has a "host" in network.yaml. Delete it for those that run on Azure.');
   }
   const dashboard = toJson(dashboardOf(metrics.heightQuery));
+  const warnings: string[] = [];
   const folders = plan.members.map(({ name, range }, position) => {
     const memberMachines = azureMachines.filter(({ member }) => member === name);
     if (memberMachines.length === 0) return undefined;
     const rangeNumber = range ?? position;
-    const nearbyNodes = memberMachines
-      .filter(({ region }) => withNotary && region === memberMachines[0]?.region)
-      .map((node, index) => ({ ...node, host: `10.${rangeNumber}.0.${index + 4}` }));
-    const notary = withNotary ? deployment.notaryAccessOf(name, nearbyNodes) : undefined;
+    const { nearby, distant } = chooseNotaryNodes(withNotary ? memberMachines : [], rangeNumber, hasNotaryFailover);
+    const notaryNodes = [...nearby, ...distant];
+    const notary = withNotary ? deployment.notaryAccessOf(name, notaryNodes) : undefined;
+    if (withNotary && distant.length === 0) warnings.push(describeNotaryLimit(name, nearby, hasNotaryFailover));
     const nodes = memberMachines.map((node) => {
-      const privateAddress = nearbyNodes.find((candidate) => candidate.name === node.name)?.host;
+      const privateAddress = nearby.find((candidate) => candidate.name === node.name)?.host;
       const aliases = aliasesOf(
         deployment,
         allMachines.filter((candidate) => candidate !== node),
       );
-      const offeredPort = privateAddress === undefined ? undefined : notary?.port;
+      const offeredPort = notaryNodes.some((candidate) => candidate.name === node.name) ? notary?.port : undefined;
       return {
         ...node,
         privateAddress,
@@ -53,10 +55,14 @@ export function generateAzureFiles(
     });
     const allKeys = memberMachines.flatMap(({ programs }) => programs.flatMap((program) => program.keys));
     const keys = [...new Map(allKeys.map((key) => [key.name, key])).values()];
-    const notaryPlacement = notary && { region: memberMachines[0]?.region ?? "", ledgerAccess: notary };
+    const notaryPlacement = notary && {
+      region: memberMachines[0]?.region ?? "",
+      ledgerAccess: notary,
+      distantNodes: distant,
+    };
     const files = {
       "mainTemplate.json": toJson(createMemberTemplate({ rangeNumber, nodes, keys, notary: notaryPlacement })),
-      "createUiDefinition.json": toJson(createPortalForm(nodes.length, keys, notaryPlacement)),
+      "createUiDefinition.json": toJson(createPortalForm(nodes, keys, notaryPlacement)),
       "keys.sh": formatKeysScript(keys, notary?.key),
       "backup.sh": formatBackupScript(memberMachines, withNotary),
       "dashboard.json": dashboard,
@@ -64,7 +70,16 @@ export function generateAzureFiles(
     return mergeIntoFolder(name, toPublicFiles(files), deployment.extraFiles?.("azure", memberMachines));
   });
   const note = `A member's template is deployed at ${portalLink(azureMachines[0]?.region ?? "", filesUrl)}`;
-  return { ...mergeIntoFolder("", ...folders), note };
+  return { ...mergeIntoFolder("", ...folders), note: [...warnings, note].join("\n") };
+}
+
+/** For a notary that has no node in another region. */
+function describeNotaryLimit(member: string, nearbyNodes: readonly Machine[], hasFailover: boolean): string {
+  const names = nearbyNodes.slice(0, hasFailover ? undefined : 1).map(({ name }) => name);
+  const limit = `The notary of ${member} reaches the ledger only through ${names.join(" and ")}`;
+  return names.length === 1
+    ? `${limit}, and so not while that node is down or is backed up.`
+    : `${limit}, in one region.`;
 }
 
 /**

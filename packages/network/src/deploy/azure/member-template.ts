@@ -17,6 +17,8 @@ import {
   type FirewallRule,
   fillPlaceholders,
   identityIdOf,
+  interfaceIdOf,
+  networkNameOf,
   operatorRule,
   resourceIdOf,
   securityGroupIdOf,
@@ -25,6 +27,9 @@ import {
 } from "./arm-resources.ts";
 import { alertParameters, createAlertResources } from "./azure-alerts.ts";
 import { formatNotaryScript, type NotaryOnAzure } from "./notary-machine.ts";
+import { createPeerings } from "./notary-nodes.ts";
+import { storageIdOf } from "./notary-storage.ts";
+import { createPlannedRegionParameters, plannedRegionOf } from "./region-parameters.ts";
 import { createNotaryParameters } from "./notary-parameters.ts";
 import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
 import {
@@ -46,7 +51,7 @@ export interface MemberOnAzure {
   })[];
   readonly keys: readonly KeyFile[];
   /** If set, a notary with its portal and storage is deployed too. It runs in the first node's region. */
-  readonly notary: (NotaryOnAzure & Required<Pick<NotaryOnAzure, "ledgerAccess">>) | undefined;
+  readonly notary: (NotaryOnAzure & Required<Pick<NotaryOnAzure, "ledgerAccess" | "distantNodes">>) | undefined;
 }
 
 const memberParameters = {
@@ -115,6 +120,7 @@ export function createMemberTemplate(member: MemberOnAzure): object {
     const clientId = `if(${isEarlierMachineExpression(node.name)}, ${clientIdOf(sharedIdentity)}, ${clientIdOf(identity)})`;
     const machine = createMachineResources({
       ...node,
+      region: plannedRegionOf(node.region),
       subnet: "nodes",
       dnsLabel: node.host.split(".")[0] ?? "",
       identity,
@@ -135,7 +141,11 @@ export function createMemberTemplate(member: MemberOnAzure): object {
     return [...createKeyAccessResources(identity, node), ...machine];
   });
   return createArmTemplate({
-    parameters: { ...memberParameters, ...(notary && createNotaryParameters(notary)) },
+    parameters: {
+      ...memberParameters,
+      ...createPlannedRegionParameters(regions),
+      ...(notary && createNotaryParameters(notary)),
+    },
     // The scripts are variables, since they can be longer than the 24,576 characters that an expression may have.
     variables: {
       firstStart: cloudInitConfig,
@@ -148,7 +158,7 @@ export function createMemberTemplate(member: MemberOnAzure): object {
       ...createSharedAccessResources(),
       ...regions.flatMap((region, index) => createRegionNetworkResources(region, index, member)),
       ...machines,
-      ...(notary === undefined ? [] : createNotaryResources(notary)),
+      ...createMemberNotaryResources(member),
       ...createAlertResources([...nodes.map(({ name }) => name), ...(notary ? ["notary"] : [])]),
     ],
     outputs: {
@@ -156,6 +166,17 @@ export function createMemberTemplate(member: MemberOnAzure): object {
       ...(notary && notaryOutputs),
     },
   });
+}
+
+function createMemberNotaryResources({ nodes, notary }: MemberOnAzure): object[] {
+  if (notary === undefined) return [];
+  const peerings = createPeerings(notary.region, notary.distantNodes, [
+    ...nodes.map(({ name }) => interfaceIdOf(name)),
+    interfaceIdOf("notary"),
+    storageIdOf("records"),
+    storageIdOf("backups"),
+  ]);
+  return [...peerings.resources, ...createNotaryResources(notary, plannedRegionOf(notary.region), peerings.ids)];
 }
 
 /**
@@ -167,7 +188,7 @@ function createRegionNetworkResources(
   index: number,
   { rangeNumber, nodes, notary }: MemberOnAzure,
 ): object[] {
-  const name = `ledger-${region}`;
+  const name = networkNameOf(region);
   const publicPorts = new Set(
     nodes.flatMap(({ programs }) => programs.flatMap(publicPortsOf)).map((port) => port.number),
   );
@@ -181,18 +202,23 @@ function createRegionNetworkResources(
       properties: { addressPrefix: ranges[0], networkSecurityGroup: { id: `[${securityGroupIdOf(name)}]` } },
     },
   ];
-  if (index === 0 && notary !== undefined) {
-    const notaryRange = `10.${rangeNumber}.200.0/28`;
-    const { port } = notary.ledgerAccess;
+  const notaryRange = `10.${rangeNumber}.200.0/28`;
+  const createNotaryRules = (port: number): FirewallRule[] => [
+    { name: "notary", sourceAddress: notaryRange, port },
+    { name: "others", sourceAddress: "VirtualNetwork", port, access: "Deny" },
+  ];
+  if (notary?.region === region) {
     ranges.push(notaryRange);
     subnets.push(createNotarySubnet(notaryRange));
-    rules.push(
-      { name: "notary", sourceAddress: notaryRange, port },
-      { name: "others", sourceAddress: "VirtualNetwork", port, access: "Deny" },
-    );
+    rules.push(...createNotaryRules(notary.ledgerAccess.port));
   }
+  rules.push(operatorRule);
+  // These come last, so that the rules of existing deployments keep their priorities.
+  if (notary?.distantNodes.some((node) => node.region === region))
+    rules.push(...createNotaryRules(notary.ledgerAccess.port));
+  const azureRegion = plannedRegionOf(region);
   return [
-    createSecurityGroupResource(name, region, [...rules, operatorRule]),
-    createNetworkResource(region, ranges, subnets, name),
+    createSecurityGroupResource(name, `[${azureRegion.location}]`, rules),
+    createNetworkResource(azureRegion, ranges, subnets, name),
   ];
 }

@@ -1,6 +1,6 @@
 /** The notary machine's setup: fetches its secrets from Azure Key Vault, and runs the notary. */
 import type { NotaryAccess } from "../deployment.ts";
-import { mergeIntoFolder, toJson, toPublicFiles } from "../machines.ts";
+import { type Machine, mergeIntoFolder, toJson, toPublicFiles } from "../machines.ts";
 import { renderShellScript } from "../shell-script.ts";
 import { formatFetchKeyCommands } from "./node-machine.ts";
 import { dockerfileOf } from "./notary-image.ts";
@@ -25,6 +25,8 @@ export interface NotaryOnAzure {
   readonly region: string;
   /** Set if it runs beside a member's nodes. */
   readonly ledgerAccess?: NotaryAccess;
+  /** See `NotaryNodes.distant`. */
+  readonly distantNodes?: readonly Machine[];
   readonly officeSettings?: OfficeSettings;
 }
 
@@ -71,6 +73,7 @@ export function createNotarySettings({ ledgerAccess, officeSettings }: NotaryOnA
     roleClaim: "roles",
     roles: {
       "Attestry.Clerk": ["creator", "reader"],
+      "Attestry.Registrar": ["registrar"],
       "Attestry.Custodian": ["custodian"],
       "Attestry.Auditor": ["auditor"],
       "Attestry.Admin": ["administrator"],

@@ -88,6 +88,9 @@ const commonParameters = {
     defaultValue: "yes",
     allowedValues: ["yes", "no"],
   }),
+  databaseAdministrator: stringParameter("For postgresql: the name of its administrator. It cannot change later.", {
+    defaultValue: "attestry",
+  }),
   databasePassword: keptSecretParameter("For postgresql: the password of its administrator. Azure SQL needs none."),
   passphrase: keptSecretParameter("Encrypts the notary's keys: 12 characters or more. Without a copy they are lost."),
   tlsCertificate: keptSecretParameter(

@@ -32,6 +32,8 @@ import {
   storageIdOf,
 } from "./notary-storage.ts";
 import { listNoticeSecrets } from "./notice-secrets.ts";
+import type { AzureRegion } from "./region-parameters.ts";
+import { addressExpressionsOf } from "./notary-nodes.ts";
 import { createMachineResources } from "./virtual-machine.ts";
 
 const notaryNameExpression = "parameters('notaryName')";
@@ -56,9 +58,16 @@ export const notaryOutputs: Readonly<Record<string, object>> = {
   },
 };
 
-export function createNotaryResources(notary: NotaryOnAzure): object[] {
-  const { region, ledgerAccess } = notary;
+/** @param dependsOn the ids of further resources that must exist before the notary starts */
+export function createNotaryResources(
+  notary: NotaryOnAzure,
+  region: AzureRegion,
+  dependsOn: readonly string[] = [],
+): object[] {
+  const { ledgerAccess, distantNodes = [] } = notary;
+  const location = `[${region.location}]`;
   const scriptExpression = fillPlaceholders("notaryScript", {
+    ...addressExpressionsOf(distantNodes),
     [placeholders.image]: "parameters('notaryImage')",
     [placeholders.registry]: registryHostExpression,
     [placeholders.manager]: "environment().resourceManager",
@@ -83,13 +92,13 @@ export function createNotaryResources(notary: NotaryOnAzure): object[] {
     dnsLabel: `[${notaryNameExpression}]`,
   };
   return [
-    createIdentityResource("notary", region),
+    createIdentityResource("notary", location),
     createPullRoleResource(),
-    ...createVaultResources(notary),
+    ...createVaultResources(notary, location),
     ...createStorageResources(region, "records"),
     ...createStorageResources(region, "backups"),
     ...createDatabaseResources(region),
-    createSecurityGroupResource("notary", region, [
+    createSecurityGroupResource("notary", location, [
       { name: "portal", sourceAddress: "Internet", port: 443 },
       operatorRule,
     ]),
@@ -107,6 +116,7 @@ export function createNotaryResources(notary: NotaryOnAzure): object[] {
         storageIdOf("records"),
         storageIdOf("backups"),
         ...databaseIds,
+        ...dependsOn,
       ],
     }),
   ];
@@ -123,9 +133,9 @@ function parameterBySecretOf({ ledgerAccess, officeSettings }: NotaryOnAzure): R
   };
 }
 
-function createVaultResources(notary: NotaryOnAzure): object[] {
+function createVaultResources(notary: NotaryOnAzure, location: string): object[] {
   return [
-    createVaultResource(notaryNameExpression, notary.region),
+    createVaultResource(notaryNameExpression, location),
     {
       type: "Microsoft.KeyVault/vaults/keys",
       apiVersion: apiVersions.vault,

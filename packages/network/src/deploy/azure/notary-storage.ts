@@ -11,6 +11,7 @@ import {
   resourceIdOf,
   subnetIdOf,
 } from "./arm-resources.ts";
+import type { AzureRegion } from "./region-parameters.ts";
 
 const notaryNameExpression = "parameters('notaryName')";
 const sqlId = resourceIdOf("Microsoft.Sql/servers", notaryNameExpression);
@@ -39,7 +40,7 @@ export const databaseIds: readonly string[] = [
 /** The machine puts `databaseName` in place of the last part. */
 export const databaseUrlExpression: string =
   `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${notaryNameExpression}, environment().suffixes.sqlServerHostname), ` +
-  `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${apiVersions.postgres}').fullyQualifiedDomainName))]`;
+  `format('postgres://{0}:{1}@{2}/attestry', uriComponent(parameters('databaseAdministrator')), uriComponent(parameters('databasePassword')), reference(${postgresId}, '${apiVersions.postgres}').fullyQualifiedDomainName))]`;
 
 /** The public regions without availability zones, by Microsoft's "List of Azure regions" of September 2025. */
 const regionsWithoutZones =
@@ -60,7 +61,7 @@ export function storageRedundancyOf(region: string): string {
  * Blob Storage, reachable only from the notary's subnet. Records are not versioned, so that an erasure is final.
  * Backups have a copy in the paired region, and can be undeleted.
  */
-export function createStorageResources(region: string, container: keyof typeof accountSuffixes): object[] {
+export function createStorageResources(region: AzureRegion, container: keyof typeof accountSuffixes): object[] {
   const account = accountOf(container);
   const id = storageIdOf(container);
   const isBackups = container === "backups";
@@ -70,10 +71,10 @@ export function createStorageResources(region: string, container: keyof typeof a
       type: "Microsoft.Storage/storageAccounts",
       apiVersion: apiVersions.storage,
       name: `[${account}]`,
-      location: region,
+      location: `[${region.location}]`,
       kind: "StorageV2",
       sku: { name: isBackups ? "Standard_GRS" : "[parameters('storageRedundancy')]" },
-      dependsOn: [`[${networkIdOf(region)}]`],
+      dependsOn: [`[${networkIdOf(region.name)}]`],
       properties: {
         minimumTlsVersion: "TLS1_2",
         supportsHttpsTrafficOnly: true,
@@ -82,7 +83,7 @@ export function createStorageResources(region: string, container: keyof typeof a
         networkAcls: {
           defaultAction: "Deny",
           bypass: "None",
-          virtualNetworkRules: [{ id: `[${subnetIdOf(region, "notary")}]`, action: "Allow" }],
+          virtualNetworkRules: [{ id: `[${subnetIdOf(region.name, "notary")}]`, action: "Allow" }],
         },
       },
     },
@@ -107,7 +108,7 @@ export function createStorageResources(region: string, container: keyof typeof a
 }
 
 /** Azure SQL or PostgreSQL. Only the notary's address may connect. */
-export function createDatabaseResources(region: string): object[] {
+export function createDatabaseResources(region: AzureRegion): object[] {
   const address = `[reference(${publicAddressIdOf("notary")}, '${apiVersions.network}').ipAddress]`;
   const firewallRule = { startIpAddress: address, endIpAddress: address };
   const sql = { apiVersion: apiVersions.sql, condition: sqlCondition };
@@ -117,7 +118,7 @@ export function createDatabaseResources(region: string): object[] {
       type: "Microsoft.Sql/servers",
       ...sql,
       name: `[${notaryNameExpression}]`,
-      location: region,
+      location: `[${region.location}]`,
       dependsOn: [`[${identityIdOf("notary")}]`],
       properties: {
         minimalTlsVersion: "1.2",
@@ -136,7 +137,7 @@ export function createDatabaseResources(region: string): object[] {
       type: "Microsoft.Sql/servers/databases",
       ...sql,
       name: databaseResourceName,
-      location: region,
+      location: `[${region.location}]`,
       dependsOn: [`[${sqlId}]`],
       sku: { name: "GP_Gen5_2" },
       properties: {},
@@ -152,18 +153,18 @@ export function createDatabaseResources(region: string): object[] {
       type: "Microsoft.DBforPostgreSQL/flexibleServers",
       ...postgres,
       name: `[${notaryNameExpression}]`,
-      location: region,
+      location: `[${region.location}]`,
       sku: { name: "Standard_D2ds_v4", tier: "GeneralPurpose" },
       properties: {
         version: "16",
-        administratorLogin: "attestry",
+        administratorLogin: "[parameters('databaseAdministrator')]",
         // Without one, an existing server keeps its password.
         administratorLoginPassword:
           "[if(empty(parameters('databasePassword')), null(), parameters('databasePassword'))]",
         storage: { storageSizeGB: 128 },
         // Only the Virginia region offers a standby in another zone. Both kinds of standby are synchronous.
         highAvailability: {
-          mode: `[if(equals(parameters('databaseStandby'), 'yes'), '${region === "usgovvirginia" ? "ZoneRedundant" : "SameZone"}', 'Disabled')]`,
+          mode: `[if(equals(parameters('databaseStandby'), 'yes'), if(equals(${region.location}, 'usgovvirginia'), 'ZoneRedundant', 'SameZone'), 'Disabled')]`,
         },
       },
     },

@@ -3,11 +3,12 @@ import type { KeyFile } from "../deployment.ts";
 import type { NotaryOnAzure } from "./notary-machine.ts";
 import { storageRedundancyOf } from "./notary-storage.ts";
 import { listNoticeSecrets } from "./notice-secrets.ts";
+import { createPlannedRegionOutputs } from "./region-parameters.ts";
 import { machineSizes } from "./virtual-machine.ts";
 
-/** @param keys of the nodes; none for a notary alone */
+/** A notary alone has no `nodes` and no `keys`. */
 export function createPortalForm(
-  machineCount: number,
+  nodes: readonly { readonly region: string }[],
   keys: readonly KeyFile[],
   notary: NotaryOnAzure | undefined,
 ): object {
@@ -18,6 +19,18 @@ export function createPortalForm(
     handler: "Microsoft.Azure.CreateUIDef",
     version: "0.1.2-preview",
     parameters: {
+      // Later deployments load the parameter file, and must find the notary in the region that `init` knows.
+      ...(!hasNodes &&
+        notary && {
+          config: {
+            basics: {
+              location: {
+                allowedValues: [notary.region],
+                toolTip: "For another region, run attestry init with --region.",
+              },
+            },
+          },
+        }),
       basics: !hasNodes
         ? []
         : [
@@ -39,7 +52,7 @@ export function createPortalForm(
               toolTip: "It needs 8 GiB of memory and an SSD.",
               recommendedSizes: [hasNodes ? machineSizes.withNodes : machineSizes.notary],
               osPlatform: "Linux",
-              count: machineCount,
+              count: Math.max(1, nodes.length),
             },
             createTextBox("user", "User name", {
               toolTip: "Who may sign in to the machines.",
@@ -66,7 +79,7 @@ export function createPortalForm(
               "webhook",
               "Webhook for alerts",
               "The HTTPS address to which the machines post their own alerts.",
-              false,
+              secretConstraints.webhook,
             ),
           ],
         },
@@ -91,8 +104,9 @@ export function createPortalForm(
         earlierMachines: "[parse('[]')]",
         alertMail: "[steps('machines').mail]",
         alertWebhook: "[coalesce(steps('machines').webhook, '')]",
+        location: "[location()]",
         ...(hasNodes && {
-          location: "[location()]",
+          ...createPlannedRegionOutputs(nodes.map(({ region }) => region)),
           vaultName: "[basics('vaultName')]",
           nodeKeys: `[parse(concat('{', ${keyPairExpressions.join(", ',', ")}, '}'))]`,
         }),
@@ -102,17 +116,36 @@ export function createPortalForm(
   };
 }
 
-const createSecretBox = (name: string, label: string, toolTip: string, required = true): object => ({
+const secretConstraints = {
+  required: {
+    required: true,
+    regex: "^(?!\\s).{12,}$",
+    validationMessage: "12 characters or more, and no space at the start.",
+  },
+  optional: {
+    required: false,
+    regex: "^((?!\\s).{12,})?$",
+    validationMessage: "12 characters or more, and no space at the start.",
+  },
+  /** For a secret whose length another server decides. */
+  anyLength: { required: false, regex: "^((?!\\s).{1,})?$", validationMessage: "No space at the start." },
+  webhook: { required: false, regex: "^(none|\\S{12,})?$", validationMessage: "An HTTPS address, or none." },
+  hexKey: { required: true, regex: "^(0x)?[0-9a-fA-F]{64}$", validationMessage: "64 hexadecimal digits." },
+} as const;
+
+/** The secret is typed twice, since nobody sees a typing error in it. */
+const createSecretBox = (
+  name: string,
+  label: string,
+  toolTip: string,
+  constraints: object = secretConstraints.required,
+): object => ({
   name,
   type: "Microsoft.Common.PasswordBox",
   label: { password: label, confirmPassword: "Confirm" },
   toolTip,
-  constraints: {
-    required,
-    regex: required ? "^[^\\s].{11,}$" : "^([^\\s].*)?$",
-    validationMessage: required ? "12 characters or more." : "No space at the start.",
-  },
-  options: { hideConfirmation: true },
+  constraints,
+  options: { hideConfirmation: false },
 });
 
 const createPemUpload = (name: string, label: string, toolTip: string): object => ({
@@ -193,10 +226,10 @@ const createNotaryStep = ({ ledgerAccess, officeSettings }: NotaryOnAzure): obje
       "applicationSecret",
       "Its client secret",
       "From the application's certificates and secrets.",
-      false,
+      secretConstraints.optional,
     ),
     ...listNoticeSecrets(officeSettings).map(({ parameter, file, description }) =>
-      createSecretBox(parameter, `Secret for notices: ${file}`, description, false),
+      createSecretBox(parameter, `Secret for notices: ${file}`, description, secretConstraints.anyLength),
     ),
     ...(ledgerAccess ? [createKeyField("account", "The key that the notary anchors with", ledgerAccess.key)] : []),
     ...(ledgerAccess?.contractFile === undefined ? [] : [createContractBox()]),
@@ -221,6 +254,7 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   publicUrl: "[steps('notary').url]",
   database: "[steps('notary').database]",
   databaseName: "attestry",
+  databaseAdministrator: "attestry",
   databaseStandby: ledgerAccess ? "yes" : "no",
   startOptions: "",
   restore: "no",
@@ -262,12 +296,5 @@ function createKeyField(name: string, label: string, { sourcePath, isHex }: Omit
     const options = { multiple: false, uploadMode: "file", openMode: "binary" }; // the form returns the file in base64
     return { name, type: "Microsoft.Common.FileUpload", label, toolTip, constraints: { required: true }, options };
   }
-  return {
-    name,
-    type: "Microsoft.Common.PasswordBox",
-    label: { password: label, confirmPassword: "Confirm" },
-    toolTip,
-    constraints: { required: true, regex: "^(0x)?[0-9a-fA-F]{64}$", validationMessage: "64 hexadecimal digits." },
-    options: { hideConfirmation: true },
-  };
+  return createSecretBox(name, label, toolTip, secretConstraints.hexKey);
 }

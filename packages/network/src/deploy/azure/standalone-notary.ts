@@ -6,6 +6,7 @@ import { formatNotaryScript, type OfficeSettings } from "./notary-machine.ts";
 import { createNotaryParameters } from "./notary-parameters.ts";
 import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
 import { createPortalForm } from "./portal-form.ts";
+import { createStandaloneRegionParameters, standaloneRegionOf } from "./region-parameters.ts";
 import { cloudInitConfig, createMachineParameters, machineSizes } from "./virtual-machine.ts";
 
 /** By their names. @throws USAGE for an unknown region */
@@ -15,19 +16,20 @@ export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: st
   const range = "10.0.200.0/28";
   const template = createArmTemplate({
     parameters: {
+      ...createStandaloneRegionParameters(region),
       ...createMachineParameters(machineSizes.notary),
       ...alertParameters,
       ...createNotaryParameters(notary),
     },
     variables: { firstStart: cloudInitConfig, notaryScript: formatNotaryScript(notary) },
     resources: [
-      createNetworkResource(region, [range], [createNotarySubnet(range)]),
-      ...createNotaryResources(notary),
+      createNetworkResource(standaloneRegionOf(region), [range], [createNotarySubnet(range)]),
+      ...createNotaryResources(notary, standaloneRegionOf(region)),
       ...createAlertResources(["notary"]),
     ],
     outputs: notaryOutputs,
   });
-  return { "mainTemplate.json": toJson(template), "createUiDefinition.json": toJson(createPortalForm(1, [], notary)) };
+  return { "mainTemplate.json": toJson(template), "createUiDefinition.json": toJson(createPortalForm([], [], notary)) };
 }
 
 /**

@@ -11,6 +11,7 @@ import { renderShellScript } from "../shell-script.ts";
 import {
   apiVersions,
   identityIdOf,
+  interfaceIdOf,
   networkIdOf,
   parameterOrNone,
   publicAddressIdOf,
@@ -18,10 +19,11 @@ import {
   securityGroupIdOf,
   subnetIdOf,
 } from "./arm-resources.ts";
+import type { AzureRegion } from "./region-parameters.ts";
 
 export interface VirtualMachine {
   readonly name: string;
-  readonly region: string;
+  readonly region: AzureRegion;
   readonly subnet: string;
   /** The first label of the machine's public DNS name. */
   readonly dnsLabel: string;
@@ -74,11 +76,12 @@ export const scriptIdOf = (machine: string): string =>
   resourceIdOf("Microsoft.Compute/virtualMachines/runCommands", machine, "configure");
 
 export function createMachineResources(machine: VirtualMachine): object[] {
-  const { name, region: location, privateAddress, securityGroup } = machine;
+  const { name, region, privateAddress, securityGroup } = machine;
+  const location = `[${region.location}]`;
   const identity = `[${identityIdOf(machine.identity)}]`;
-  const networkInterface = `[${resourceIdOf("Microsoft.Network/networkInterfaces", name)}]`;
+  const networkInterface = `[${interfaceIdOf(name)}]`;
   const addresses = {
-    subnet: { id: `[${subnetIdOf(location, machine.subnet)}]` },
+    subnet: { id: `[${subnetIdOf(region.name, machine.subnet)}]` },
     publicIPAddress: { id: `[${publicAddressIdOf(name)}]` },
     ...(privateAddress && { privateIPAllocationMethod: "Static", privateIPAddress: privateAddress }),
   };
@@ -98,7 +101,7 @@ export function createMachineResources(machine: VirtualMachine): object[] {
       location,
       dependsOn: [
         publicAddressIdOf(name),
-        networkIdOf(location),
+        networkIdOf(region.name),
         ...(securityGroup ? [securityGroupIdOf(securityGroup)] : []),
       ].map((id) => `[${id}]`),
       properties: {

@@ -12,10 +12,12 @@ install_certificate
 [ -e "$data/vault.json" ] || cp "$release/vault.json" "$data/"
 
 # The deployment decides the provider's application. Its roles, and other providers, stay as they were edited.
+# Unedited roles from before there was a group for registrars get that group.
 application='@APPLICATION@'
 if [ -n "$application" ]; then
   [ -e "$data/portal.json" ] || cp "$release/portal.json" "$data/"
   jq --slurpfile deployed "$release/portal.json" '$deployed[0].providers[0] as $entra | .providers |= (. // [] |
+    map(if .id == "entra" and .roles == ($entra.roles | del(."Attestry.Registrar")) then .roles = $entra.roles else . end) |
     if any(.id == "entra") then map(if .id == "entra" then . + ($entra | { issuer, clientId }) else . end) else . + [$entra] end)' \
     "$data/portal.json" > "$data/portal.tmp"
   mv "$data/portal.tmp" "$data/portal.json"
