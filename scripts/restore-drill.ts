@@ -70,6 +70,7 @@ if (flags.from !== undefined) {
     ...keysArgs,
     "--data",
     "old",
+    "--rehearsal",
     "--successor",
     origin,
   );
@@ -125,7 +126,8 @@ const lostAt = performance.now();
 console.log(
   `The machine is gone, ${Math.round((lostAt - backedUpAt) / 1000)} s after the backup. A successor is restored.`,
 );
-const restoreArgs = ["restore", "--from", "backup", "--witness", witness.url, "--proofs", "scans"];
+const witnessArgs = flags.from === undefined ? ["--witness", witness.url] : []; // a rehearsal has shown it nothing
+const restoreArgs = ["restore", "--from", "backup", ...witnessArgs, "--proofs", "scans"];
 const [restoreResult] = await runAttestry(...restoreArgs, "--data", "new", "--successor", `${origin}/2`);
 const successorArgs = ["--server", (await startNotaryIn("new")).url, "--data", "new"];
 const earlyResult = await tryAttestry("notarize", createScans(1), ...successorArgs);

@@ -1,5 +1,6 @@
 // An office at work is killed at a seeded moment, loses its folder, and is restored by the command on its recovery sheet.
 // ATTESTRY_TEST_SEED runs other moments.
+
 import assert from "node:assert/strict";
 import { describe, type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,6 +11,8 @@ import { contentOf } from "@attestry/core/internal/judge";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { newMember } from "../../../server/test-kit/access/staff.ts";
+import { officeAt } from "../../../server/test-kit/registers/counter.ts";
+import { recordDeed } from "../../../server/test-kit/registers/restored-office.ts";
 import { createDice } from "../../../server/test-kit/simulation/dice.ts";
 import { startDrillOffice } from "../../test-kit/disaster/drill-office.ts";
 import { startOfficeWork } from "../../test-kit/disaster/office-work.ts";
@@ -56,7 +59,9 @@ async function startDrill(t: TestContext, seed: string, hasWitness: boolean) {
       const link = new URL((await office.command("token", "link")).trim());
       await administrator.browser.fetch(url + link.pathname + link.search);
       const client = createRestoreClient({ url, fetch: administrator.fetch });
-      const { decision } = await client.review();
+      const { decision, takeover } = await client.review();
+      assert.notEqual(takeover, "rehearsal");
+      if (takeover === "waiting") await client.takeOver();
       await client.decide();
       await office.enrollWithWitness();
       await client.confirm("access");
@@ -111,12 +116,12 @@ const seeds = Array.from({ length: 3 }, (_, index) => `${firstSeed} ${index + 1}
 // The two offices run at once, since each mostly waits for its next increment.
 for (const seed of sampleCases(seeds, 1))
   describe(`with the seed "${seed}"`, { concurrency: true }, () => {
-    test("without a witness: the released script, then a clean stop", async (t) => {
+    test("without a witness: a script, then a rehearsal beside the office, then a real disaster", async (t) => {
       const { office, work, ...drill } = await startDrill(t, `${seed} alone`, false);
       const { origin } = await drill.readStatus();
       const backedUpTime = await drill.killAtWork("during a task");
       await office.loseAndRestore();
-      await office.command("reopen", "--confirm", "all");
+      await office.command("reopen", "--confirm", "all", "--take-over");
       assert.equal((await drill.readStatus()).origin, origin, "a script keeps the log's name");
       await drill.repeatLostActs(backedUpTime);
       await drill.goOn();
@@ -132,16 +137,21 @@ for (const seed of sampleCases(seeds, 1))
       await office.awaitBackup();
       await drill.goOn();
 
-      await office.stop();
-      const report = await office.loseAndRestore();
-      assert.match(report, /stopped cleanly/);
-      assert.doesNotMatch(report, /Repeat what|is back|Not checked/);
-      assert.equal((await drill.reopenInPortal())?.finding, "whole");
-      assert.equal((await drill.readStatus()).origin, successor, "a clean stop needs no successor");
-      assert.equal(await drill.repeatLostActs(Date.now()), 0);
+      const rehearsal = await office.startRehearsal();
+      assert.match(rehearsal.report, /This copy is a rehearsal/);
+      await recordDeed(officeAt(rehearsal.url, work.clerkToken), "REHEARSAL, RITA");
       await drill.goOn();
-      const [last = 0, next] = work.deedNumbers.slice(-2).map((number) => Number(number.slice(-6)));
-      assert.equal(next, last + 1, "a clean stop leaves no gap");
+      await rehearsal.stop();
+      await drill.goOn();
+      await office.awaitBackup();
+
+      await office.kill();
+      await office.loseAndRestore();
+      await drill.reopenInPortal();
+      assert.equal(await drill.repeatLostActs(Date.now()), 0);
+      const { anybody } = officeAt(office.admin().url, work.clerkToken);
+      assert.doesNotMatch(JSON.stringify(await anybody.search("instruments", "REHEARSAL")), /RITA/);
+      await drill.goOn();
       await drill.checkPapers();
     });
 

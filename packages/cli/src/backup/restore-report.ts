@@ -3,18 +3,6 @@ import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { describeSnapshot, formatEntryCount, toSnapshotJson } from "./backup-options.ts";
 
-/** What a backup may lack, and nobody but those who did it can know. */
-export const actsToRepeat: { readonly access: string; readonly records: readonly string[] } = {
-  access: "departures, lost passkeys and changes of roles; revoked tokens and keys; withdrawn disclosures",
-  records: [
-    "lost instruments, from their stamped copies (docs/lost-numbers.md)",
-    "shielded names and blacked-out areas; sealed records; erased names and files",
-    "revocations, holds, court orders, register steps, and changes of rules and officers",
-    "changes of fees, and of which kinds of document are withheld; subscriptions to alerts",
-    "replacements of the notary's keys, and changes of its settings",
-  ],
-};
-
 /** The indexes of the entries that are known to be lost. */
 function lostRangeOf({ snapshot, missing }: RestoreResult): { readonly from: number; readonly to: number } | undefined {
   const size = missing?.missingHead?.size ?? 0;
@@ -39,9 +27,7 @@ export function printRestoreResult(result: RestoreResult, options: RestoreOption
   const lines = [
     `${options.prepare ? "Prepared" : "Restored"} ${describeSnapshot(result.snapshot)}.`,
     ...result.problems.map((problem) => `✗ ${problem}`),
-    ...(options.prepare
-      ? ["Run the restore again after the final backup, without --prepare."]
-      : [...describeMissing(result), ...describeRecords(result), "", ...describeNextSteps(result, options)]),
+    ...(options.prepare ? [] : [...describeMissing(result), ...describeRecords(result), ...describeState(result)]),
   ];
   for (const line of lines) output.line(sanitize(line));
 }
@@ -82,41 +68,23 @@ function* describeRecords({
   if (!snapshot.isFinal) yield `Anything erased or shielded after ${erasuresUntil} is back.`;
 }
 
-function* describeReopening(data: string): Generator<string> {
-  yield "The copy serves only proofs and verdicts until you reopen it. It has a new admin.token.";
-  yield `Once it runs, open its portal, and choose "Review and reopen": attestry token link --data ${quotePath(data)}`;
-  yield `For the same in a terminal: attestry reopen --data ${quotePath(data)} --decide`;
-}
+export const closedText =
+  "The copy is closed until you reopen it. Once it runs, it says how. It has a new admin.token.";
 
-export function* describeConfirmation(data: string, backupTime: string): Generator<string> {
-  yield* describeReopening(data);
-  yield "If entries may be missing, the log then goes on under a new name. Partner offices must pair again.";
-  yield `Repeat what was done after ${backupTime}:`;
-  for (const acts of [actsToRepeat.access, ...actsToRepeat.records]) yield `  - ${acts}`;
-}
-
-function* describeNextSteps(result: RestoreResult, { data, database }: RestoreOptions): Generator<string> {
-  const { successor, registers, missing } = result;
-  const startCommand = `attestry up --data ${quotePath(data)}${database === undefined ? "" : " --database URL"}`;
+function* describeState({ successor, needsConfirmation }: RestoreResult): Generator<string> {
   if (successor !== undefined) {
-    yield `The successor ${successor.origin} names its predecessor in entry ${successor.index}.`;
-    yield `  1. Start it: ${startCommand}`;
-    yield `  2. Enroll it with witnesses and ledgers: ${successor.verifierKeys[0]}`;
-    yield `  3. Publish ${successor.announcement} and its proof.`;
-    yield "  4. Reopen it, and then ask clients to run: attestry resubmit FOLDER";
-    yield "  5. Pair again with each partner office.";
-  } else if (registers) {
-    yield `Start it: ${startCommand}`;
-    yield "Do so only if no other copy runs.";
-  } else {
-    const advice =
-      missing?.missingHead === undefined
-        ? "Restore the backup of the notary that registered last, once all witnesses and ledgers are reachable"
-        : "Restore a newer backup";
-    yield "This copy serves proofs, and registers nothing: that could fork the log.";
-    yield `${advice}, or continue as a new log: restore with --successor ORIGIN.`;
-    if (database === undefined) yield `A successor can also begin in this folder. Start the copy: ${startCommand}`;
+    yield `The log goes on as ${successor.origin}, with the key ${successor.verifierKeys[0]}.`;
+    yield `Entry ${successor.index} names its predecessor: ${successor.announcement}`;
   }
-  if ((registers || database === undefined) && result.needsConfirmation)
-    yield* describeConfirmation(data, result.snapshot.time);
+  if (needsConfirmation) yield closedText;
+}
+
+/** The last line of a report. */
+export function describeNextStep({
+  data,
+  database,
+  prepare,
+}: Pick<RestoreOptions, "data" | "database" | "prepare">): string {
+  if (prepare) return "Next, after the final backup: run this again without --prepare.";
+  return `Next, start it: attestry up --data ${quotePath(data)}${database === undefined ? "" : " --database URL"}`;
 }

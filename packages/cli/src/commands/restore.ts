@@ -1,4 +1,5 @@
 /** `attestry restore`: creates a data folder from a backup, reports missing entries, and audits the result. */
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -6,6 +7,7 @@ import type { AuditDataOptions, AuditFinding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { settingGroups } from "@attestry/server/internal/settings";
 import { Command, Option } from "commander";
+import { askWriter, parseWriter } from "../backup/ask-writer.ts";
 import {
   describeSnapshot,
   formatEntryCount,
@@ -15,7 +17,7 @@ import {
 } from "../backup/backup-options.ts";
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { findProofs, readProofs } from "../backup/client-proofs.ts";
-import { describeConfirmation, printRestoreResult, toRestoreJson } from "../backup/restore-report.ts";
+import { closedText, describeNextStep, printRestoreResult, toRestoreJson } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { type AnchoringOptions, configureLedgers } from "../serve/configure-ledgers.ts";
@@ -43,6 +45,8 @@ interface Options extends AnchoringOptions {
   readonly keepObjectStore?: boolean;
   readonly objectStore?: string;
   readonly prepare?: boolean;
+  readonly writer?: string;
+  readonly rehearsal?: boolean;
   readonly trial?: boolean;
   readonly copied?: boolean;
   readonly allowUnprotected?: boolean;
@@ -52,70 +56,97 @@ interface Options extends AnchoringOptions {
 const ledgerOptions = ["ledger", "contract", "fabric", "corda", "network", "member"];
 
 /** The options that choose a snapshot, or say what becomes of it. */
-const copyOptions = ["list", "snapshot", "successor", "witness", "proofs", "keepObjectStore", "objectStore", "prepare"];
+const copyOptions = [
+  "list",
+  "snapshot",
+  "writer",
+  "successor",
+  "witness",
+  "proofs",
+  "keepObjectStore",
+  "objectStore",
+  "prepare",
+];
 
 const notes: readonly string[] = [
-  "With a successor, links that were sent to hand over evidence stop working. Custodians must send new ones.",
-  'If entries are known to be missing, a successor says "revocation not checked" for earlier papers until attestry reopen --confirm all.',
-  'Verdicts also say "revocation not checked" while a verifier\'s trust file lacks the successor, and after a theft ' +
-    "of keys.",
-  'To fetch proofs of the old log, restore the same backup without --successor, and run "attestry up --serve-only" ' +
-    "on it.",
+  'If entries are known to be missing, verdicts on earlier papers say "revocation not checked" until attestry reopen --confirm all.',
+  "They also say so while a verifier's trust file lacks the log's new name, and after a theft of keys.",
+  'To fetch proofs under the log\'s old name, restore the backup once more, and run "attestry up --serve-only" on it.',
   "If the log's keys were replaced after the backup, Fabric and Corda cannot show what was anchored under the new " +
     "keys.",
   "To tell a running notary of a loss, post a saved checkpoint to /log/checkpoint, as text/plain. Its answers then " +
     "have the header x-attestry-behind.",
 ];
 
-export function configure(command: Command): void {
+function addCommonOptions(command: Command): void {
   command
-    .description(
-      "Creates a data folder from a backup and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
-        "after the backup. A copy that lacks entries registers nothing, unless it becomes a successor log. " +
-        "Except after a final backup, the copy serves only proofs and verdicts until attestry reopen (docs/restore.md).",
-    )
     .option("--from <position>", "the backup: a folder, or its address on S3 or in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
-    .option("--keys <location>", "the location of the backup's keys, if stored separately")
-    .option("--endpoint <url>", "for S3: the server, if it is not Amazon's")
-    .option("--region <name>", "for S3: the bucket's region")
-    .option("--credentials-file <file>", "for S3: file with the access key, in Amazon's format")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
+    .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
+    .option("--list", "only list the snapshots")
+    .option("--snapshot <n>", "restore this snapshot, without later changes (default: the newest state)")
+    .option("--rehearsal", "for practice: the copy leaves the office alone, even while that is switched off")
     .addOption(
       new Option(
         "--trial",
         "with --data of the notary itself: restore its backup into a scratch folder, audit and remove it",
       ).conflicts([...copyOptions, ...ledgerOptions]),
     )
-    .addOption(
-      new Option(
-        "--copied",
-        "other tools have put --data back: only close it until attestry reopen, as after any restore",
-      ).conflicts(["from", "trial", ...copyOptions, ...ledgerOptions]),
-    )
-    .option("--allow-unprotected", "accept a backup without a passphrase, although one was given")
-    .option("--list", "only list the snapshots")
-    .option("--snapshot <n>", "restore this snapshot, without later changes (default: the newest state)")
-    .option("--successor <origin>", "continue as a new log of this name, because entries are lost")
-    .option("--witness <url...>", "ask this witness what it has seen; VKEY=URL is also accepted")
-    .option("--proofs <path...>", "compare these proof files, or folders of them");
-  for (const option of addSettings(new Command(), [settingGroups.anchoring]).options)
-    if (ledgerOptions.includes(option.name())) command.option(option.flags, "a ledger to ask, as for attestry up");
+    .option("--json", "print one JSON object; with --list, one for each snapshot");
+}
+
+function addRareOptions(command: Command): void {
   command
-    .option("--keep-object-store", "keep using the object store in vault.json; the old notary must be gone")
+    .optionsGroup("Only if the recovery sheet, a guide or an error names them:")
+    .option("--keys <location>", "the location of the backup's keys, if stored separately")
+    .option("--endpoint <url>", "for S3: the server, if it is not Amazon's")
+    .option("--region <name>", "for S3: the bucket's region")
+    .option("--credentials-file <file>", "for S3: file with the access key, in Amazon's format")
+    .option("--allow-unprotected", "accept a backup without a passphrase, although one was given")
+    .option("--writer <n>", "if two copies have written to the backup: which is the office")
+    .addOption(
+      new Option("--copied", "other tools have put --data back: only close it, as after any restore").conflicts([
+        "from",
+        "trial",
+        ...copyOptions,
+        ...ledgerOptions,
+      ]),
+    )
+    .option("--keep-object-store", "keep using the object store in vault.json, once the old notary is gone")
     .addOption(
       new Option(
         "--object-store <file>",
         "copy the stored records into the S3 or Azure store that this JSON file describes, or none (docs/move.md)",
       ).conflicts("keepObjectStore"),
     )
-    .addOption(new Option("--prepare", "before a move: only copy the stored records in advance").conflicts("successor"))
-    .option("--json", "print one JSON object; with --list, one for each snapshot");
+    .addOption(
+      new Option("--prepare", "before a move: only copy the stored records in advance").conflicts("successor"),
+    );
+}
+
+/** Programs find a command's options in its help, so these stay listed, without explanations. */
+function addSupersededOptions(command: Command): void {
+  command
+    .optionsGroup("Not needed, since reopening does their work:")
+    .option("--successor <origin>")
+    .option("--witness <url...>")
+    .option("--proofs <path...>");
+  for (const option of addSettings(new Command(), [settingGroups.anchoring]).options)
+    if (ledgerOptions.includes(option.name())) command.option(option.flags);
+}
+
+export function configure(command: Command): void {
+  command.description(
+    "Creates a data folder from a backup, and audits it. The copy is closed until you reopen it, except after a " +
+      "planned move. While the old notary runs, the copy is a rehearsal (docs/restore.md).",
+  );
+  addCommonOptions(command);
+  addRareOptions(command);
+  addSupersededOptions(command);
   addExamplesHelp(command, {
+    "attestry restore --from /mnt/backup --data /srv/new --passphrase-file passphrase": "restores the newest state",
     "attestry restore --trial --data /srv/notary": "shows that the backup can be restored, and changes nothing",
-    "attestry restore --from /mnt/backup --data /srv/new --witness https://w.example": "also reports what is missing",
-    "attestry restore --from /mnt/backup --data /srv/new --successor log.example.gov/2": "after a loss of entries",
   });
   addExitCodesHelp(
     command,
@@ -169,9 +200,15 @@ async function runTrialRestore(output: Output, options: Options, passphrase: str
 async function closeCopy(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
   const data = dataFolder(options.data);
   const { markAsCopied } = await import("@attestry/server/backup");
-  const backupTime = await markAsCopied({ data, database: databaseUrl(options.database), passphrase });
+  const database = databaseUrl(options.database);
+  const backupTime = await markAsCopied({ data, database, passphrase }, options.rehearsal);
   output.printJson({ ok: true, backupTime, needsConfirmation: true });
-  for (const line of describeConfirmation(data, backupTime)) output.line(sanitize(line));
+  for (const line of [
+    `The copy has what was done until ${backupTime}.`,
+    closedText,
+    describeNextStep({ data, database }),
+  ])
+    output.line(sanitize(line));
   return 0;
 }
 
@@ -207,6 +244,8 @@ async function restore(output: Output, options: Options, passphrase: string | un
     database,
     snapshot:
       options.snapshot === undefined ? undefined : parseWholeNumber(options.snapshot, "--snapshot", 1, 99_999_999),
+    writer: options.writer === undefined ? undefined : parseWriter(options.writer),
+    isRehearsal: options.rehearsal,
     successor: options.successor,
     keepObjectStore: options.keepObjectStore,
     objectStore: options.objectStore,
@@ -217,7 +256,10 @@ async function restore(output: Output, options: Options, passphrase: string | un
     proofs: options.proofs && readProofs(findProofs(options.proofs), (path) => unreadProofs.push(path)),
     onObject: () => progress.addFiles(1),
   };
-  const result = await (await import("@attestry/server/backup")).restore(settings).finally(progress.finish);
+  const { restore: restoreBackup } = await import("@attestry/server/backup");
+  const result = await restoreBackup(settings)
+    .catch(async (error: unknown) => restoreBackup({ ...settings, writer: await askWriter(error, output) }))
+    .finally(progress.finish);
   printRestoreResult(result, settings, output);
   if (!options.prepare) await updateRestoredSettings(data, options, output);
   if (result.hasLeftObjectStore && result.recordsPlace === "database" && options.objectStore === undefined)
@@ -230,6 +272,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
     : await auditCopy({ data, passphrase, ...(database && { database }) }, result, output);
   const ok = findingCount === 0 && result.problems.length === 0;
   output.printJson({ ok, ...toRestoreJson(result), unreadProofs, findings: findingCount });
+  output.line(`\n${sanitize(describeNextStep(settings))}`);
   if (!ok) return 1;
   return result.missing?.sourceResponses.some((response) => "problem" in response) ? 3 : 0;
 }

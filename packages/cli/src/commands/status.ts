@@ -1,4 +1,5 @@
 /** `attestry status`: a notary's log, its witnesses, and its anchors. */
+
 import { isAttestryError } from "@attestry/core";
 import {
   type Alarm,
@@ -14,6 +15,7 @@ import {
 } from "@attestry/core/client";
 import { describeMirrorAge } from "@attestry/core/internal/report";
 import type { Command } from "commander";
+import { textByTakeover } from "../backup/describe-review.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { formatGuardLines } from "../guard/format-guard-status.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
@@ -73,6 +75,7 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
   output.line(`keys      fingerprint ${fingerprint}, for a witness to compare`);
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${sanitize(problem)}`);
+  if (status.takeover !== undefined) output.line(output.style("yellow", textByTakeover[status.takeover]));
   if (status.repairNeeded) showAlarms(status, output);
   if (status.guardAlarm) showGuards(guards, output);
   if (status.backupAlarm)

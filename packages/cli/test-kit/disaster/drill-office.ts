@@ -21,9 +21,10 @@ export interface DrillOffice {
   /** Resolves when the notary next writes to its backup's location. */
   awaitBackupWrite(): Promise<void>;
   kill(): Promise<void>;
-  stop(): Promise<void>;
   /** Deletes the folder of the notary, which has ended. Then restores and starts it, as the recovery sheet says. Returns the report. */
   loseAndRestore(): Promise<string>;
+  /** Restores and starts a copy as the recovery sheet says, beside the notary. Reopens it as a script of 0.4 does. */
+  startRehearsal(): Promise<RunningNotary & { readonly report: string }>;
   /** Tells the witness the log's present name. Without a witness it does nothing. */
   enrollWithWitness(): Promise<void>;
 }
@@ -68,6 +69,16 @@ export async function startDrillOffice(t: TestContext, hasWitness: boolean): Pro
     witness?.witness.replaceLogs((await createNotaryClient({ url }).status()).verifierKeys);
   }
 
+  async function restoreBySheet(folder: string): Promise<string> {
+    const passphraseFile = join(home, "typed from the sheet");
+    writeFileSync(passphraseFile, `${readSheet(/^ +passphrase +(\S+)$/m)}\n`, { mode: 0o600 });
+    const blanks: Readonly<Record<string, string>> = { NEW_FOLDER: folder, FILE: passphraseFile };
+    const words = readSheet(/^ +attestry (restore .+)$/m).split(" ");
+    const report = await succeed(words.map((word) => blanks[word] ?? word));
+    assert.ok(report.endsWith(`Next, start it: attestry up --data ${folder}\n`), report);
+    return report;
+  }
+
   if (witness !== undefined) {
     await enrollWithWitness();
     const add = ["witness", "add", witness.url, "--data", data];
@@ -99,17 +110,18 @@ export async function startDrillOffice(t: TestContext, hasWitness: boolean): Pro
       watcher.close();
     },
     kill: async () => notary?.kill(),
-    stop: async () => assert.equal(await notary?.stop(), 0),
     async loseAndRestore() {
       for (const path of [data, readSheet(/^ +kept in +(.+)$/m)]) rmSync(path, { recursive: true, force: true });
-      const passphraseFile = join(home, "typed from the sheet");
-      writeFileSync(passphraseFile, `${readSheet(/^ +passphrase +(\S+)$/m)}\n`, { mode: 0o600 });
-      const blanks: Readonly<Record<string, string>> = { NEW_FOLDER: data, FILE: passphraseFile };
-      const words = readSheet(/^ +attestry (restore .+)$/m).split(" ");
-      const report = await succeed(words.map((word) => blanks[word] ?? word));
-      assert.ok(report.includes(`Start it: attestry up --data ${data}\n`), report);
+      const report = await restoreBySheet(data);
       await start();
       return report;
+    },
+    async startRehearsal() {
+      const otherHome = temporaryHome(t);
+      const folder = join(otherHome, "notary");
+      await restoreBySheet(folder);
+      const copy = await startNotary(t, otherHome);
+      return { ...copy, report: await succeed(["reopen", "--confirm", "all", "--data", folder, "--server", copy.url]) };
     },
   };
 }

@@ -36,6 +36,7 @@ export interface OfficeWork {
   readonly tasks: Readonly<Record<"deed" | "step" | "file" | "erasure" | "shielding", () => Promise<unknown>>>;
   /** The instruments' numbers, in the order in which they were given out. */
   readonly deedNumbers: readonly string[];
+  readonly clerkToken: string;
 }
 
 const exists = (request: Promise<unknown>): Promise<boolean> =>
@@ -44,7 +45,8 @@ const exists = (request: Promise<unknown>): Promise<boolean> =>
 /** Sets up a counter and the land register's offices. The notary must keep its address, also when it is restored. */
 export async function startOfficeWork(admin: { readonly url: string; readonly token: string }): Promise<OfficeWork> {
   const { url } = admin;
-  const counter = officeAt(url, await startInstruments(admin));
+  const clerkToken = await startInstruments(admin);
+  const counter = officeAt(url, clerkToken);
   const land = await fillOffices(admin);
   const vault = createVaultClient({ url, token: await tokenWith(admin, "creator", "custodian") });
   const issuer = createIssuer();
@@ -164,5 +166,5 @@ export async function startOfficeWork(admin: { readonly url: string; readonly to
     await act.repeat();
   }
 
-  return { acts, papers, deedNumbers, tasks: { deed, step, file, erasure, shielding } };
+  return { acts, papers, deedNumbers, clerkToken, tasks: { deed, step, file, erasure, shielding } };
 }

@@ -30,6 +30,8 @@ export async function findWarnings(
   const restrictedMode =
     notary.restrictedMode.restores.list().length > 0 ? await notary.restrictedMode.check() : undefined;
   if (restrictedMode !== undefined) warnings.push(restrictedMode.error.message);
+  if (notary.isolation.getCode() === "rehearsal")
+    warnings.push("This copy is a rehearsal. It uses no backup, shared store, partner, ledger or mail.");
   return warnings;
 }
 

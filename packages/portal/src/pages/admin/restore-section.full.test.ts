@@ -22,12 +22,12 @@ test("the page lists who would come back, ends them again, and reopens the notar
   const tokens = [await addToken("Old system"), await addToken("Permit system")];
   const { link = "" } = await first.sender.disclose(wishFor([(await first.store(randomContent(10))).id]));
   await backUp({ data: first.data, location });
-  await restore({ location, data });
+  await restore({ location, data, isRehearsal: true });
   const copy = await startPortal(t, { data });
 
   const visitor = await openPage(t, `${copy.url}/registers?lang=es`, { width: "phone" });
   assert.ok(visitor);
-  await visitor.getByText("Este sistema se restauró de una copia de seguridad.").waitFor();
+  await visitor.getByText("Esto es un simulacro.").waitFor();
   const page = await openPage(t, `${copy.url}/`, { signInLink: copy.makePortalLink() });
   assert.ok(page);
   await page.getByRole("link", { name: "Review and reopen" }).click();
@@ -37,6 +37,8 @@ test("the page lists who would come back, ends them again, and reopens the notar
     await page?.getByRole("button", { name: `${label} ${name}`.trim(), exact: true }).click();
     await page?.locator("form.ask").getByRole("button", { name: label }).click();
   }
+  await confirm("The other server is gone");
+  await page.getByText("This system was restored from a backup.").waitFor();
   await confirm("Go on under a new name");
   await page.getByRole("heading", { name: "What to publish" }).waitFor();
   await page.getByText("Shielded names and blacked-out areas").waitFor();

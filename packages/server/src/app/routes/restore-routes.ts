@@ -97,10 +97,18 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
   const { restores } = notary.restrictedMode;
   const { isolation } = notary;
 
+  /** An isolated copy first looks at the backup, and takes over if it may. */
+  async function findTakeoverCode(): Promise<RestoreReview["takeover"]> {
+    if (!isolation.isIsolated() || writerWatch === undefined) return isolation.getCode();
+    return withTimeout(
+      lookTimeoutMs,
+      writerWatch.run().then(isolation.getCode),
+      () => isolation.getCode() ?? "waiting",
+    );
+  }
+
   const describeReview = async (): Promise<RestoreReview> => {
-    const look = isolation.isIsolated() ? writerWatch?.run() : undefined;
-    const isUnanswered = look && (await withTimeout(lookTimeoutMs, look, () => true));
-    const takeover = isolation.getCode() ?? (isUnanswered && isolation.isIsolated() ? "waiting" : undefined);
+    const takeover = await findTakeoverCode();
     const decision = await succession?.assess();
     const closed = (await notary.restrictedMode.check())?.reason;
     const gap = (await notary.readGaps()).at(-1);
@@ -178,6 +186,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       const restrictedMode = await notary.restrictedMode.check();
       if (restrictedMode?.reason === "behind") throw restrictedMode.error;
       const scope = registers?.allRules().size === 0 ? "all" : request.body.scope;
+      if (notary.pause.isUndecided()) await findTakeoverCode(); // a rehearsal must not keep the old log
       await notary.pause.keepOldLog();
       await registers?.numberGaps.skipLostNumbers(principalOf(request));
       // Only the administrator's own word says that the lost acts were repeated.

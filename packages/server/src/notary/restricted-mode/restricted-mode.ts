@@ -70,9 +70,9 @@ export interface RestrictedModeWatchDeps {
 }
 
 const messageByReason: Readonly<Record<RestrictedModeReason, string>> = {
-  behind: "Until that is fixed, it serves proofs and verdicts, and accepts only admin.token.",
+  behind: "So it is closed: it serves proofs and verdicts, and accepts only admin.token.",
   restored:
-    "This notary was restored from a backup. It serves only proofs and verdicts until an administrator has confirmed who may use it: attestry reopen.",
+    "This notary was restored from a backup, and is closed. It serves only proofs and verdicts until an administrator has confirmed who may use it: attestry reopen.",
   "acts-to-repeat":
     "This notary was restored from a backup. Its registers are closed to the public until an administrator has confirmed that the acts since the backup were repeated: attestry reopen.",
 };

@@ -117,6 +117,7 @@ export function watchWriter({
 
   const nextDelayMs = (): number => (isolation.isIsolated() ? times.intervalMs / 4 : times.intervalMs);
   const schedule = runEvery("watching the backup's writer", nextDelayMs, run, { logger });
+  schedule.wake(0);
   void isolation.ended.then(() => {
     sourceClient?.close();
     schedule.wake(0);
