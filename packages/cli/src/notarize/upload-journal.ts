@@ -9,6 +9,7 @@ import { join, resolve } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
 import { looseObject, textMatching, tryParseJson, v } from "@attestry/core/internal/schema";
 import { writeFileAtomic } from "../files/write-file.ts";
+import { isListedAsErased, uploadIdPattern } from "./erased-uploads.ts";
 
 /** An upload, with the file's state at that time. */
 export interface JournalEntry {
@@ -45,7 +46,8 @@ export function createUploadJournal(dataFolder: string, server: string): UploadJ
   return {
     find(path): JournalEntry | undefined {
       const entry = readEntry(entryFile(resolve(path)));
-      return entry?.server === server && entry.path === resolve(path) ? entry : undefined;
+      if (entry?.server !== server || entry.path !== resolve(path)) return undefined;
+      return isListedAsErased(dataFolder, entry.id) ? { ...entry, isErased: true } : entry;
     },
     listAll(): readonly JournalEntry[] {
       const folder = join(dataFolder, "uploads");
@@ -64,7 +66,7 @@ const entrySchema = looseObject({
   path: v.string(),
   size: v.number(),
   mtime: v.string(),
-  id: textMatching(/^[a-z2-7]{26}$/, "an id"),
+  id: textMatching(uploadIdPattern, "an id"),
   statement: v.exactOptional(v.string()),
   stored: v.exactOptional(v.string()),
   isErased: v.exactOptional(v.boolean()),

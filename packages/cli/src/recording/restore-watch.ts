@@ -1,11 +1,12 @@
 /**
  * Decides when a recorder looks for what its notary has lost: at its start, after each sign of a restore, and hourly,
- * since a restore under the old name may give no sign.
+ * since a restore under the old name may give no sign. In between, it notes the erasures that a restore could lose.
  */
 import type { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { backOff, pause } from "@attestry/core/retry";
 import { asAttestryError } from "../file-errors.ts";
+import { type ErasureWatchDeps, watchErasures } from "./erasure-watch.ts";
 import { type ResendDeps, resendLost } from "./resend-lost.ts";
 
 export interface RestoreWatch {
@@ -28,7 +29,10 @@ const contactIntervalMs = 30_000;
 const initialRetryDelayMs = 2000;
 const maxRetryDelayMs = 60_000;
 
-export function watchForRestores(deps: ResendDeps, { onRecovery, onError }: RestoreWatchEvents): RestoreWatch {
+export function watchForRestores(
+  deps: ResendDeps & ErasureWatchDeps,
+  { onRecovery, onError }: RestoreWatchEvents,
+): RestoreWatch {
   const { connection } = deps;
   let seenRecoveries = connection.countRecoveries();
   let nextCheckAtMs = 0;
@@ -63,12 +67,13 @@ export function watchForRestores(deps: ResendDeps, { onRecovery, onError }: Rest
 
   const schedule = runEvery("looking for lost recordings", tickIntervalMs, tick);
   void schedule.run();
+  const erasures = watchErasures(deps);
   return {
     async settle(timeoutMs) {
       const ended = new AbortController();
-      await Promise.race([schedule.run(), pause(timeoutMs, { signal: ended.signal })]);
+      await Promise.race([Promise.all([schedule.run(), erasures?.run()]), pause(timeoutMs, { signal: ended.signal })]);
       ended.abort();
     },
-    stop: () => void schedule.stop(),
+    stop: () => void Promise.all([schedule.stop(), erasures?.stop()]),
   };
 }

@@ -2,9 +2,9 @@
 import { encodeBase64Url } from "../bytes.ts";
 import { encodeCoseKey } from "../cose/cose-key.ts";
 import type { PublicKey } from "../crypto/index.ts";
-import type { DeviceCode, DeviceReport, DeviceState, EnrolledDevice } from "./api-types.ts";
+import type { DeviceCode, DeviceErasurePage, DeviceReport, DeviceState, EnrolledDevice } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getList, postJson, toSearchParams } from "./json-requests.ts";
+import { getJson, getList, postJson, toSearchParams } from "./json-requests.ts";
 
 /** What a recorder says of its present run, so that the notary can tell a shift's end from a failure. */
 export interface DeviceRun {
@@ -27,6 +27,8 @@ export interface DeviceClient {
   enrol(code: string, key: PublicKey): Promise<EnrolledDevice>;
   /** Reports the device's health. It needs the device's own token. */
   report(report: DeviceReport, run?: DeviceRun): Promise<void>;
+  /** Lists the device's erased uploads. It needs the device's own token. @param after the cursor of the page before */
+  listErasures(after?: string): Promise<DeviceErasurePage>;
   /** Lists the devices (role administrator or auditor). */
   list(): Promise<readonly DeviceState[]>;
 }
@@ -45,6 +47,7 @@ export function createDeviceClient(options: HttpOptions): DeviceClient {
     async report(report, run) {
       await postJson(send, `/v1/devices/report${run === undefined ? "" : `?${toSearchParams(run)}`}`, report);
     },
+    listErasures: (after) => getJson(send, `/v1/devices/erasures?${toSearchParams({ after })}`, ["ids"]),
     list: () => getList(send, "/v1/devices", "devices"),
   };
 }

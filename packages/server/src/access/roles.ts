@@ -176,6 +176,9 @@ export function labelOf({ kind, name, roles: heldRoles }: Principal): string {
   return `${name} (${isDevice ? "device" : kind})`;
 }
 
+/** The name in a label of `labelOf`, if that is a device's. */
+export const deviceNameOfLabel = (label: string): string | undefined => /^(.+) \(device\)$/.exec(label)?.[1];
+
 /** Whether a label of `labelOf` is a program's, and not a person's. */
 export const isProgramLabel = (label: string): boolean => / \((token|certificate|device)\)$/.test(label);
 

@@ -87,14 +87,16 @@ export function listVersionsAfter(
   notaryKeys: readonly NotaryKey[],
   secret: Uint8Array,
   { name, version: knownVersion }: Pick<Fact, "name" | "version">,
+  limit: number = Number.POSITIVE_INFINITY,
 ): StatedVersion[] {
   const versions: StatedVersion[] = [];
-  for (let version = knownVersion + 1; ; version++) {
+  for (let version = knownVersion + 1; versions.length < limit; version++) {
     const { oneTimeName, mask } = blind(secret, name, version);
     const found = findFact(map, notaryKeys, oneTimeName);
-    if (found === undefined) return versions;
+    if (found === undefined) break;
     versions.push({ name, version, value: applyMask(found.value, mask), index: found.index });
   }
+  return versions;
 }
 
 /** The version with that one-time name, with its value still masked. */

@@ -38,7 +38,7 @@ export interface FactStore {
   /** Reads these facts, and returns them in the order of the names. @throws as `LogState.read` */
   read(names: readonly string[]): Promise<Fact[]>;
   /** The versions of a fact after that one, oldest first. @throws as `LogState.read` */
-  listVersionsAfter(fact: Pick<Fact, "name" | "version">): Promise<StatedVersion[]>;
+  listVersionsAfter(fact: Pick<Fact, "name" | "version">, limit?: number): Promise<StatedVersion[]>;
   /**
    * Returns the fact's next version. Put it in the `facts` of an event's statement, whose content type must begin with
    * `application/vnd.attestry.`. If an earlier entry already states any of those versions, the map ignores the whole new
@@ -202,7 +202,8 @@ export function createNotaryState(
       const readFact = createFactReader(secret);
       return {
         read: (names) => read((map, notaryKeys) => names.map((name) => readFact(map, notaryKeys, name))),
-        listVersionsAfter: (fact) => read((map, notaryKeys) => listVersionsAfter(map, notaryKeys, secret, fact)),
+        listVersionsAfter: (fact, limit) =>
+          read((map, notaryKeys) => listVersionsAfter(map, notaryKeys, secret, fact, limit)),
         nextVersion: (fact, value) => nextFactVersion(secret, fact, value),
       };
     },

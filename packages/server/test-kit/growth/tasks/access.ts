@@ -27,6 +27,7 @@ export async function prepareAccessWork(office: GrowingOffice): Promise<Work> {
     await devices.enrol((await devices.invite(name)).code, createIssuer().signer.publicKey);
     return name;
   }
+  const camera = await devices.enrol((await devices.invite("camera")).code, createIssuer().signer.publicKey);
   const veteran = await hire("administrator");
   const veteransAccess = createAccessClient({ url, fetch: veteran.fetch });
   await access.startAudit();
@@ -76,6 +77,7 @@ export async function prepareAccessWork(office: GrowingOffice): Promise<Work> {
       "revoke a token": async () => access.revokeToken((await uncounted(() => access.addToken(newToken()))).id),
       "take over a token": async () =>
         access.takeOverToken((await uncounted(() => veteransAccess.addToken(newToken()))).id),
+      "list a device's erasures": () => createDeviceClient({ url, token: camera.token }).listErasures(),
       "set a device's longest silence": async () => devices.setMaxSilence(await uncounted(enrollDevice), 3600),
       "set a device's record class": async () => devices.setClass(await uncounted(enrollDevice), "general"),
       "print the report of an audit": () => access.auditReport(),

@@ -13,6 +13,7 @@ import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { buildDeviceClassFact, readDeviceClass } from "../../vault/device-class.ts";
 import { retentionEndFor } from "../../vault/retention.ts";
 import type { VaultRouteContext } from "../../vault/routes/vault-route-context.ts";
+import { trackDeviceErasures } from "./device-erasures.ts";
 import { deviceHealths, maxProblems, maxSilenceSecondsOf } from "./device-health.ts";
 import type { Device, Devices } from "./devices.ts";
 import type { MaxSilence } from "./stated-silences.ts";
@@ -86,6 +87,14 @@ const enrolledSchema = defineResource("EnrolledDevice", "The token lets the devi
   name: nameSchema,
   token: Type.String(),
 });
+const erasurePageSchema = defineResource(
+  "DeviceErasurePage",
+  "Some of a device's erased uploads, in the order of erasure",
+  {
+    ids: Type.Array(Type.String()),
+    cursor: Type.Optional(Type.String({ description: "Pass it as after. Absent if the page is empty" })),
+  },
+);
 
 export async function deviceRoutes(
   app: FastifyInstance,
@@ -192,6 +201,19 @@ export async function deviceRoutes(
       await devices.report(principalOf(request), request.body, request.query);
       return {};
     },
+  });
+
+  const erasures = trackDeviceErasures(access, vault, app.log);
+  app.get<{ Querystring: { readonly after?: string } }>("/v1/devices/erasures", {
+    config: { permission: "device:report" },
+    schema: {
+      operationId: "listDeviceErasures",
+      summary: "List this device's uploads that were erased",
+      description: "With a cursor that the notary does not know, as after a restore, the list begins again.",
+      querystring: Type.Object({ after: Type.Optional(Type.String({ maxLength: 64 })) }),
+      response: { 200: erasurePageSchema },
+    },
+    handler: (request) => erasures.list(principalOf(request).name, request.query.after),
   });
 }
 
