@@ -106,13 +106,13 @@ function configureSetSilence(devices: Command): void {
   command.argument("<name>", "the device's name, as listed");
   command.argument("<time>", 'such as 15min, 18h or 4d; or "unlimited"; or "default"');
   addExamplesHelp(command, {
-    "attestry devices set-silence bus-9 4d": "its power is cut each evening, and for long weekends",
+    "attestry devices set-silence bus-9 4d": "it is never off for more than a long weekend",
     "attestry devices set-silence cam-7 unlimited": "it is retired, but its key stays valid",
   });
   addNotesHelp(command, [
-    "By default a device may be silent for a day, or for 15 minutes once it has been on for a whole day. After a " +
-      "clean stop it may be silent for any time, or for an hour if it had been on for a week. A time that you set holds " +
-      "after a clean stop too.",
+    "By default a device may be silent for 15 minutes once it has been on for a whole day. Any other may be off for " +
+      "60 days, or for one day if uploads were waiting. After a clean stop it may be silent for any time, or for an " +
+      "hour if it had been on for a week. A time that you set holds after a clean stop too.",
   ]);
   setAction<Options>(command, async ({ output }, options, name, time) => {
     checkFormat("<name>", name as string, tokenName);
@@ -218,6 +218,13 @@ function describeWarnings({ recordClass, revokedAt, health, maxSilence, isSilenc
 /** Segments are registered about once a minute, so a shorter wait is no backlog. */
 const usualWaitSeconds = 120;
 
+/** In these states, the last report does not say what records now. */
+const offTexts: Partial<Record<NonNullable<DeviceState["health"]>, string>> = {
+  stopped: "switched off",
+  away: "off or offline",
+  silent: "off or offline",
+};
+
 function describeDevice(device: DeviceState): string[] {
   const { name, enrolledAt, lastSeen, revokedAt, report, health, clockAhead = 0 } = device;
   if (revokedAt !== undefined) return [`${name}  revoked ${formatMinute(revokedAt)}`];
@@ -228,9 +235,7 @@ function describeDevice(device: DeviceState): string[] {
   const { sources, recording, waiting, waitedFor, uploads, uploadBytes, diskFree, diskSize, problems } = report;
   const statusTexts = [
     `seen ${formatAgo(lastSeen)}`,
-    health === "stopped"
-      ? "switched off"
-      : `${recording} of ${sources} ${sources === 1 ? "source records" : "sources record"}`,
+    offTexts[health ?? "new"] ?? `${recording} of ${sources} ${sources === 1 ? "source records" : "sources record"}`,
     waiting === 0 || waitedFor < usualWaitSeconds
       ? "all registered"
       : `${waiting} segments pending for ${formatDuration(waitedFor)}`,

@@ -24,11 +24,12 @@ test("devices are judged by their reports and their silence, also after a restar
   }
   await (await enroll("fixed")).report(wellReport, { runningFor: 90_000 });
   await (await enroll("body")).report(wellReport, { runningFor: 30_000, isStopping: true });
-  await (await enroll("bus")).report(wellReport, { runningFor: 30_000 });
+  await (await enroll("unplugged")).report(wellReport, { runningFor: 30_000 });
+  await (await enroll("bus")).report({ ...wellReport, uploads: 1 }, { runningFor: 30_000 });
   await (await enroll("released")).report({ ...wellReport, problems: ["The disk is full."] });
   await admin.setMaxSilence("bus", 4 * 86_400);
   await assert.rejects(admin.setMaxSilence("nobody", "unlimited"), { code: "NOT_FOUND" });
-  assert.deepEqual(await listFindings(first, "devices"), ["device-failing released", "devices-working 2"]);
+  assert.deepEqual(await listFindings(first, "devices"), ["device-failing released", "devices-working 3"]);
 
   await first.close();
   aheadMs = hourMs;
@@ -38,7 +39,7 @@ test("devices are judged by their reports and their silence, also after a restar
   const { items } = await createAccessClient(contact).checks();
   assert.ok(items.some(({ check, failsStatusCheck }) => check === "devices" && failsStatusCheck));
   aheadMs = 72 * hourMs;
-  assert.deepEqual(await listFindings(server, "devices"), ["device-silent fixed", "device-silent released"]);
+  assert.deepEqual(await listFindings(server, "devices"), ["device-silent fixed", "device-failing released"]);
 
   const access = createAccessClient(contact);
   await access.revokeToken((await access.listTokens()).find(({ name }) => name === "fixed")?.id ?? "");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { DeviceRun } from "@attestry/core/client";
+import type { DeviceReport, DeviceRun } from "@attestry/core/client";
 import { wellReport } from "../../../../test-kit/device-report.ts";
 import { continueReports, type DeviceHealth, judgeDevice, type ReceivedReport } from "./device-health.ts";
 
@@ -14,6 +14,7 @@ interface Case {
   readonly ago: number;
   readonly run?: DeviceRun;
   readonly hasProblem?: boolean;
+  readonly backlog?: Partial<DeviceReport>;
   readonly stated?: number;
   readonly health: DeviceHealth;
 }
@@ -22,7 +23,12 @@ const cases: Readonly<Record<string, Case>> = {
   "has just reported": { ago: minute, run: shift, health: "working" },
   "reports a problem": { ago: minute, run: shift, hasProblem: true, health: "failing" },
   "lost its power in the evening": { ago: 16 * hour, run: shift, health: "away" },
-  "has been without power for over a day": { ago: day + 1, run: shift, health: "silent" },
+  "lost its power before a vacation": { ago: 60 * day, run: shift, health: "away" },
+  "lost its power, and never came back": { ago: 60 * day + 1, run: shift, health: "silent" },
+  "went off for the night with an upload": { ago: day, run: shift, backlog: { uploads: 1 }, health: "away" },
+  "stays off with an upload": { ago: day + 1, run: shift, backlog: { uploads: 1 }, health: "silent" },
+  "stays off with overdue segments": { ago: day + 1, run: shift, backlog: { waitedFor: hour }, health: "silent" },
+  "is of version 0.5, and off for a weekend": { ago: 3 * day, health: "away" },
   "may be off for a weekend": { ago: 3 * day, run: shift, stated: 4 * day, health: "away" },
   "was stopped cleanly": { ago: 90 * day, run: { ...alwaysOn, isStopping: true }, health: "stopped" },
   "had run for a week, and is in maintenance": { ago: hour, run: stopAfterWeek, health: "stopped" },
@@ -38,9 +44,9 @@ const cases: Readonly<Record<string, Case>> = {
   "is of version 0.5, and went off with a problem": { ago: hour, hasProblem: true, health: "failing" },
 };
 
-for (const [title, { ago, run, hasProblem, stated, health }] of Object.entries(cases))
+for (const [title, { ago, run, hasProblem, backlog, stated, health }] of Object.entries(cases))
   test(`a device that ${title} is ${health}`, () => {
-    const report = { ...wellReport, problems: hasProblem ? ["The disk is full."] : [] };
+    const report = { ...wellReport, ...backlog, problems: hasProblem ? ["The disk is full."] : [] };
     const lastReport = { report, run, at: now - ago };
     const facts = { enrolledAt: 0, lastSeenAt: now - ago, lastReport, statedSilenceSeconds: stated };
     assert.equal(judgeDevice(facts, now), health);
@@ -75,6 +81,33 @@ const histories: Readonly<Record<string, readonly [Reports, silence: number, Dev
     16 * hour,
     "away",
   ],
+  "is always on, came back from two outages, and then died": [
+    [
+      [0, { runningFor: 30 * day }],
+      [hour, start],
+      [2 * day, shift],
+    ],
+    day + 1,
+    "silent",
+  ],
+  "was always on, and has worked shifts for a week": [
+    [
+      [0, { runningFor: 30 * day }],
+      [7 * day + 1, shift],
+    ],
+    3 * day,
+    "away",
+  ],
+  "was left on until Tuesday, and lost its power on Friday": [
+    [
+      [0, alwaysOn],
+      [3 * day, shift],
+    ],
+    3 * day,
+    "away",
+  ],
+  "is of version 0.5, was on for days, and then died": [repeat(repeat([[10 * minute, {}]])), day + 1, "silent"],
+  "is of version 0.5, and works shifts": [repeat([[16 * hour, {}], ...repeat([[10 * minute, {}]])]), 3 * day, "away"],
   "crashes after each start": [repeat([[minute, start]]), 0, "failing"],
   "has stopped crashing": [[...repeat([[minute, start]]), [5 * minute, { runningFor: 5 * minute }]], 0, "working"],
   "records one file each minute": [
