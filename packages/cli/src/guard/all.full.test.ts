@@ -50,6 +50,10 @@ test("every table is guarded, also new ones and those without a key; ignored col
     sql("whole.db", statements);
     assert.deepEqual(unnamed((await guard.scan()).said), said, statements);
   }
+  const listNotices = async (): Promise<string[]> => (await guard.scan()).notices.map(({ reason }: Json) => reason);
+  assert.deepEqual(await listNotices(), ["table-missing"]);
+  await guard.call("add", ...add, "--replace", "--ignore", "later.*");
+  assert.deepEqual(await listNotices(), []);
 });
 
 test("a file that a column names is guarded with its row, and only within its folder", async () => {

@@ -256,19 +256,19 @@ test("a table that was never readable is a notice only if it was known as such w
 const pinnedNames = ({ catalogue }: Awaited<ReturnType<MemoryScanner["step"]>>) =>
   catalogue.tables.map(({ name }) => name);
 
-test("of a whole database, a dropped table raises one alarm, and is forgotten only with new settings that omit it", async (t) => {
+test("of a whole database, a dropped table raises one alarm, and is noted until new settings omit it", async (t) => {
   const step = await scanOnce(t, { all: true, tables: [] });
   const outcomes = [];
   const changes: StepInput["settings"][] = [{}, undefined, { tables: [{ name: "deeds", rules: [] }] }, { tables: [] }];
   for (const settings of changes) {
     const outcome = await step([], settings && { settings });
-    outcomes.push([outcome.alarms, pinnedNames(outcome).includes("deeds")]);
+    outcomes.push([outcome.alarms, outcome.notices, pinnedNames(outcome).includes("deeds")]);
   }
   assert.deepEqual(outcomes, [
-    [["table-missing deeds"], true],
-    [[], true],
-    [[], true],
-    [[], false],
+    [["table-missing deeds"], [], true],
+    [[], ["table-missing deeds"], true],
+    [[], ["table-missing deeds"], true],
+    [[], [], false],
   ]);
 });
 

@@ -182,17 +182,17 @@ function skipTable(
     return [carryKnownTableForward(comparedTable, comparedTable.knownTable?.fault, isSameSource)];
   const reason = comparedTable.table === undefined ? "table-missing" : "table-unreadable";
   const { name, rules, isWithheld } = comparedTable.settings;
-  // Of a whole database, a table that no rule names may be dropped for good.
+  // Of a whole database, a table that no rule names may be dropped for good, so it raises only one alarm.
   const isKnownGone =
     reason === "table-missing" && comparedTable.knownTable?.fault === reason && settings.all && rules.length === 0;
   if (isKnownGone && !isSameSettings && !settings.tables.includes(comparedTable.settings)) return [];
   // With a kind, the finding counts as a broken rule, so acknowledging a migration does not clear it.
   const breaksRule = reason === "table-missing" && rules.length > 0;
-  if (!isKnownGone)
-    (isWithheld && comparedTable.lastStored === undefined ? step.notices : step.alarms).push({
-      ...createFinding(reason, name),
-      ...(breaksRule && { kind: "removed" }),
-    });
+  const isNotice = isKnownGone || (isWithheld && comparedTable.lastStored === undefined);
+  (isNotice ? step.notices : step.alarms).push({
+    ...createFinding(reason, name),
+    ...(breaksRule && { kind: "removed" }),
+  });
   return [carryKnownTableForward(comparedTable, reason, isSameSource)];
 }
 

@@ -110,7 +110,7 @@ test("unreadable tables are counted by the last scan of all rows, whether they a
     alarms: [finding, dropped, { ...dropped, kind: "removed" }],
     notices: [finding],
   });
-  assert.equal(summarize(blind, reported(2, 0, "stream"))?.unreadableTables, 3);
+  assert.equal(summarize(blind, reported(2, 0, "stream"))?.unreadableTables, 4);
   assert.equal(summarize(blind, reported(2, 0))?.unreadableTables, 0);
 });
 

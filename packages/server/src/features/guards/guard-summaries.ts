@@ -43,20 +43,16 @@ const maxScans = 100;
 const maxDays = 90;
 const maxNotices = 20;
 
-/** A missing table counts if it has a rule, and its finding thus a kind. Any other may have been dropped for good. */
+/** A missing table counts too, since some databases hide the tables that a login may no longer read. */
 export function countUnreadableTables(
-  findings: readonly {
-    readonly reason: string;
-    readonly kind?: string | undefined;
-    readonly more?: number | undefined;
-  }[],
+  findings: readonly { readonly reason: string; readonly more?: number | undefined }[],
 ): number {
   return findings
-    .filter(({ reason, kind }) => reason === "table-unreadable" || (reason === "table-missing" && kind !== undefined))
+    .filter(({ reason }) => reason === "table-unreadable" || reason === "table-missing")
     .reduce((sum, { more = 1 }) => sum + more, 0);
 }
 
-/** A guard without any table watches nothing. Some databases hide the tables that a login may no longer read. */
+/** A guard without any table watches nothing. Guards of version 0.5 may report a missing table only once. */
 function countVanishedTables(previous: GuardSummary | undefined, { tables }: ScanReport): number {
   if (previous === undefined || tables.length > 0) return 0;
   return previous.tables.length || (previous.unreadableTables ?? 0);

@@ -36,7 +36,7 @@ export const watcherCodes: Readonly<Record<WatcherCode, CodeDefinition>> = {
     afterHalfAnHour,
   ),
   "guard-unreadable": stalled("a guard cannot read tables", ({ about, count }) => [
-    `Tables that the guard ${about} could not read in its last scan: ${count}.`,
+    `Tables that the guard ${about} could not find or read in its last scan: ${count}.`,
     'Let its login read them, or leave them out with attestry guard add --replace --ignore "TABLE.*". Then scan again.',
   ]),
   "devices-working": pass(({ count }) => `Devices that are recording, and report no problem: ${count}.`),
