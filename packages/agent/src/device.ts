@@ -80,7 +80,7 @@ export interface RecordingSource {
 }
 
 export interface Device {
-  /** The content paths of the recordings that an interrupted run left open. */
+  /** The content paths of the recordings that an interrupted run left open, and that `resume` has not ended yet. */
   interrupted(): readonly string[];
   /**
    * Ends the interrupted recordings and returns their paths. This reads their content; new content can be recorded
@@ -232,7 +232,10 @@ export function openDevice(options: DeviceOptions): Device {
    * The last signed root hash of the previous recording. If that recording was interrupted, it may not be closed yet.
    */
   function findPreviousRoot(): Uint8Array | undefined {
-    const lastStatement = spool.list().findLast(({ statement }) => statement !== undefined)?.statement;
+    const endedId = spool.readPreviousId();
+    const lastStatement = spool
+      .list()
+      .findLast(({ id, statement }) => id >= endedId && statement !== undefined)?.statement;
     return lastStatement === undefined ? spool.readPreviousRoot() : parseStatement(lastStatement).recording?.rootHash;
   }
 
@@ -270,7 +273,7 @@ export function openDevice(options: DeviceOptions): Device {
 
   return {
     subjectOf,
-    interrupted: () => interruptedRecordings.map(({ path }) => path),
+    interrupted: () => interruptedRecordings.filter(({ id }) => unresumedIds.has(id)).map(({ path }) => path),
     resume,
     async record(source, stop) {
       if (source.path !== undefined) return recordExisting(await startRecording(source), source, stop);

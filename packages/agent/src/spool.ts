@@ -66,6 +66,8 @@ export interface Spool {
   removeUpload(path: string): void;
   /** Root hash of the recording that ended last. */
   readPreviousRoot(): Uint8Array | undefined;
+  /** That recording's id; 0 if it is not known. */
+  readPreviousId(): number;
   /** Stores the root hash that `readPreviousRoot` returns, unless a later recording than `id` has begun. */
   setPreviousRoot(id: number, rootHash: Uint8Array): void;
   close(): void;
@@ -87,6 +89,9 @@ const frameTableSql =
 /** So was the table of files' names, which a subject no longer has. */
 const fileNameTableSql =
   "CREATE TABLE IF NOT EXISTS file_name (recording INTEGER PRIMARY KEY, name TEXT NOT NULL) STRICT";
+/** And the table that says whose root hash `previous` has. */
+const previousIdTableSql =
+  "CREATE TABLE IF NOT EXISTS previous_id (id INTEGER PRIMARY KEY CHECK (id = 1), recording INTEGER NOT NULL) STRICT";
 /** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */
 const reservedBytes = 1024 * 1024;
 const zeros = new Uint8Array(64 * 1024);
@@ -176,10 +181,14 @@ export function openSpool(path: string): Spool {
       const row = database.prepare("SELECT root_hash FROM previous").get();
       return row?.["root_hash"] as Uint8Array | undefined;
     },
+    readPreviousId: () => Number(database.prepare("SELECT recording FROM previous_id").get()?.["recording"] ?? 0),
     setPreviousRoot(id, rootHash) {
       const isLastSql = "? = (SELECT seq FROM sqlite_sequence WHERE name = 'recording')";
       const sql = `INSERT OR REPLACE INTO previous (id, root_hash) SELECT 1, ? WHERE ${isLastSql}`;
-      write(() => void database.prepare(sql).run(rootHash, id));
+      write(() => {
+        if (database.prepare(sql).run(rootHash, id).changes > 0)
+          database.prepare("INSERT OR REPLACE INTO previous_id (id, recording) VALUES (1, ?)").run(id);
+      });
     },
     close() {
       database.close();
@@ -208,7 +217,7 @@ function openDatabase(path: string): DatabaseSync {
     );
     if (migrateSqlite(database, migrations) > migrations.length)
       throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that version.`);
-    database.exec(`${uploadTableSql}; ${frameTableSql}; ${fileNameTableSql}`);
+    database.exec(`${uploadTableSql}; ${frameTableSql}; ${fileNameTableSql}; ${previousIdTableSql}`);
     return database;
   } catch (error) {
     database.close();

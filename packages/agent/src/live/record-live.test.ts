@@ -4,6 +4,7 @@ import { mkdir, open, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { encodeHex, type Recording, startOf } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
 import { encodeBox } from "@attestry/core/internal/media";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
@@ -139,6 +140,30 @@ test("an interrupted recording that stays unreadable keeps no later one from its
   const { device, finish } = await stageLive(t, folder);
   await assert.rejects(device.resume(), /\.cam-1/);
   assert.deepEqual(summaryOf(await finish()), ["line\n,interrupted 0-0"]);
+});
+
+test("while an interrupted recording stays open, each later one still names the one before it", async (t) => {
+  const other = await stageLive(t);
+  await other.device.record({ chunks: [chunkOf("open;")], segment }, running);
+  const [{ proof }] = (await other.finish()) as [LiveFile];
+  const folder = temporaryFolder(t);
+  const spool = openSpool(join(folder, ".cam.spool"));
+  spool.addRecording({ path: join(folder, ".cam-1"), subject: ".cam-1", contentType: undefined });
+  spool.close();
+  const database = new DatabaseSync(join(folder, ".cam.spool"));
+  database.prepare("UPDATE recording SET statement = ?").run(proof.statement.entry);
+  database.close();
+  let files: LiveFile[] = [];
+  for (const second of [1, 2]) {
+    const { device, world, finish } = await stageLive(t, folder);
+    world.elapsedMs = 1000 * second;
+    await device.record({ chunks: [chunkOf(`${second};`)], segment }, running);
+    files = await finish();
+  }
+  assert.deepEqual(
+    files.map((file) => encodeHex(startOf(file.proof.recording as Recording).previous as Uint8Array)),
+    [proof, files[0]?.proof].map((earlier) => encodeHex(earlier?.statement.recording?.rootHash as Uint8Array)),
+  );
 });
 
 test("a silent source's file is closed on time, and silence makes no further file", async (t) => {
