@@ -8,10 +8,19 @@ import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { RecorderHealth } from "./recorder-health.ts";
 
 const reportIntervalMs = 60_000;
-/** Milliseconds that each of the last two reports may delay a stop. */
+/** Milliseconds that each step of the last two reports may delay a stop. */
 const stopTimeoutMs = 3000;
 
+interface ReportTarget {
+  readonly url: string;
+  readonly token: string;
+  /** Rejects unless the address served the recorder's own log at most that long ago. No other log gets the token. */
+  connect(maxAgeMs: number): Promise<unknown>;
+}
+
 export interface HealthReports {
+  /** Reports at once if need be, since the notary warns of a silent device whose last report had waiting uploads. */
+  reportUploadsDone(): void;
   /** Ends the reports, and tells the notary that the silence to come is no failure, unless an input has failed. Never rejects. */
   reportStop(): Promise<void>;
 }
@@ -21,7 +30,7 @@ export interface HealthReports {
  * @param onRefused gets any other failure, unless it repeats the one before
  */
 export function reportHealth(
-  connection: { readonly url: string; readonly token: string },
+  { url, token, connect }: ReportTarget,
   getHealth: () => RecorderHealth,
   stop: AbortSignal,
   onRefused: (error: unknown) => void = () => {},
@@ -30,8 +39,16 @@ export function reportHealth(
   const secondsSince = (time: number): number => Math.floor((performance.now() - time) / 1000);
   const startedAt = performance.now();
   let problemsSince: number | undefined;
+  let hasReportedUploads = false;
+  let isEnding = false;
   async function report(isLast: boolean): Promise<void> {
+    const contact = connect(reportIntervalMs).then(() => true);
+    const isInTime = await (isLast
+      ? Promise.race([contact, setTimeout(stopTimeoutMs, false, { ref: false })])
+      : contact);
+    if (!isInTime || (isEnding && !isLast)) return;
     const health = getHealth();
+    hasReportedUploads = health.uploads.recordings > 0;
     problemsSince = health.problems.length === 0 ? undefined : (problemsSince ?? performance.now());
     const isStopping = isLast && !health.sources.some(({ input }) => input?.ending === "failed");
     const run = {
@@ -39,13 +56,13 @@ export function reportHealth(
       ...(problemsSince !== undefined && { problemsFor: secondsSince(problemsSince) }),
       ...(isStopping && { isStopping }),
     };
-    const devices = createDeviceClient({ ...connection, ...(isLast && { timeout: stopTimeoutMs }) });
-    await devices.report(summaryOf(health), run).catch(fallbackIf(isOutage, undefined));
+    const devices = createDeviceClient({ url, token, ...(isLast && { timeout: stopTimeoutMs }) });
+    await devices.report(summaryOf(health), run);
   }
   let lastRefusal: string | undefined;
   async function tryReport(isLast: boolean): Promise<void> {
     try {
-      await report(isLast);
+      await report(isLast).catch(fallbackIf(isOutage, undefined));
       lastRefusal = undefined;
     } catch (error) {
       if (String(error) !== lastRefusal) onRefused(error);
@@ -55,7 +72,12 @@ export function reportHealth(
   const schedule = runEvery("reporting the status", reportIntervalMs, () => tryReport(false), { signal: stop });
   void schedule.run();
   return {
+    reportUploadsDone() {
+      if (hasReportedUploads) void schedule.run();
+      hasReportedUploads = false;
+    },
     async reportStop() {
+      isEnding = true;
       // A report that is under way must not arrive after the last one.
       await Promise.race([schedule.stop(), setTimeout(stopTimeoutMs, undefined, { ref: false })]);
       await tryReport(true);

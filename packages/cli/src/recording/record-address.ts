@@ -16,6 +16,7 @@ import { AttestryError } from "@attestry/core";
 import { repeatUntilDone } from "@attestry/core/internal/every";
 import { backOff } from "@attestry/core/retry";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
+import { fileError } from "../file-errors.ts";
 import { sanitize } from "../terminal/output.ts";
 import { type SourceContext, splitIntoUnits } from "./source-context.ts";
 
@@ -28,7 +29,12 @@ export async function recordAddress(address: string, context: SourceContext): Pr
 async function recordMqtt(subscription: MqttSubscription, context: SourceContext): Promise<void> {
   const { device, name, segmentSize, maxDurationMs, stop, onOutage, mqtt } = context;
   if (mqtt === undefined) throw new AttestryError("FATAL_INTERNAL", "The library for MQTT was not loaded.");
-  const storedLines = await Promise.all(context.resumedPaths.map((path) => readLastLines(path, maxUnacknowledged)));
+  const readStored = (path: string): Promise<string[]> =>
+    readLastLines(path, maxUnacknowledged).catch((error: unknown) => {
+      context.note(`${sanitize(fileError(error, path, "read").message)} Its last messages may be recorded twice.`);
+      return [];
+    });
+  const storedLines = await Promise.all(context.resumedPaths.map(readStored));
   const chunks = readMqttMessages(mqtt, subscription, name, stop, onOutage, storedLines.flat());
   await device.record(
     { chunks, segment: segmentSize, maxDurationMs, extension: ".jsonl", contentType: "application/jsonl" },

@@ -120,6 +120,21 @@ test("after a restore under the old name and at another address, the next run se
   assert.deepEqual([erased, lost, unstored, newest].filter(existsSync), [unstored]);
 });
 
+test("a recording that was stored and erased after the backup does not come back", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
+  const office = await startOffice(t);
+  await office.backUp();
+  const erased = await office.record(1, "--store");
+  await office.succeed(office.recordArgs("--store")); // confirms it, and so does not ask about it again
+  await office.succeed(["vault", "erase", erased, "--yes", "--order", "1", "--purpose", "test", ...office.admin()]);
+  const lost = await office.record(2, "--store");
+  await office.restore({ isMoved: true });
+  await office.succeed(office.recordArgs("--store"));
+  assert.deepEqual(await office.statesOf(lost), whole);
+  assert.deepEqual(await office.statesOf(erased), []);
+});
+
 test("a file that was stored from elsewhere is stored again, and a stranger's log gets nothing", {
   skip: skipUnlessRelease(),
 }, async (t) => {
@@ -145,5 +160,6 @@ test("a file that was stored from elsewhere is stored again, and a stranger's lo
   assert.equal(refused.code, 3);
   assert.match(refused.stderr, /which is no successor of .* Recording continues/);
   assert.match(refused.stdout, /not registered yet/);
+  assert.match(refused.stderr, /does not get this recorder's status: .* no successor/);
   assert.ok(existsSync(kept));
 });

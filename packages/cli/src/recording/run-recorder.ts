@@ -126,8 +126,15 @@ export async function runRecorder(
         `The notary's list of devices does not get this recorder's status: ${sanitize(asAttestryError(error).message)}`,
       );
     const { server: url, deviceToken: token } = target;
-    const reports = token === undefined ? undefined : reportHealth({ url, token }, getHealth, stop, onRefused);
-    const uploadTimer = runEvery("looking for uploads", 1000, () => uploads?.wake(), { ref: true });
+    const reports =
+      token === undefined
+        ? undefined
+        : reportHealth({ url, token, connect: connection.connect }, getHealth, stop, onRefused);
+    const lookForUploads = (): void => {
+      uploads?.wake();
+      if (activeSources.every(({ device }) => device.uploads().length === 0)) reports?.reportUploadsDone();
+    };
+    const uploadTimer = runEvery("looking for uploads", 1000, lookForUploads, { ref: true });
     try {
       await Promise.all(
         activeSources.map(async (activeSource, index) => {
@@ -226,9 +233,13 @@ async function runSource(
   };
   const events = { note, onOutage, onErrorPage, onFolderScan };
   const resumedPaths = device.interrupted();
-  const resuming = isService ? resumeWithRetries(device, note, stop) : device.resume();
-  resuming.catch(() => {}); // harmless: awaited elsewhere
-  if (source === undefined || !isLiveSource(source)) await resuming;
+  const firstAttempt = device.resume();
+  const resuming = isService ? retryResume(firstAttempt, device, stop) : firstAttempt;
+  const attempted = firstAttempt.catch((error: unknown) => {
+    const { message } = asAttestryError(error);
+    note(`An interrupted recording has no proof yet: ${sanitize(message)}${isService ? " Retrying." : ""}`);
+  });
+  if (source === undefined || !isLiveSource(source)) await attempted;
   const retryDelayAfter = (error: unknown): number => {
     onOutage(asAttestryError(error).message.replace(/\.$/, ""));
     return retryDelayMs;
@@ -246,13 +257,12 @@ async function runSource(
 }
 
 /** A service may not be started again for months, so it cannot leave an interrupted recording to its next start. */
-async function resumeWithRetries(device: Device, note: (text: string) => void, stop: AbortSignal): Promise<void> {
-  const retryDelayAfter = (error: unknown, failures: number): number => {
-    if (failures === 1)
-      note(`An interrupted recording has no proof yet: ${sanitize(asAttestryError(error).message)} Retrying.`);
-    return backOff(failures, retryDelayMs, maxResumeDelayMs);
-  };
-  await retry(device.resume, retryDelayAfter, { signal: stop }).catch(() => {}); // harmless: reported
+async function retryResume(firstAttempt: Promise<unknown>, device: Device, stop: AbortSignal): Promise<void> {
+  const retryDelayAfter = (_error: unknown, failures: number): number =>
+    backOff(failures, retryDelayMs, maxResumeDelayMs);
+  const started = [firstAttempt];
+  const attempt = (): Promise<unknown> => started.pop() ?? device.resume();
+  await retry(attempt, retryDelayAfter, { signal: stop }).catch(() => {}); // harmless: reported
 }
 
 async function drainAndReport(

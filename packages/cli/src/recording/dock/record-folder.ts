@@ -103,6 +103,7 @@ async function signIfDue(
 ): Promise<boolean> {
   const { file, seenSinceMs, hasGrown, wasSignedWhileGrowing } = tracked;
   const { path, name } = file;
+  if (context.device.interrupted().includes(path)) return false;
   const isComplete = await isFinished(path, performance.now() - seenSinceMs, hasGrown);
   const isFirstVersion = !existsSync(proofPathOf(context.folder, name, 1));
   if (!isComplete && !(hasGrown && isFirstVersion && isAppendOnly(await readHead(path)))) return false;
