@@ -62,6 +62,26 @@ describe("a stream", { skip: withoutFfmpeg }, () => {
       assert.match(summaryOf(await record(t, ended)).join("; "), /^80, no-picture 8-2[678]$/);
     });
 
+    test(`in ${name} has its files closed on time once its picture has stopped for a minute`, async (t) => {
+      const filter = "select=not(between(t\\,3.95\\,109.95))";
+      const stream = film(`-bf 0 ${containers[name]}`, { seconds: 116, filter });
+      const files = await record(t, stream, { maxDurationMs: 29_000 });
+      assert.match(
+        files.map(({ gaps }) => gaps).join("; "),
+        /^no-picture 4-6\d; no-picture 0-(29|3[01]); no-picture 0-1\d; $/,
+      );
+      assert.deepEqual(
+        [files[0], files[3]].map((file) => play(file as LiveFile)),
+        [40, 60],
+      );
+      assert.equal(
+        files.reduce((sum, { content }) => sum + countSound(content), 0),
+        countSound(stream),
+      );
+      for (const { path } of files)
+        execFileSync("ffmpeg", ["-v", "error", "-xerror", "-i", path, "-vn", "-f", "null", "-"]);
+    });
+
     test(`in ${name} plays after a power cut in the middle of a write`, async (t) => {
       const stream = film(containers[name], { seconds: 12 });
       const [first, copy] = [await stageLive(t), temporaryFolder(t)];

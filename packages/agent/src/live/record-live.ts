@@ -49,6 +49,11 @@ interface OpenFile {
 
 /** A video's file ends at the first key frame once fewer marks than this are left. */
 const marksUntilKeyFrame = 5000;
+/**
+ * A file outlasts an outage of the picture for this long, since ffmpeg needs an option to read a file without any. Then
+ * it ends on time, so that the last pictures get their proof and are uploaded.
+ */
+const maxPictureWaitMs = 60_000;
 /** A chunk of plain bytes is split if it would make more segments than this. */
 const maxSegmentsPerChunk = 8192;
 /** The share of the time that is spent on syncing messages before they are acknowledged. */
@@ -64,6 +69,7 @@ export async function recordLive(source: LiveSource, stop: AbortSignal, deps: Li
   let nextSyncAtMs = Number.NEGATIVE_INFINITY;
   /** When the last chunk without time stamps was lost. */
   let lostAtMs: number | undefined;
+  let pictureAtMs = clock.elapsed();
   const isDue = ({ startedAtMs }: OpenFile): boolean => clock.elapsed() - startedAtMs >= maxDurationMs;
   const hasMarksFor = ({ recorder }: OpenFile, length: number): boolean => recorder.marksLeft > length / segmentBytes;
 
@@ -104,11 +110,13 @@ export async function recordLive(source: LiveSource, stop: AbortSignal, deps: Li
 
   async function addUnit(unit: StreamUnit, waitedMs: number): Promise<void> {
     const nowMs = clock.elapsed();
+    if (unit.frameTimes.length > 0) pictureAtMs = nowMs;
     if (file !== undefined) {
       const isSameStream = file.video?.headerNumber === unit.headerNumber;
       const isLong = isDue(file) || file.recorder.marksLeft < marksUntilKeyFrame;
       const mustEnd = !isSameStream || file.video?.timeline.needsNewFile(unit) || !hasMarksFor(file, unit.byteLength);
-      if (mustEnd || (isLong && unit.entry !== "none")) await endFile("continued", isSameStream ? unit : undefined);
+      const mayEnd = unit.entry !== "none" || (unit.lacksPicture && nowMs - pictureAtMs >= maxPictureWaitMs);
+      if (mustEnd || (isLong && mayEnd)) await endFile("continued", isSameStream ? unit : undefined);
     }
     const hasOnlyOthers = unit.frameTimes.length === 0 && unit.others !== undefined;
     const mayBegin = unit.entry !== "none" || unit.lacksPicture || (hasOnlyOthers && backlog.lostMs === 0);

@@ -148,7 +148,8 @@ export function createStreamTimeline(first: UnitTimes, startedAtMs: number): Str
     lastBreaks(nowMs, next) {
       const byClockMs = nowMs - lagMs;
       const isBehind = (isLate || nowMs - arrivedAtMs >= silenceLimitMs()) && byClockMs - seenToMs >= minGapMs;
-      const endMs = Math.max(seenToMs, next?.fromMs ?? (isBehind ? byClockMs : 0));
+      // In an MP4, the last picture before an outage may claim to last until the picture is back.
+      const endMs = next?.lacksPicture ? next.fromMs : Math.max(seenToMs, next?.fromMs ?? (isBehind ? byClockMs : 0));
       const isMissing = endMs - writtenToMs >= (reason !== undefined || next?.followsOutage ? 1 : minGapMs);
       return isMissing ? bridge({ fromMs: endMs, others: undefined, lacksPicture: false }, 0).breaks : [];
     },
