@@ -60,7 +60,7 @@ test("an unreadable file is skipped and named, unless it is the notary's", { ski
     expected,
   );
 
-  for (const path of ["notary.mark", "security.log", "predecessors", "tls/site.key", "tls"]) {
+  for (const path of ["notary.mark", "security.log", "evidence", "tls/site.key", "tls"]) {
     if (!fs.existsSync(at(path))) fs.mkdirSync(at(path));
     fs.chmodSync(at(path), 0);
     fs.utimesSync(at(path), 1, 1); // an increment reads only what has changed

@@ -81,14 +81,14 @@ export async function chooseSnapshot(
   return { snapshot, increments, newestSnapshot, unreadableSnapshots };
 }
 
-/** The other states of the same log, the newest first, for a restore that finds the chosen one damaged. */
+/** The other states of the same log and writer, the newest first, for a restore that finds the chosen one damaged. */
 export async function* listFallbacks(
   repository: BackupRepository,
   choice: SnapshotChoice,
 ): AsyncGenerator<SnapshotChoice> {
   for (const number of await listSnapshotNumbers(repository)) {
     const snapshot = number === choice.snapshot.number ? undefined : await readSnapshot(repository, number);
-    if (snapshot?.origin !== choice.snapshot.origin) continue;
+    if (snapshot?.origin !== choice.snapshot.origin || termOf(snapshot) !== termOf(choice.snapshot)) continue;
     const { increments } = await findUsableIncrements(repository, await readHistory(repository, snapshot));
     yield { ...choice, snapshot: advance(snapshot, increments), increments };
   }
