@@ -21,11 +21,13 @@ import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts
 import { startMockS3 } from "../../../../test-kit/s3/mock.ts";
 import { readLastBackupTime } from "../../../platform/folder/last-backup.ts";
 import { backUp } from "../backup.ts";
+import { listPendingIds } from "../pending-objects.ts";
 import { readLastIncrement } from "../repository/increment.ts";
 import { openRepository } from "../repository/repository.ts";
 import { listSnapshotNumbers } from "../repository/snapshot.ts";
 import { type RestoreOptions, restore } from "../restore.ts";
 import { openIncrementWriter } from "./increment-writer.ts";
+import { chooseSnapshot } from "./read-backup.ts";
 
 const skipUnlessLinux = process.platform !== "linux" && "it finds the process in /proc";
 
@@ -46,6 +48,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
   const awaitBackup = async (snapshot = 1): Promise<number> => {
     const { size } = server.notary.status.head;
     await waitUntil(async () => ((await readLastIncrement(repository, snapshot))?.treeSize ?? 0) >= size);
+    await waitUntil(async () => listPendingIds(await chooseSnapshot(repository, { location })).size === 0);
     return size;
   };
   const register = async (): Promise<unknown> => server.notary.register([await server.issuer.statement()]);
