@@ -52,6 +52,7 @@ export function Remedy(props: ChecklistItemProps): VNode {
   const { checklist: words } = context.words;
   const { check, code, result } = item;
   const isUnresolved = result !== "pass";
+  const manualPage = code.startsWith("backup-lock-") ? "s3" : manualPageByCheck[check];
   const areStampsOn = code === "outside-time-on" || code === "outside-time-failing";
   const toAction = (job: () => Promise<unknown>) => () => job().then(() => "");
   const sendTestNotice = async (): Promise<string> => {
@@ -103,9 +104,9 @@ export function Remedy(props: ChecklistItemProps): VNode {
         <p role="status">{words.started}</p>
       )}
       {check === "trust-file" && <PublishTrustFile {...props} />}
-      {isUnresolved && manualPageByCheck[check] !== undefined && (
+      {isUnresolved && manualPage !== undefined && (
         <p>
-          <a href={`/manual/${manualPageByCheck[check]}`}>{words.manual(words.checks[check].title)}</a>
+          <a href={`/manual/${manualPage}`}>{words.manual(words.checks[check].title)}</a>
         </p>
       )}
     </>

@@ -93,7 +93,8 @@ const tagLength = 16;
 /** Each file has a key of its own, so the nonce need not change. */
 const nonce = new Uint8Array(12);
 
-function createEncryptedRepository(
+/** @param storeOf the store that has a file or folder */
+export function createEncryptedRepository(
   { secret, isProtected }: BackupKey,
   storeOf: (name: string) => BackupStore,
 ): BackupRepository {
