@@ -60,6 +60,7 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
 
   await t.test("the failures that a network survives follow from the visitor's plan", async () => {
     assert.equal((await last("network/plan?members=4&regions=2")).survivesRegion, false);
+    assert.equal((await last("network/plan?members=5&regions=3")).survivesRegion, false, "the files run Besu");
     assert.equal((await last("network/plan?members=3&regions=3")).survivesRegion, true);
     assert.ok((await last("network/files")).written.includes("police/mainTemplate.json"));
   });

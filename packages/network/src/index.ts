@@ -9,6 +9,7 @@ export {
 } from "./deploy/azure/standalone-notary.ts";
 export { connectToChain } from "./evm/connect-evm-program.ts";
 export { installProgram, type ProgramName } from "./install/install-program.ts";
+export { listPinWarnings } from "./install/program-pins.ts";
 export { listKinds } from "./kind-registry.ts";
 export {
   acceptMember,
@@ -44,11 +45,12 @@ export {
   startNetwork,
   stopNetwork,
 } from "./network-operations.ts";
-export { type NetworkPlan, type NetworkPlan as Plan, nodesOf, planFields } from "./network-plan.ts";
+export { hasRemoteNodes, type NetworkPlan, type NetworkPlan as Plan, nodesOf, planFields } from "./network-plan.ts";
 export { readMemberNames, readMemberSigners, readValidatorSets } from "./network-signers.ts";
 export { type NodeStatus, readStatus, type StatusOptions } from "./network-status.ts";
+export { findBesuUpgradeAdvice } from "./quorum/besu-versions.ts";
 export { createPlan, createPlan as makePlan, type PlanOptions, parsePlan } from "./read-plan.ts";
-export { assessPlan, type Resilience } from "./resilience.ts";
+export { assessPlan, type PlanUse, type Resilience } from "./resilience.ts";
 export { restartNodes, type Upgrade, upgradeNext } from "./upgrade.ts";
 export {
   type WrittenFiles,

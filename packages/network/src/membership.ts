@@ -32,6 +32,7 @@ import {
   withNodes,
   withoutMember,
 } from "./network-plan.ts";
+import { withPinnedBesu } from "./quorum/besu-versions.ts";
 import { checkPlan, parsePlan } from "./read-plan.ts";
 
 /** Writes the file that lets somebody join. @throws UNAVAILABLE_LEDGER if no node runs here */
@@ -78,7 +79,7 @@ export async function joinNetwork(options: JoinOptions): Promise<string> {
   const invitationPlan = parsePlan(invitation["plan"], `the plan in ${options.invitation}`);
   // Others must not choose the addresses that this machine contacts.
   const plan = { ...invitationPlan, members: invitationPlan.members.map(toPublicMember) };
-  const member = buildMember(options);
+  const member = withPinnedBesu(plan.kind, buildMember(options));
   const network = { path, plan: checkPlan(withMember(plan, member)) };
   const fields = await withFileContext(options.invitation, "an invitation", () =>
     kindForPlan(plan).join(network, member, invitation),

@@ -21,7 +21,7 @@ export interface PlannedNode {
    * on to others.
    */
   readonly rpc?: string | undefined;
-  /** The program's version on a dedicated machine, if it differs from attestry's default. */
+  /** The program's version on a dedicated machine. For Besu see `besuVersionOf`; other programs default to their pin. */
   readonly version?: string | undefined;
 }
 

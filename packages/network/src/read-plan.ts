@@ -30,6 +30,7 @@ import {
   parseOutbound,
   regionsOf,
 } from "./network-plan.ts";
+import { withPinnedBesu } from "./quorum/besu-versions.ts";
 
 export interface PlanOptions {
   readonly kind: string;
@@ -77,7 +78,7 @@ export function createPlan(options: PlanOptions): NetworkPlan {
   return checkPlan({
     kind,
     settings: { ...Object.fromEntries(initialValues.filter(([, value]) => value !== undefined)), ...userSettings },
-    members,
+    members: members.map((member) => withPinnedBesu(kind, member)),
     ...readMayJoin(options.mayJoin),
   });
 }

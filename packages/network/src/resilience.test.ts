@@ -49,3 +49,9 @@ test("Corda: no plan survives the loss of the notary's region", () => {
   assert.equal(survivesRegion, false);
   assert.match(warning ?? "", /^While the notary's node is down/);
 });
+
+test("a plan of geth has geth's figures only while it runs as a trial", () => {
+  assert.partialDeepStrictEqual(assessPlan(plan("ethereum", 5, 3), "trial"), { judgedFor: "geth", spareNodes: 2 });
+  const hosted = createPlan({ kind: "ethereum", members: ["a"], nodes: 5, domain: "ledger.invalid" });
+  assert.partialDeepStrictEqual(assessPlan(hosted), { judgedFor: "besu", spareNodes: 1 });
+});

@@ -2,9 +2,16 @@
 
 import { kindForPlan } from "./kind-registry.ts";
 import type { FaultTolerance } from "./network-kind.ts";
-import { type NetworkPlan, nodesOf, regionsOf } from "./network-plan.ts";
+import { hasRemoteNodes, localRegion, type NetworkPlan, nodesOf, regionsOf } from "./network-plan.ts";
+
+const programByKind = { ethereum: "geth", quorum: "besu", fabric: "fabric", corda: "corda" } as const;
+
+/** Where a plan runs: as processes of this machine, or from its deployment files. */
+export type PlanUse = "trial" | "deployment";
 
 export interface Resilience {
+  /** The program whose rules these figures follow. */
+  readonly judgedFor: (typeof programByKind)[keyof typeof programByKind];
   /** How many nodes can be lost at once while the network keeps running. */
   readonly spareNodes: number;
   /** Whether the network survives the loss of any one region. Undefined if there is only one region. */
@@ -13,7 +20,20 @@ export interface Resilience {
   readonly warning: string | undefined;
 }
 
-export function assessPlan(plan: NetworkPlan): Resilience {
+/**
+ * Judges the plan for the program that will run it: the deployment files of a plan of geth run Besu.
+ * @param use Default: a deployment if the plan names regions or hosts, which a trial does not have.
+ */
+export function assessPlan(plan: NetworkPlan, use: PlanUse = defaultUseOf(plan)): Resilience {
+  if (plan.kind !== "ethereum" || use === "trial") return assessKind(plan);
+  const { warning, ...figures } = assessKind({ ...plan, kind: "quorum" });
+  return { ...figures, warning: warning && `On real machines this plan runs Besu. ${warning}` };
+}
+
+const defaultUseOf = (plan: NetworkPlan): PlanUse =>
+  hasRemoteNodes(plan) || regionsOf(plan).some((region) => region !== localRegion) ? "deployment" : "trial";
+
+function assessKind(plan: NetworkPlan): Resilience {
   const nodes = nodesOf(plan);
   const { faultTolerance } = kindForPlan(plan);
   const requiredNodes = faultTolerance.requiredNodes(nodes.length);
@@ -28,7 +48,12 @@ export function assessPlan(plan: NetworkPlan): Resilience {
     describeWeakness(plan, { spareNodes, survivesRegion, requiredNodes, largestRegionSize }),
     faultTolerance.warning,
   ];
-  return { spareNodes, survivesRegion, warning: warnings.filter(Boolean).join(" ") || undefined };
+  return {
+    judgedFor: programByKind[plan.kind],
+    spareNodes,
+    survivesRegion,
+    warning: warnings.filter(Boolean).join(" ") || undefined,
+  };
 }
 
 /** The weakness that more nodes or regions would mend. */

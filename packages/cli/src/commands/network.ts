@@ -1,6 +1,6 @@
 /** `attestry network`: a ledger network of several organizations. */
 import { join, resolve } from "node:path";
-import type { ChainDescription, NodeStatus } from "@attestry/network";
+import type { ChainDescription, NodeStatus, PlanUse } from "@attestry/network";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
@@ -56,6 +56,9 @@ export function configure(command: Command): void {
   addExamplesHelp(upCommand, {
     "attestry network up consortium": "starts a trial's nodes; they run until you stop them",
   });
+  addNotesHelp(upCommand, [
+    "At a terminal, it offers to download the program that a trial lacks. In a script, run attestry install first.",
+  ]);
   setAction(upCommand, startNodes);
   const statusCommand = addFolderCommand(
     command,
@@ -78,7 +81,7 @@ export function configure(command: Command): void {
     "--to <version>",
     "for real machines: set this version for the next node in the plan (default: restart this machine's nodes)",
   );
-  addExamplesHelp(upgradeCommand, { "attestry network upgrade consortium --to 26.9.0": "one node in each run" });
+  addExamplesHelp(upgradeCommand, { "attestry network upgrade consortium --to 26.11.1": "one node in each run" });
   addNotesHelp(upgradeCommand, ["With --to it only changes the plan, and does not check which version the node runs."]);
   setAction(upgradeCommand, upgradeNodes);
   const filesCommand = addFolderCommand(command, "files", "Writes the deployment files for real machines.");
@@ -90,17 +93,20 @@ export function configure(command: Command): void {
   setAction(filesCommand, writeFiles);
 }
 
-/** Prints the plan's warning, if any, since the plan may have changed after the network was created. */
-async function warnOfPlan(output: CommandContext["output"], dir: string): Promise<void> {
-  const { assessPlan, loadNetworkFolder } = await loadNetworkModule();
-  const { warning } = assessPlan((await loadNetworkFolder(resolve(dir))).plan);
-  if (warning !== undefined) output.note(warning);
+/** Prints the plan's warnings, since the plan may have changed after the network was created. */
+async function warnOfPlan(output: CommandContext["output"], dir: string, use: PlanUse): Promise<void> {
+  const { assessPlan, findBesuUpgradeAdvice, hasRemoteNodes, loadNetworkFolder } = await loadNetworkModule();
+  const network = await loadNetworkFolder(resolve(dir));
+  // A trial runs the installed program, whatever version the plan has.
+  const advice = use === "deployment" || hasRemoteNodes(network.plan) ? findBesuUpgradeAdvice(network) : undefined;
+  for (const warning of [assessPlan(network.plan, use).warning, advice])
+    if (warning !== undefined) output.note(warning);
 }
 
 async function startNodes(context: CommandContext, _options: object, dir: string): Promise<ExitCode> {
   const { output } = context;
   const { readChainDescription, startNetwork } = await loadNetworkModule();
-  await warnOfPlan(output, dir);
+  await warnOfPlan(output, dir, "trial");
   const {
     contract,
     nodes,
@@ -167,7 +173,7 @@ async function upgradeNodes(
 ): Promise<ExitCode> {
   const { restartNodes, upgradeNext } = await loadNetworkModule();
   const path = resolve(dir);
-  await warnOfPlan(output, path);
+  await warnOfPlan(output, path, to === undefined ? "trial" : "deployment");
   if (to === undefined) {
     output.printJson({
       restarted: await restartNodes(path, (node) => output.line(`${node} is restarted and healthy.`)),
@@ -199,7 +205,7 @@ async function writeFiles({ output }: CommandContext, options: FilesOptions, dir
   const printFiles = (label: string, names: readonly string[]): void => {
     for (const name of names) output.line(sanitize(`${label.padEnd(8)}${join(options.out, name)}`));
   };
-  await warnOfPlan(output, dir);
+  await warnOfPlan(output, dir, "deployment");
   const result = await (await loadNetworkModule()).writeDeploymentFiles(
     resolve(dir),
     options.for,

@@ -1,12 +1,21 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
+import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { openDeadEnd } from "../../../ledger/test-kit/dead-end.ts";
-import { gethReleaseOf, java25ReleaseOf, requirePlatform } from "../../../network/src/install/releases.ts";
+import {
+  besuReleaseOf,
+  gethReleaseOf,
+  java25ReleaseOf,
+  requirePlatform,
+} from "../../../network/src/install/releases.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
+
+const besuStandIn = '#!/bin/sh\necho "Java is in $JAVA_HOME" >&2; exit 1\n';
 
 test("network up names the command that installs its program, and then uses that program", async (t) => {
   const home = temporaryHome(t);
@@ -36,9 +45,9 @@ test("network up names the command that installs its program, and then uses that
   assert.deepEqual([refused.code, readdirSync(programs)], [1, []]);
 
   mkdirSync(join(programs, java.name));
-  archive("besu-26.8.0.tar.gz", "bin/besu", '#!/bin/sh\necho "Java is in $JAVA_HOME" >&2; exit 1\n');
-  const installed = await run(["install", "besu", "--from", home], options);
-  assert.match(installed.stderr, /matches the SHA-256 beside it \(Attestry has none of its own for it\)/);
+  archive(basename(besuReleaseOf().url), "bin/besu", besuStandIn);
+  assert.match((await run(["install", "besu", "--from", home], options)).stderr, /besu-.* does not match the SHA-256/);
+  renameSync(join(home, "content"), join(programs, besuReleaseOf().name));
   assert.ok((await up()).includes(`Java is in ${join(programs, java.name)}`));
 
   await run(["network", "new", "f", "--kind", "fabric", "--members", "county"], options);
@@ -69,4 +78,47 @@ test("network up names the command that installs its program, and then uses that
     missing.stderr.includes(`${basename(gethReleaseOf(requirePlatform()).url)}.sha256. It must have`),
     missing.stderr,
   );
+  archive(basename(gethReleaseOf(requirePlatform()).url), "geth", "");
+  const installed = await run(["install", "geth", "--from", home], options);
+  assert.match(installed.stderr, /matches the SHA-256 beside it \(Attestry has none of its own for it\)/);
+});
+
+test("at a terminal, network up offers to download its program, and goes on once that is installed", {
+  skip:
+    skipUnlessRelease() ||
+    (spawnSync("script", ["--version"]).status !== 0 && "no script of util-linux to make a terminal"),
+}, async (t) => {
+  const home = temporaryHome(t);
+  await run(["network", "new", "n", "--kind", "quorum", "--members", "county"], { home });
+  const env = {
+    ...process.env,
+    PROGRAM: join(import.meta.dirname, "../../bin/attestry"),
+    XDG_CACHE_HOME: home,
+    ATTESTRY_BESU_HOME: "",
+    https_proxy: `http://${await openDeadEnd()}`, // no request leaves this machine
+    no_proxy: "localhost",
+  };
+  /** @returns what the command prints after its question */
+  async function answer(text: string, beforeAnswer?: () => void): Promise<string> {
+    const terminal = spawn("script", ["-qec", '"$PROGRAM" network up n', "/dev/null"], { cwd: home, env });
+    let output = "";
+    terminal.stdout.on("data", (chunk) => {
+      output += chunk;
+      if (!output.endsWith("[yes] ")) return;
+      beforeAnswer?.();
+      terminal.stdin.write(`${text}\n`);
+    });
+    await once(terminal, "close");
+    return output.split(/Download Besu and Java 25.*\[yes\] /)[1] ?? assert.fail(output);
+  }
+  assert.match(await answer("no"), /^no\s+.*run attestry install besu/);
+  assert.match(await answer(""), /OpenJDK25U.* cannot be downloaded/);
+  // No stand-in has the pinned checksums, so the programs appear in the cache while the question is open.
+  function fillCache(): void {
+    const programs = join(home, "attestry/programs");
+    for (const { name } of [java25ReleaseOf(requirePlatform()), besuReleaseOf()])
+      mkdirSync(join(programs, name, "bin"), { recursive: true });
+    writeFileSync(join(programs, besuReleaseOf().name, "bin/besu"), besuStandIn, { mode: 0o755 });
+  }
+  assert.match(await answer("yes", fillCache), /Java is in /);
 });

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { loadNetworkFolder, nodesOf } from "@attestry/network";
+import { programPins } from "../../../network/src/install/program-pins.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 import { createNetworkPlanner } from "../serve/network-planner.ts";
 
@@ -68,4 +70,49 @@ test("a plan from the portal's form gets default host names, which Kubernetes an
     });
     assert.ok(gunzipSync(archive).includes("court-1.ledger.internal"));
   }
+});
+
+test("a plan of geth is judged for Besu wherever its files would run Besu", async (t) => {
+  const home = temporaryHome(t);
+  const create = (line: string) => run(`network new ${line} --kind ethereum --json`.split(" "), { home });
+  const spread = JSON.parse((await create("spread --members a,b,c,d,e --regions x,y,z")).stdout);
+  assert.partialDeepStrictEqual(spread, { judgedFor: "besu", spareNodes: 1, survivesRegion: false });
+  assert.match(spread.warning, /runs Besu.*stops when its largest region is lost/);
+
+  const trial = JSON.parse((await create("trial --members a,b,c")).stdout);
+  assert.equal(trial.judgedFor, "geth");
+  assert.equal(trial.warning, undefined);
+  const { stderr } = await run("network files trial --for compose --out out".split(" "), { home });
+  assert.match(stderr, /runs Besu.*at least 4 nodes/);
+  assert.ok(readFileSync(join(home, "out/compose.yaml"), "utf8").includes(`besu:${programPins.besu.version}`));
+
+  const { advise } = createNetworkPlanner(undefined);
+  const request = { kind: "ethereum", members: ["a"], nodes: 5 };
+  assert.equal((await advise(request)).spareNodes, 2);
+  assert.equal((await advise({ ...request, target: "compose" })).spareNodes, 1);
+});
+
+test("new calls a network of Corda a trial, even for one member", async (t) => {
+  const { stderr } = await run("network new n --kind corda --members a".split(" "), { home: temporaryHome(t) });
+  assert.match(stderr, /Corda 4\.10 gets no security fixes.*This kind is for trials/s);
+  assert.doesNotMatch(stderr, /add the other members/);
+});
+
+test("new nodes get the pinned Besu and its checksum; an earlier plan keeps its version, and is told to upgrade", async (t) => {
+  const home = temporaryHome(t);
+  await run("network new n --kind quorum --members a --domain ledger.invalid".split(" "), { home });
+  async function writeFiles(): Promise<{ script: string; stderr: string }> {
+    const { stderr } = await run("network files n --for systemd --out out".split(" "), { home });
+    return { script: readFileSync(join(home, "out/a/a-1/install.sh"), "utf8"), stderr };
+  }
+  const current = await writeFiles();
+  assert.ok(current.script.includes(`besu-${programPins.besu.version}.tar.gz`));
+  assert.match(current.script, /SHA256:-[0-9a-f]{64}\}/);
+  assert.doesNotMatch(current.stderr, /network upgrade/);
+
+  const planFile = join(home, "n/network.yaml");
+  writeFileSync(planFile, readFileSync(planFile, "utf8").replace(/^ +version: .*\n/m, ""));
+  const earlier = await writeFiles();
+  assert.match(earlier.script, /besu-26\.8\.0\.tar\.gz\.sha256/);
+  assert.match(earlier.stderr, /a-1 \(26\.8\.0\).*attestry network upgrade/);
 });

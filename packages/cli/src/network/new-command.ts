@@ -32,7 +32,7 @@ export function addNew(network: Command): void {
       "Creates a network's folder: the plan in network.yaml, which you may edit, and keys for its members. Prompts if --kind or --members is missing.",
     )
     .argument("<dir>", "a new folder")
-    .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric or corda")
+    .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric, or corda (a trial)")
     .option("--consensus <how>", "for ethereum: authority (default), or stake with a Lodestar beacon chain")
     .option(
       "--members <names>",
@@ -82,7 +82,7 @@ function toPlanOptions({
 }
 
 const questions = [
-  ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "ethereum"],
+  ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric, or corda (a trial)?", "ethereum"],
   ["members", "Which organization is yours? For a trial, name several with commas.", ""],
   ["nodes", "How many nodes per member?", "1"],
   ["regions", "In which regions (comma-separated)?", "local"],
@@ -110,11 +110,22 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
     cliOptions.kind === undefined || cliOptions.members === undefined
       ? await promptForMissing(cliOptions, dir)
       : cliOptions;
-  const { assessPlan, createNetwork, createPlan, planFields } = await loadNetworkModule();
+  const { assessPlan, createNetwork, createPlan, listPinWarnings, planFields } = await loadNetworkModule();
   const plan = createPlan(toPlanOptions(options));
   await createNetwork(resolve(dir), plan);
-  const { spareNodes, survivesRegion, warning } = assessPlan(plan);
-  output.printJson({ folder: resolve(dir), plan: planFields(plan), spareNodes, survivesRegion, warning });
+  const { judgedFor, spareNodes, survivesRegion, warning } = assessPlan(plan);
+  // A trial with stake runs the clone's own geth, and not the pinned one.
+  const isPinned = judgedFor !== "geth" || plan.settings["consensus"] !== "stake";
+  const programWarnings = isPinned ? listPinWarnings(judgedFor, new Date()) : [];
+  output.printJson({
+    folder: resolve(dir),
+    plan: planFields(plan),
+    judgedFor,
+    spareNodes,
+    survivesRegion,
+    warning,
+    programWarnings,
+  });
   for (const { name, nodes } of plan.members) {
     output.line(`${name}: ${nodes.map((node) => `${node.name} (${node.region})`).join(", ")}`);
   }
@@ -125,7 +136,8 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
     );
   }
   if (warning !== undefined) output.note(warning);
-  const isForTrials = plan.kind === "ethereum";
+  for (const programWarning of programWarnings) output.note(programWarning);
+  const isForTrials = plan.kind === "ethereum" || plan.kind === "corda";
   if (isForTrials) output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
   if (plan.kind === "quorum" || plan.kind === "fabric") {
     const product = plan.kind === "quorum" ? "Besu" : "Fabric";

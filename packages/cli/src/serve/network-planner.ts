@@ -19,7 +19,7 @@ export function createNetworkPlanner(folder: string | undefined): Networks {
       const { assessPlan, createPlan, nodesOf } = await importNetworkPackage();
       const plan = createPlan(request);
       const nodes = nodesOf(plan).map(({ name, member, region }) => ({ name, member, region }));
-      return { nodes, ...assessPlan(plan) };
+      return { nodes, ...assessPlan(plan, request.target === undefined ? undefined : "deployment") };
     },
     create: buildNetworkArchive,
   };

@@ -8,7 +8,8 @@ import { AttestryError } from "@attestry/core";
 import { readCordapp } from "@attestry/ledger/corda";
 import type { MetricsSpec, NetworkDeployment, NodeProgram, PlacedNode } from "../deploy/deployment.ts";
 import { shellQuote } from "../deploy/machines.ts";
-import { cordaChecksum, programVersions } from "../install/releases.ts";
+import { programPins } from "../install/program-pins.ts";
+import { cordaChecksum } from "../install/releases.ts";
 import type { NetworkFolder } from "../network-folder.ts";
 import { type MemberNode, nodesOf } from "../network-plan.ts";
 import { addOpensOptions, loggingConfiguration, uninstrumentedPackages } from "./corda-programs.ts";
@@ -141,9 +142,9 @@ export function checkCordaVersion(version: string): void {
   throw new AttestryError("USAGE", message);
 }
 
-function formatSettings({ version = programVersions.corda }: MemberNode): string {
+function formatSettings({ version = programPins.corda.version }: MemberNode): string {
   checkCordaVersion(version);
-  const checksum = version === programVersions.corda ? cordaChecksum : "";
+  const checksum = version === programPins.corda.version ? cordaChecksum : "";
   return formatProperties({
     version,
     checksum,

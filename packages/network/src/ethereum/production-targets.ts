@@ -6,15 +6,18 @@
 
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { rm } from "node:fs/promises";
+import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
 import { createDeploymentTargets } from "../deploy/deployment-targets.ts";
 import { mergeIntoFolder } from "../deploy/machines.ts";
 import { createChain } from "../evm/evm-keys.ts";
 import { type EvmNetwork, evmPathsOf, evmSettingsOf, loadEvmNetwork } from "../evm/evm-network.ts";
-import type { NetworkFolder } from "../network-folder.ts";
+import { programPins } from "../install/program-pins.ts";
+import { findJson, type NetworkFolder, writeJson } from "../network-folder.ts";
 import type { DeploymentFileOptions, GeneratedFiles, NetworkKind } from "../network-kind.ts";
+import { checkVersion, withNodes } from "../network-plan.ts";
 import { describeBesu, folderFilesOf } from "../quorum/besu-deployment.ts";
 import { readOperatorKeys } from "../quorum/operator-auth.ts";
 import { createQbftGenesis } from "../quorum/qbft-genesis.ts";
@@ -50,11 +53,17 @@ async function ensureProductionChain(trial: NetworkFolder): Promise<{ relativePa
   const names = JSON.stringify(plan.members.map(({ name, nodes }) => [name, nodes.map((node) => node.name)]));
   const relativePath = `keys/.for-real-${createHash("sha256").update(names).digest("hex").slice(0, 8)}`;
   const chain = { path: join(trial.path, relativePath), plan };
+  const versionFile = join(chain.path, "besu-version.json");
   if (!existsSync(evmPathsOf(chain.path).genesisFile)) {
     await rm(chain.path, { recursive: true, force: true }); // left by an interrupted run
+    await mkdir(chain.path, { recursive: true, mode: 0o700 });
+    await writeJson(versionFile, programPins.besu.version);
     await createChain(chain, createQbftGenesis);
   }
-  return { relativePath, chain };
+  const version = await findJson(versionFile, v.string());
+  if (version === undefined) return { relativePath, chain }; // made before versions were recorded
+  const versionedPlan = withNodes(plan, (node) => ({ ...node, version: node.version ?? checkVersion(version) }));
+  return { relativePath, chain: { ...chain, plan: versionedPlan } };
 }
 
 function memberFoldersOf(chain: EvmNetwork): GeneratedFiles {

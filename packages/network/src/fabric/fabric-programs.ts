@@ -1,7 +1,8 @@
 /** The three programs of a node, wherever it runs: orderer, peer, and the chaincode beside the peer. */
 import type { NodeProgram } from "../deploy/deployment.ts";
 import { renderShellScript } from "../deploy/shell-script.ts";
-import { fabricChecksums, fabricUrlOf, programVersions } from "../install/releases.ts";
+import { programPins } from "../install/program-pins.ts";
+import { fabricChecksums, fabricUrlOf } from "../install/releases.ts";
 import { nodeImage } from "../node-image.ts";
 import type { ChaincodePackage } from "./chaincode.ts";
 import { defaultPorts, type FabricRole, hostNameOf } from "./fabric-addresses.ts";
@@ -29,9 +30,9 @@ function describeFabricProgram(
   node: FabricNode,
   { members, home }: FabricProgramContext,
 ): NodeProgram {
-  const { member, ports = defaultPorts, version = programVersions.fabric } = node;
+  const { member, ports = defaultPorts, version = programPins.fabric.version } = node;
   const url = fabricUrlOf("linux-x64", version);
-  const knownChecksum = version === programVersions.fabric && { checksum: fabricChecksums["linux-x64"] };
+  const knownChecksum = version === programPins.fabric.version && { checksum: fabricChecksums["linux-x64"] };
   const keyFileOf = (name: string, path: string) => ({ name, sourcePath: keyPathOf(member.name, name), path });
   const isPeer = role === "peer";
   return {

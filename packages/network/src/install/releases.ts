@@ -4,6 +4,7 @@
  * Maven Central. For the others see `checksumSource`.
  */
 import { AttestryError } from "@attestry/core";
+import { programPins } from "./program-pins.ts";
 
 export interface ProgramRelease {
   /** Its folder in the cache. */
@@ -17,9 +18,6 @@ export interface ProgramRelease {
   /** Where the SHA-256 in `checksum` was taken from, if not from the maker. Worded to follow "from". */
   readonly checksumSource?: string;
 }
-
-/** Fabric before 3.1.4 has a deadlock in BFT ordering, or a broken image. */
-export const programVersions = { geth: "1.13.15", besu: "26.8.0", fabric: "3.1.5", corda: "4.10" } as const;
 
 const platforms = ["linux-x64", "linux-arm64", "darwin-x64", "darwin-arm64"] as const;
 type Platform = (typeof platforms)[number];
@@ -41,15 +39,20 @@ export function requirePlatform(): Platform {
 const toGoPlatform = (platform: Platform): string => platform.replace("x64", "amd64");
 
 export const gethReleaseOf = (platform: Platform): ProgramRelease => ({
-  name: `geth-${programVersions.geth}`,
-  url: `https://gethstore.blob.core.windows.net/builds/geth-${toGoPlatform(platform)}-${programVersions.geth}-c5ba367e.tar.gz`,
+  name: `geth-${programPins.geth.version}`,
+  url: `https://gethstore.blob.core.windows.net/builds/geth-${toGoPlatform(platform)}-${programPins.geth.version}-c5ba367e.tar.gz`,
   checksum: { header: "content-md5" },
 });
 
-export const besuReleaseOf = (version: string = programVersions.besu): ProgramRelease => ({
+export const besuChecksums: Readonly<Record<string, string>> = {
+  "26.11.1": "28336f46c44d6660e203546b51b8c81eea0cd3499ceff0d3e716f6b029e5e4f7",
+};
+
+export const besuReleaseOf = (version: string = programPins.besu.version): ProgramRelease => ({
   name: `besu-${version}`,
   url: `https://github.com/besu-eth/besu/releases/download/${version}/besu-${version}.tar.gz`,
-  checksum: { suffix: ".sha256" },
+  checksum: besuChecksums[version] ?? { suffix: ".sha256" },
+  ...(version in besuChecksums && { checksumSource: "several projects that pin it" }),
 });
 
 export const fabricChecksums: Readonly<Record<Platform, string>> = {
@@ -63,8 +66,8 @@ export const fabricUrlOf = (platform: Platform, version: string): string =>
   `https://github.com/hyperledger/fabric/releases/download/v${version}/hyperledger-fabric-${toGoPlatform(platform)}-${version}.tar.gz`;
 
 export const fabricReleaseOf = (platform: Platform): ProgramRelease => ({
-  name: `fabric-${programVersions.fabric}`,
-  url: fabricUrlOf(platform, programVersions.fabric),
+  name: `fabric-${programPins.fabric.version}`,
+  url: fabricUrlOf(platform, programPins.fabric.version),
   checksum: fabricChecksums[platform],
   checksumSource: "a Homebrew formula",
 });
@@ -87,11 +90,11 @@ function temurinReleaseOf(
 
 /** The Java release that Besu runs on. */
 export const java25ReleaseOf = (platform: Platform): ProgramRelease => ({
-  ...temurinReleaseOf("jre", ["25.0.4.1", 1], platform, {
-    "linux-x64": "1731a34baadec5479258ea0202e4d5d865d2efeee60cb0c7d7eb056fe96ca219",
-    "linux-arm64": "34828cbb93ed31c281c84ecb31ddab655d11a802f263c1fc019d42e9e0230fed",
-    "darwin-x64": "099cbc182af99ab454991a4230f0bdbf2b2ee3f61ce462d637aceaa12709380d",
-    "darwin-arm64": "5b02bcc908da092e7e00b9772d4f9bbb87f44a60b7c90f7cf5a91a1d98f37e1b",
+  ...temurinReleaseOf("jre", [programPins.java25.version, 2], platform, {
+    "linux-x64": "2edef9e4f81ec5ee426d023336d4cfbd7b4644e99884e7a73a6a867b70b17acf",
+    "linux-arm64": "c6161dcfb365024fbfbcda265343d562d6f821c78dd8e7aeaeaf294893f6ff8b",
+    "darwin-x64": "fac7e81bba96b45cfc3381dbc8bbca6ffd129e3e30aed70493245b61dde7d639",
+    "darwin-arm64": "70adbb3ce5cf924c8b60dd84272fdd5fba6d021014aa0c1f5cf66a198bd270c5",
   }),
   checksumSource: platform.startsWith("linux")
     ? "the build records of Docker's image eclipse-temurin"
@@ -100,7 +103,7 @@ export const java25ReleaseOf = (platform: Platform): ProgramRelease => ({
 
 /** The Java release that Corda runs on. It includes the compiler, which builds the CorDapp. */
 export const java11ReleaseOf = (platform: Platform): ProgramRelease =>
-  temurinReleaseOf("jdk", ["11.0.28", 6], platform, {
+  temurinReleaseOf("jdk", [programPins.java11.version, 6], platform, {
     "linux-x64": "7dfd551795a8884b26cbb02e0301da95db40160bb194f48271dc2ef9367f50c2",
     "linux-arm64": "32c316cb3998a9c9dee2829fbb577ea1c0ed666700cec73e049d44c342bb19af",
   });
@@ -110,8 +113,8 @@ const mavenUrl = "https://repo.maven.apache.org/maven2";
 export const cordaChecksum = "349ae73e5656e154158c1bc5e4040cf4f529b4992995daabfada7371a11ac8c8";
 
 export const cordaRelease: ProgramRelease = {
-  name: `corda-${programVersions.corda}`,
-  url: `${mavenUrl}/net/corda/corda/${programVersions.corda}/corda-${programVersions.corda}.jar`,
+  name: `corda-${programPins.corda.version}`,
+  url: `${mavenUrl}/net/corda/corda/${programPins.corda.version}/corda-${programPins.corda.version}.jar`,
   checksum: cordaChecksum,
 };
 

@@ -5,7 +5,7 @@ import type { AlertRule, NetworkDeployment, NodeProgram, NotaryAccess, PlacedNod
 import { toJson } from "../deploy/machines.ts";
 import { renderShellScript } from "../deploy/shell-script.ts";
 import { type EvmNetwork, evmSettingsOf, findGenesisContract } from "../evm/evm-network.ts";
-import { besuReleaseOf, programVersions } from "../install/releases.ts";
+import { besuChecksums, besuReleaseOf } from "../install/releases.ts";
 import { formatPlan, nodesOf, withNodes } from "../network-plan.ts";
 import { isVersionAtLeast } from "../preflight-checks.ts";
 import { listAllowedSenders } from "./allowed-senders.ts";
@@ -17,6 +17,7 @@ import {
   defaultPorts as ports,
   sendersFileName,
 } from "./besu-config.ts";
+import { besuVersionOf } from "./besu-versions.ts";
 
 type ChainDefinition = Omit<EvmNetwork, "path">;
 
@@ -76,7 +77,8 @@ function programOf(
   { accounts, ...sharedConfig }: SharedConfig,
   enodeOf: (name: string, host: string) => string,
 ): NodeProgram {
-  const { name, member, host, version = programVersions.besu } = node;
+  const { name, member, host } = node;
+  const version = besuVersionOf(node);
   checkBesuVersion(version);
   const dialHostOf = (placedNode: PlacedNode): string => placedNode.podName ?? placedNode.host;
   const peers = allNodes.map((placedNode) => enodeOf(placedNode.name, dialHostOf(placedNode)));
@@ -87,7 +89,12 @@ function programOf(
     placedNode.name !== name && isIP(dialHostOf(placedNode)) === 0 ? [dialHostOf(placedNode)] : [],
   );
   const { url } = besuReleaseOf(version);
-  const distribution = { url, checksum: `${url}.sha256`, folder: "/opt/besu", hasTopLevelFolder: true };
+  const distribution = {
+    url,
+    checksum: besuChecksums[version] ?? `${url}.sha256`,
+    folder: "/opt/besu",
+    hasTopLevelFolder: true,
+  };
   return {
     name,
     product: "besu",

@@ -17,7 +17,7 @@ const en = {
   shortTitle: "Share a ledger",
   title: "Make a ledger with other agencies",
   intro:
-    "The county anchors its thumbprints on a blockchain that it runs alone. No agency can rewrite one that several run together. Plan it, and see what it would survive.",
+    "The county anchors its thumbprints on a blockchain that it runs alone. No agency can rewrite one that several run together. Plan it, and see what it would survive on Azure, where it runs Besu.",
   finishedSummary: "You planned a shared ledger.",
   plan: { title: "Choose agencies and regions", button: "Make plan and keys" },
   files: { title: "Write what runs it in Azure Government", button: "Write the files" },
@@ -42,7 +42,7 @@ const es: typeof en = {
   shortTitle: "Comparta una cadena",
   title: "Cree una cadena con otras agencias",
   intro:
-    "El condado ancla sus huellas en una cadena de bloques que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué resistiría.",
+    "El condado ancla sus huellas en una cadena de bloques que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué resistiría en Azure, donde ejecuta Besu.",
   finishedSummary: "Usted planificó una cadena común.",
   plan: { title: "Elija agencias y regiones", button: "Crear plan y claves" },
   files: { title: "Escriba lo que la ejecuta en Azure Government", button: "Escribir los archivos" },

@@ -28,10 +28,10 @@ import {
 import { alertParameters, createAlertResources } from "./azure-alerts.ts";
 import { formatNotaryScript, type NotaryOnAzure } from "./notary-machine.ts";
 import { createPeerings } from "./notary-nodes.ts";
-import { storageIdOf } from "./notary-storage.ts";
-import { createPlannedRegionParameters, plannedRegionOf } from "./region-parameters.ts";
 import { createNotaryParameters } from "./notary-parameters.ts";
 import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
+import { storageIdOf } from "./notary-storage.ts";
+import { createPlannedRegionParameters, plannedRegionOf } from "./region-parameters.ts";
 import {
   cloudInitConfig,
   createMachineParameters,

@@ -23,6 +23,7 @@ import {
 } from "./arm-resources.ts";
 import { createPullRoleResource, registryHostExpression } from "./notary-image.ts";
 import { type NotaryOnAzure, placeholders } from "./notary-machine.ts";
+import { addressExpressionsOf } from "./notary-nodes.ts";
 import {
   createDatabaseResources,
   createStorageResources,
@@ -33,7 +34,6 @@ import {
 } from "./notary-storage.ts";
 import { listNoticeSecrets } from "./notice-secrets.ts";
 import type { AzureRegion } from "./region-parameters.ts";
-import { addressExpressionsOf } from "./notary-nodes.ts";
 import { createMachineResources } from "./virtual-machine.ts";
 
 const notaryNameExpression = "parameters('notaryName')";
