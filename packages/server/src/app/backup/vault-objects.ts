@@ -23,7 +23,7 @@ export interface VaultObjectRow {
   readonly place?: string | null;
   readonly subject?: string;
   /** An upload has none. */
-  readonly state?: "whole" | "erased";
+  readonly state?: string;
   readonly segments: number;
   readonly content_hash: string;
   readonly header: Uint8Array;
