@@ -76,7 +76,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     [plan?.location, plan?.keysLocation, plan?.scratch].flatMap((path) => path ?? []),
   );
   if (rootOwned !== undefined) output.note(sanitize(rootOwned)); // root's backup succeeds, while the notary's own fail
-  const { backUp, describeLockWarning } = await import("@attestry/server/backup");
+  const { backUp } = await import("@attestry/server/backup");
   const { snapshot, bytesWritten, repaired, skippedFiles, warnings, isProtected, keptByStorage, locks } =
     await withPassphrase(settings, backUp).finally(progress.finish);
   const ok = snapshot.problems.length === 0;
@@ -105,7 +105,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   if (keptByStorage.snapshots > 0)
     output.line(`  Old snapshots that are kept until their lock ends: ${formatNumber(keptByStorage.snapshots)}.`);
   if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
-  const lockWarning = describeLockWarning(locks);
+  const lockWarning = locks && (await import("@attestry/server/internal/set-up")).describeLockWarning(locks);
   if (lockWarning !== undefined) output.note(sanitize(`Warning: ${lockWarning}`));
   if (!isProtected) {
     const keysLocation = sanitize(settings.keysLocation ?? settings.location);

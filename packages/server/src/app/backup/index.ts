@@ -1,5 +1,4 @@
 /** `@attestry/server/backup`: backups, restores and moves of a notary. */
-export { describeLockWarning } from "../checks/codes/backup-lock-codes.ts";
 export { type BackupResult, backUp } from "./backup.ts";
 export type { BackupOptions } from "./backup-options.ts";
 export type { BackupStore, BlobLocation, BucketSettings } from "./repository/backup-store.ts";
