@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { readDeliveryRecord } from "../../access/notices/delivery-record.ts";
+import { saveLockState } from "../../platform/folder/backup-locks.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { saveBackupTime } from "../../platform/folder/last-backup.ts";
 import type { IncrementState } from "../backup/increments/increment-schedule.ts";
@@ -32,4 +33,8 @@ test("the check shows how far behind the backup is, and warns after a minute", a
   assert.partialDeepStrictEqual(lagging, { code: "backup-lagging", time: "2026-03-02T10:28:59.000Z" });
   assert.notEqual(lagging?.result, "pass");
   assert.match(JSON.stringify(lagging), /61 seconds ago.*The disk is full/);
+  const copying = { code: "backup-copying", result: "warn", count: 2, time: "2026-03-02T10:29:50.000Z" };
+  assert.partialDeepStrictEqual(await check({ lagSeconds: 10, pendingCount: 2 }), copying);
+  await saveLockState(folder.folder, { state: "partial" });
+  assert.partialDeepStrictEqual(await check({ lagSeconds: 10, pendingCount: 2 }), copying);
 });

@@ -127,20 +127,21 @@ export const folderChecks: Checks<FolderSubject> = {
     const isOld = now - lastBackupTime > maxAgeSeconds;
     const lockWarning = findLockWarning(readLockState(folder), now * 1000);
     const pendingCount = running?.incrementState?.pendingCount ?? (await readOmissions(folder)).pendingCount;
-    const toRecent = (facts: Pick<CheckResult, "time" | "count">): CheckResult =>
-      pendingCount > 0
-        ? { code: "backup-copying", ...facts, count: pendingCount }
-        : { code: "backup-recent", ...facts };
+    function toRecent(facts: Pick<CheckResult, "time" | "count">): CheckResult[] {
+      if (pendingCount === 0) return [lockWarning ?? { code: "backup-recent", ...facts }];
+      const copying: CheckResult = { code: "backup-copying", about: "objects", ...facts, count: pendingCount };
+      return lockWarning === undefined ? [copying] : [copying, lockWarning];
+    }
     if (running?.incrementState !== undefined) {
       const { lagSeconds: count, problem } = running.incrementState;
       const facts = { count, time: toIsoTime(now - count) };
       if (count > maxLagSeconds) return { code: "backup-lagging", ...facts, ...(problem && { problem }) };
-      return isOld ? { code: "backup-old", time } : (lockWarning ?? toRecent(facts));
+      return isOld ? { code: "backup-old", time } : toRecent(facts);
     }
     const changeTimes = Object.entries(running?.changeTimes ?? readChangeTimes(folder));
     const changedFiles = changeTimes.flatMap(([path, changedAt]) => (changedAt > lastBackupTime ? path : []));
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
-    return isOld ? { code: "backup-old", time } : (lockWarning ?? toRecent({ time }));
+    return isOld ? { code: "backup-old", time } : toRecent({ time });
   },
 
   async "backup-files"({ folder: { folder } }) {
