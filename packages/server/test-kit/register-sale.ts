@@ -8,7 +8,15 @@ import {
   type RegisterClient,
   type RegisterRecord,
 } from "@attestry/core/client";
-import { type Change, encodeStep, parseStep, partyOf, type RegisterParty, signApproval } from "@attestry/core/register";
+import {
+  type Change,
+  encodeStep,
+  parseStep,
+  partyOf,
+  type RegisterParty,
+  type Step,
+  signApproval,
+} from "@attestry/core/register";
 import type { ApprovedStep } from "@attestry/ledger";
 import { signerOf } from "./notary.ts";
 import { hashOf, type Person } from "./register.ts";
@@ -62,11 +70,12 @@ function named(name: string): Person {
   return { party: partyOf(signer.publicKey), sign: (hash) => signApproval(hash, signer) };
 }
 
-export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior", Person>> = {
+export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior" | "judge", Person>> = {
   ana: named("ana"),
   ben: named("ben"),
   officer: named("officer"),
   senior: named("senior"),
+  judge: named("judge"),
 };
 
 /** Moves title 4711 to somebody, who applies and signs first. Returns the application's final state. */
@@ -77,13 +86,33 @@ export async function moveTitle(
   to: Person,
   ...others: readonly Person[]
 ): Promise<ApplicationState> {
-  const change: Change[] = [{ verb: "move", from: { party: from }, to: { party: to.party }, share: [1, 1] }];
-  const { version } = await client.record("land", "4711");
+  return takeStep(client, { record: "4711", name, change: moveOf(from, to) }, to, ...others);
+}
+
+export function moveOf(from: RegisterParty, to: Person): Change[] {
+  return [{ verb: "move", from: { party: from }, to: { party: to.party }, share: [1, 1] }];
+}
+
+export type TitleStep = Pick<Step, "record" | "name" | "change">;
+
+/** Applies for a step, and has everybody sign it. Returns the application's final state. */
+export async function takeStep(
+  client: RegisterClient,
+  step: TitleStep,
+  applicant: Person,
+  ...others: readonly Person[]
+): Promise<ApplicationState> {
+  const { version } = await client.record("land", step.record);
   const { hash: rules } = await client.rules("land");
-  const about = { register: "land", rules, record: "4711", version, name, change, instruments: ["1".repeat(64)] };
-  let state = await client.apply("land", encodeStep({ ...about, applicant: to.party, at: { number: 0, time: 0 } }), []);
+  const about = { register: "land", rules, version, ...step, instruments: ["1".repeat(64)] };
+  let state = await client.apply(
+    "land",
+    encodeStep({ ...about, applicant: applicant.party, at: { number: 0, time: 0 } }),
+    [],
+  );
   const hash = hashOf(state);
-  for (const { sign } of [to, ...others]) state = await client.approve("land", state.application, await sign(hash));
+  for (const { sign } of [applicant, ...others])
+    state = await client.approve("land", state.application, await sign(hash));
   while (state.state === "waiting") {
     await setTimeout(50); // the ledger may take longer than the request waits
     state = await client.application("land", state.application);

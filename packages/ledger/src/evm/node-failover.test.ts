@@ -33,16 +33,20 @@ function createNodes(t: TestContext, changes: readonly Partial<NodeFacts>[], exp
     return { node, call, ask: async (method) => ({ result: await call(method) }) };
   });
   const rpc = withFailover(nodes as [Rpc], expected, timeoutMs);
-  /** By default it gives the name of the node that was believed. */
-  async function call(method = "eth_call"): Promise<unknown> {
-    const answer = rpc.call(method, []);
+  async function runClock(answer: Promise<unknown> | undefined): Promise<unknown> {
     for (let waitedMs = 0; (await Promise.race([answer, nextTurn()])) === undefined; waitedMs += 100) {
       assert.ok(waitedMs < 2 * timeoutMs, "the request ends in time");
       t.mock.timers.tick(100);
     }
     return answer;
   }
-  return { a: facts[0], b: facts[1], rpc, call };
+  return {
+    a: facts[0],
+    b: facts[1],
+    /** By default it gives the name of the node that was believed. */
+    call: (method = "eth_call") => runClock(rpc.call(method, [])),
+    listProblems: () => runClock(rpc.listNodeProblems?.()),
+  };
 }
 
 for (const fault of ["refuse", "hang", "eth_call"])
@@ -94,14 +98,20 @@ test("a request waits for a block that is on its way to the next node", async (t
 });
 
 test("a node that answers, but gets no more blocks, is left and reported", async (t) => {
-  const { b, rpc, call } = createNodes(t, [{}, {}]);
+  const { b, call, listProblems } = createNodes(t, [{}, {}]);
   await call();
   b.height = 101;
   t.mock.timers.tick(3000);
   assert.equal(await call(), "a", "the block may be on its way");
   t.mock.timers.tick(3000);
   assert.equal(await call(), "b");
-  assert.match(String(await rpc.listNodeProblems?.()), /^The node at a lags/);
+  assert.match(String(await listProblems()), /^The node at a lags/);
+});
+
+test("a node that gets a block a moment later is not reported", async (t) => {
+  const { b, listProblems } = createNodes(t, [{ height: 101 }, {}]);
+  setTimeout(() => Object.assign(b, { height: 101 }), 150);
+  assert.deepEqual(await listProblems(), []);
 });
 
 test("a node that has lost its blocks is left at once", async (t) => {

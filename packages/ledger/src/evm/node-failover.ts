@@ -6,8 +6,8 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { looseObject, type Schema, v, withParser } from "@attestry/core/internal/schema";
 import { pause } from "@attestry/core/retry";
 import { createNodeSurvey, type ExpectedChain, laggingError } from "./node-survey.ts";
-import type { Rpc } from "./rpc-client.ts";
 import { countSchema } from "./rpc-results.ts";
+import type { Rpc } from "./rpc-types.ts";
 
 /** How long a node comes last after it has failed a request. It may answer a survey, and still fail the next one. */
 const demotionMs = 30_000;
@@ -101,8 +101,14 @@ export function withFailover(nodes: readonly [Rpc, ...Rpc[]], expected: Expected
         (result) => result,
       ),
     async listNodeProblems() {
-      await survey.refresh();
-      return nodes.flatMap((node) => survey.problemOf(node)?.error.message ?? []);
+      let suspects: readonly Rpc[] = nodes;
+      // Any node lags for a moment after each block, so only a problem in several surveys counts.
+      for (let round = 0; round < 4 && suspects.length > 0; round++) {
+        if (round > 0) await pause(pollIntervalMs);
+        await survey.refresh();
+        suspects = suspects.filter((node) => survey.problemOf(node) !== undefined);
+      }
+      return suspects.flatMap((node) => survey.problemOf(node)?.error.message ?? []);
     },
   };
 }
