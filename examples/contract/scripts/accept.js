@@ -1,21 +1,24 @@
 // node scripts/accept.js FILE [PROOF]: asks the contract to accept a permit.
 import { readFile } from "node:fs/promises";
-import { readContractProof } from "attestry";
+import { readContractProof, verifyFile } from "attestry";
 import { sha256 } from "viem";
-import { openDesk, printRefusal, readJson, viem } from "./desk.js";
+import { openDesk, printRefusal, readJson, sendToDesk } from "./desk.js";
 
 const [file, proofFile = `${file}.proof`] = process.argv.slice(2);
 const { chainId, anchors } = await readJson("ledger/connection.json");
 const { proof } = await readContractProof(proofFile, { chainId, anchors });
 const permit = sha256(await readFile(file));
-const desk = await openDesk();
+
+// The contract knows only the revocations that somebody has presented, so the notary is asked too.
+const { verdict } = await verifyFile(file, { proof: proofFile });
 
 try {
-  await desk.simulate.accept([permit, proof]); // a refusal costs nothing here, and has its reason
-  const hash = await desk.write.accept([permit, proof]);
-  const { status, gasUsed } = await (await viem.getPublicClient()).waitForTransactionReceipt({ hash });
-  if (status !== "success") throw new Error(`The transaction ${hash} has failed.`);
-  console.log(`Accepted, for ${gasUsed} gas`);
+  await (await openDesk()).simulate.accept([permit, proof]);
+  if (verdict !== "verified") {
+    console.log(`Not sent: the notary's verdict is ${verdict}`);
+    process.exit(1);
+  }
+  console.log(`Accepted, for ${await sendToDesk("accept", [permit, proof])} gas`);
 } catch (error) {
   printRefusal(error);
 }

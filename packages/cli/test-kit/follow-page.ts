@@ -15,14 +15,17 @@ const separator = "--- next block ---\n";
  * The pages run one after the other in one shell. In expected output, `…` stands for any text within a line. After a
  * `--dry-run`, the reader runs the line with which it ends.
  * @param notes All that the commands print on standard error.
+ * @param endHeading The reader stops here.
  */
 export async function followPages(
   pages: readonly string[],
   env: NodeJS.ProcessEnv,
   notes: RegExp = /^$/,
+  endHeading?: string,
 ): Promise<void> {
   const steps = pages.flatMap((page) => {
-    const found = [...readPage(page).matchAll(/^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```)?/gms)];
+    const [text = ""] = endHeading === undefined ? [readPage(page)] : readPage(page).split(endHeading);
+    const found = [...text.matchAll(/^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```)?/gms)];
     assert.ok(found.length > 0, `${page} has no commands`);
     return found.map(([, commands = "", expected = ""]) => ({ commands, expected }));
   });

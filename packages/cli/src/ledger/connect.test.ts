@@ -44,6 +44,7 @@ test("a proof gives a contract's arguments once it has an anchor on the chain th
   assert.equal(signer, `0x${encodeHex(keyThumbprint(key.publicKey))}`);
   const bytes = readFileSync(`${path}.proof`);
   assert.equal((await readContractProof(bytes, { chainId, anchors: anchors.toUpperCase() })).fileHash, fileHash);
+  await assert.rejects(readContractProof(bytes, { revocation: true }), { code: "NOT_FOUND", message: /no revocation/ });
   await assert.rejects(readContractProof(bytes, { chainId: 1 }), { code: "NOT_FOUND" });
   await assert.rejects(readContractProof(bytes, { anchors: `0x${"11".repeat(20)}` }), { code: "NOT_FOUND" });
 });

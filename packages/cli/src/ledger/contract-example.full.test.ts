@@ -1,8 +1,9 @@
-/** Follows docs/contracts.md on the built-in chain, with the real Hardhat. */
+/** Follows docs/contracts.md on the built-in chain, with the real Hardhat. Only the tier for releases reads it to its end. */
 import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
+import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { followPages } from "../../test-kit/follow-page.ts";
 import { startNotary, temporaryHome } from "../../test-kit/program.ts";
 
@@ -10,7 +11,7 @@ const root = join(import.meta.dirname, "../../../..");
 const libraries = join(root, ".nodes/hardhat/node_modules");
 const skip = !existsSync(join(libraries, "hardhat")) && "Hardhat is not here: .ci/tools gets it";
 
-test("the example deploys, accepts a notarized permit, refuses another, and follows a sale", { skip }, async (t) => {
+test("the example does what its guide says", { skip }, async (t) => {
   const home = temporaryHome(t);
   // In place of the guide's `npm install`.
   cpSync(join(root, "examples/contract"), home, { recursive: true });
@@ -25,5 +26,11 @@ test("the example deploys, accepts a notarized permit, refuses another, and foll
     ATTESTRY_DATA: join(home, "notary"),
     ATTESTRY_SERVER: notary.url,
   };
-  await followPages(["docs/contracts.md"], env, /^The register "land" is on a ledger\. If one key is lost.*\n$/);
+  const endHeading = skipUnlessRelease() ? "## 6. Follow a sale" : undefined;
+  await followPages(
+    ["docs/contracts.md"],
+    env,
+    /^The register "land" is on a ledger\. If one key is lost.*\n$/,
+    endHeading,
+  );
 });

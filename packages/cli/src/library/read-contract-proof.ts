@@ -7,7 +7,9 @@ import {
   equalBytes,
   leafHash,
   openSealedPdf,
+  type ProofFile,
   parseEvmAnchor,
+  parseProofFile,
   type Receipt,
   rootFromInclusion,
   sha256,
@@ -21,8 +23,9 @@ const toHex = (bytes: Uint8Array): Hex => `0x${encodeHex(bytes)}`;
 
 export function readContractProof(input: string | Uint8Array, options: ContractProofOptions): ContractProof {
   checkPathOrBytes(input, "The proof");
-  checkOptions(options, { chainId: "number", anchors: "string" });
-  const { statement, receipts } = loadProof(typeof input === "string" ? input : (openSealedPdf(input)?.proof ?? input));
+  checkOptions(options, { chainId: "number", anchors: "string", revocation: "boolean" });
+  const proof = loadProof(typeof input === "string" ? input : (openSealedPdf(input)?.proof ?? input));
+  const { statement, receipts } = options.revocation ? findRevocation(proof) : proof;
   const isWanted = ({ chainId, contract }: EvmAnchor): boolean =>
     chainId === (options.chainId ?? chainId) && toHex(contract) === (options.anchors?.toLowerCase() ?? toHex(contract));
   for (const receipt of receipts) {
@@ -46,7 +49,23 @@ export function readContractProof(input: string | Uint8Array, options: ContractP
   const place = options.chainId === undefined && options.anchors === undefined ? "an Ethereum chain" : "that chain";
   throw new AttestryError(
     "NOT_FOUND",
-    `The proof has no anchor on ${place}. Wait until attestry anchors lists a final one, and run attestry proof refresh.`,
+    `The ${options.revocation ? "revocation" : "proof"} has no anchor on ${place}. Wait until attestry anchors lists a final one, and run attestry proof refresh.`,
+  );
+}
+
+/** Anybody may log a revocation, so only that of the file's own signer is taken. @throws NOT_FOUND */
+function findRevocation(proof: ProofFile): ProofFile {
+  const { digest, key } = proof.statement;
+  const revocation = [proof, ...proof.later.map((bytes) => parseProofFile(bytes))].find(
+    ({ statement }) =>
+      statement.relation?.kind === "revokes" &&
+      equalBytes(statement.digest, digest) &&
+      equalBytes(statement.key.thumbprint, key.thumbprint),
+  );
+  if (revocation !== undefined) return revocation;
+  throw new AttestryError(
+    "NOT_FOUND",
+    "The proof has no revocation by its signer. If there is one, attestry proof refresh adds it.",
   );
 }
 

@@ -391,6 +391,8 @@ export interface ContractProofOptions {
   readonly chainId?: number | undefined;
   /** The address of the anchors' contract that your contract asks. */
   readonly anchors?: string | undefined;
+  /** Reads the signer's revocation of the file, for `isRevokedBy`. A proof has it after `attestry proof refresh`. */
+  readonly revocation?: boolean | undefined;
 }
 
 /** The arguments of `AttestryFiles.isAnchored` and `isAnchoredBy` in Solidity. */

@@ -14,8 +14,9 @@ struct FileProof {
 }
 
 /// @title Was this file notarized, in a log that is anchored on this chain?
-/// @notice A contract cannot see that a file was revoked or replaced afterwards, or that its signer's key was
-/// withdrawn. It also checks no signature: it relies on the notary, which admits only entries that are properly signed.
+/// @notice A contract sees a revocation only if somebody presents it: see `isRevokedBy`. It cannot see that a file was
+/// replaced, or that its signer's key was withdrawn. It also checks no signature: it relies on the notary, which admits
+/// only entries that are properly signed.
 library AttestryFiles {
     /// @notice Whether anybody whom the notary admits has notarized the file.
     /// @param originHash The SHA-256 of the log's origin. Fix it in your contract, since several logs share a chain.
@@ -25,7 +26,7 @@ library AttestryFiles {
         view
         returns (bool isFound)
     {
-        (isFound,) = _find(anchors, originHash, fileHash, proof);
+        (isFound,) = _find(anchors, originHash, fileHash, proof, false);
     }
 
     /// @notice Whether this signer has notarized the file.
@@ -37,20 +38,35 @@ library AttestryFiles {
         bytes32 signer,
         FileProof memory proof
     ) internal view returns (bool) {
-        (bool isFound, bytes32 actualSigner) = _find(anchors, originHash, fileHash, proof);
+        (bool isFound, bytes32 actualSigner) = _find(anchors, originHash, fileHash, proof, false);
         return isFound && signer != 0 && actualSigner == signer;
     }
 
-    function _find(IAttestryAnchors anchors, bytes32 originHash, bytes32 fileHash, FileProof memory proof)
-        private
-        view
-        returns (bool isFound, bytes32 signer)
-    {
+    /// @notice Whether `revocation` shows that this signer has revoked an entry of the file. Store a yes, since the
+    /// file's own proof stays valid. A no says nothing about the file.
+    function isRevokedBy(
+        IAttestryAnchors anchors,
+        bytes32 originHash,
+        bytes32 fileHash,
+        bytes32 signer,
+        FileProof memory revocation
+    ) internal view returns (bool) {
+        (bool isFound, bytes32 actualSigner) = _find(anchors, originHash, fileHash, revocation, true);
+        return isFound && signer != 0 && actualSigner == signer;
+    }
+
+    function _find(
+        IAttestryAnchors anchors,
+        bytes32 originHash,
+        bytes32 fileHash,
+        FileProof memory proof,
+        bool isRevocation
+    ) private view returns (bool isFound, bytes32 signer) {
         bytes32 root = _rootOf(proof);
         if (root == 0 || root != anchors.rootAt(originHash, proof.size)) return (false, 0);
         LogEntries.Statement memory statement = LogEntries.parse(proof.entry);
         // A revocation has the hash of the file that it revokes.
-        return (statement.fileHash == fileHash && !statement.isRevocation, statement.signer);
+        return (statement.fileHash == fileHash && statement.isRevocation == isRevocation, statement.signer);
     }
 
     /// @dev RFC 9162 §2.1.3.2. Zero if the path does not fit the index and the size.

@@ -19,6 +19,8 @@ library AttestryRecords {
     uint256 internal constant LAND_OPEN = 1;
     uint256 internal constant LAND_MORTGAGE = 0;
 
+    uint256 private constant ANY_KIND = type(uint256).max;
+
     /// @notice A record's name on the chain, such as `nameOf("land", "4711")`. Write the number as the register does.
     function nameOf(string memory register, string memory number) internal pure returns (bytes32) {
         return sha256(abi.encodePacked("register:", register, "/", number));
@@ -50,6 +52,11 @@ library AttestryRecords {
         return (0, record.whole);
     }
 
+    /// @notice All rights that have not expired. A record is clear only if there are none, and it is not blocked.
+    function allRights(IAttestryRegister.Record memory record) internal view returns (IAttestryRegister.Entry[] memory) {
+        return rightsOf(record, ANY_KIND);
+    }
+
     /// @notice The rights of one kind that have not expired, such as mortgages.
     /// @param kind Its position in the rule file's `entries`, from 0.
     function rightsOf(IAttestryRegister.Record memory record, uint256 kind)
@@ -60,7 +67,8 @@ library AttestryRecords {
         rights = new IAttestryRegister.Entry[](record.rights.length);
         uint256 count = 0;
         for (uint256 i = 0; i < record.rights.length; i++) {
-            if (record.rights[i].kind == kind && _isInForce(record.rights[i])) rights[count++] = record.rights[i];
+            IAttestryRegister.Entry memory right = record.rights[i];
+            if ((kind == ANY_KIND || right.kind == kind) && _isInForce(right)) rights[count++] = right;
         }
         assembly ("memory-safe") {
             mstore(rights, count)

@@ -37,6 +37,12 @@ contract Probe {
   function isAnchoredBy(IAttestryAnchors anchors, bytes32 log, bytes32 file, bytes32 signer, FileProof memory proof) external view returns (bool) {
     return AttestryFiles.isAnchoredBy(anchors, log, file, signer, proof);
   }
+  function isRevokedBy(IAttestryAnchors anchors, bytes32 log, bytes32 file, bytes32 signer, FileProof memory proof) external view returns (bool) {
+    return AttestryFiles.isRevokedBy(anchors, log, file, signer, proof);
+  }
+  function countRights(bytes memory encoded) external view returns (uint256) {
+    return abi.decode(encoded, (IAttestryRegister.Record)).allRights().length;
+  }
   struct Title { uint256 parts; uint256 whole; uint256[] mortgages; bool isBlocked; }
   function titleOf(IAttestryRegister land, string memory parcel, bytes32 party, bytes memory encoded) external view returns (Title memory title) {
     IAttestryRegister.Record memory record =
@@ -157,6 +163,22 @@ test("a revocation proves no file, but a statement that supersedes another prove
   }
 });
 
+test("only the signer's anchored revocation of that file revokes it", async () => {
+  const proofOf = async (kind: string) =>
+    anchorAndProve(kind, [
+      await entryOf("permit", { relation: { kind, target: hashOf("earlier"), reason: "revokes" } }),
+    ]);
+  const ask = (log: string, proof: object, file = "permit", signer = officeKey) =>
+    call("isRevokedBy", anchors, hexHashOf(log), hexHashOf(file), signer, proof);
+  const revocation = await proofOf("revokes");
+  assert.equal(await ask("revokes", revocation), true);
+  assert.equal(await ask("revokes", revocation, "another permit"), false);
+  assert.equal(await ask("revokes", revocation, "permit", hexHashOf("another key")), false);
+  assert.equal(await ask("a log without anchors", revocation), false);
+  assert.equal(await ask("supersedes", await proofOf("supersedes")), false);
+  assert.equal(await ask("log", await anchorAndProve("log", entries), "permit 0"), false);
+});
+
 test("the signer is the one whose signature the notary checked, whatever else the header has", async () => {
   const [victim, certificate] = [keyThumbprint(office.publicKey), hashOf("a certificate")];
   const decoy = Uint8Array.from([0x04, 0x58, 0x20, ...victim]);
@@ -256,6 +278,7 @@ test("several holders have their shares, and only mortgages and freezes that hav
   ];
   const shared = await registerParcel("4", { whole: 3n, holders, rights, stops: [rightOf(5n, "freeze", 1)] });
   assert.deepEqual(await titleOf("4", diaz, shared), { parts: 2n, whole: 3n, mortgages: [2n, 4n], isBlocked: false });
+  assert.equal(await call("countRights", toHex(shared)), 3n);
   const frozen = await registerParcel("5", { stops: [rightOf(5n, "freeze")] });
   assert.deepEqual(await titleOf("5", moreau, frozen), { ...soleTitle, isBlocked: true });
 });
