@@ -8,9 +8,12 @@ const codes: CodeWords = {
   "deputies-missing": ({ about, names }) => `${about}: only one person is appointed as ${names}.`,
   "members-awaited": ({ about, names }) =>
     `${about}: its rules and officers wait for other members of its ledger: ${names}. Ask their technical staff.`,
-  "register-ledger-degraded": ({ about }) => `${about}: a node of its ledger cannot be used. Work goes on through another.`,
-  "register-ledger-unconnected": ({ about }) => `${about}: it is not connected to its ledger. Applications wait, and no extracts are issued.`,
-  "register-ledger-unreachable": ({ about }) => `${about}: its ledger does not answer. Applications wait, and no extracts are issued.`,
+  "register-ledger-degraded": ({ about }) =>
+    `${about}: a node of its ledger cannot be used. Work goes on through another.`,
+  "register-ledger-unconnected": ({ about }) =>
+    `${about}: it is not connected to its ledger. Applications wait, and no extracts are issued.`,
+  "register-ledger-unreachable": ({ about }) =>
+    `${about}: its ledger does not answer. Applications wait, and no extracts are issued.`,
   "register-ledger-other-rules": ({ about }) => `${about}: its ledger has other rules or officers than your office.`,
   "holidays-ending": ({ about, day }) => `${about}: its list of holidays ends on ${day}.`,
   "partner-waiting": ({ about }) => `${about} has not confirmed the pairing yet.`,
@@ -76,7 +79,6 @@ const codes: CodeWords = {
     "This restored copy is not backed up, and sends no mail, until you say that the old server is gone.",
   "takeover-rehearsal": () => "This copy is a rehearsal.",
   "takeover-replaced": () => "Another copy has taken over the backup, so the work here is not backed up.",
-  "backup-unreachable": () => "The place for backups cannot be reached.",
   "notary-closed": () => "The system only verifies, until it is reopened.",
   "lost-entries-seen": () => "A paper shows work that the last restore lost. The log must go on under a new name.",
   "lost-entries-unrepeated": () => "Nobody has confirmed that the work lost in the last restore was done again.",

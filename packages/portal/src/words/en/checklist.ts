@@ -57,6 +57,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-missing": () => "There is no backup yet.",
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
+  "backup-unreachable": () => "The place for backups cannot be reached.",
   "backup-lagging": ({ time }) => `The backup is behind: work since ${time} may not be in it.`,
   "backup-lock-refused": () => "The backup's locks could not be read or extended. Once they end, it can be deleted.",
   "backup-lock-partial": () => "Not all files of the backup are locked against deletion.",

@@ -11,10 +11,14 @@ export const attention: typeof en = {
     "deputies-missing": ({ about, names }) => `${about}: solo hay una persona nombrada como ${names}.`,
     "members-awaited": ({ about, names }) =>
       `${about}: sus reglas y cargos esperan a otros miembros de su cadena de bloques: ${names}. Avise a su personal técnico.`,
-    "register-ledger-degraded": ({ about }) => `${about}: un nodo de su cadena de bloques no se puede usar. El trabajo sigue por otro.`,
-    "register-ledger-unconnected": ({ about }) => `${about}: no hay conexión con su cadena de bloques. Las solicitudes esperan y no se expiden extractos.`,
-    "register-ledger-unreachable": ({ about }) => `${about}: su cadena de bloques no contesta. Las solicitudes esperan y no se expiden extractos.`,
-    "register-ledger-other-rules": ({ about }) => `${about}: su cadena de bloques tiene reglas o cargos distintos de los de su oficina.`,
+    "register-ledger-degraded": ({ about }) =>
+      `${about}: un nodo de su cadena de bloques no se puede usar. El trabajo sigue por otro.`,
+    "register-ledger-unconnected": ({ about }) =>
+      `${about}: no hay conexión con su cadena de bloques. Las solicitudes esperan y no se expiden extractos.`,
+    "register-ledger-unreachable": ({ about }) =>
+      `${about}: su cadena de bloques no contesta. Las solicitudes esperan y no se expiden extractos.`,
+    "register-ledger-other-rules": ({ about }) =>
+      `${about}: su cadena de bloques tiene reglas o cargos distintos de los de su oficina.`,
     "holidays-ending": ({ about, day }) => `${about}: su lista de días festivos termina el ${day}.`,
     "partner-waiting": ({ about }) => `${about} aún no ha confirmado la asociación.`,
     "partner-silent": ({ about }) =>
@@ -86,7 +90,6 @@ export const attention: typeof en = {
     "takeover-rehearsal": () => "Este sistema es un simulacro.",
     "takeover-replaced": () =>
       "Otro servidor se hizo cargo de la copia de seguridad, así que el trabajo de aquí no se respalda.",
-    "backup-unreachable": () => "No se puede acceder al lugar de las copias de seguridad.",
     "notary-closed": () => "El sistema solo verifica, hasta que se reabra.",
     "lost-entries-seen": () =>
       "Un documento muestra trabajo perdido en la última restauración. La bitácora debe continuar con otro nombre.",

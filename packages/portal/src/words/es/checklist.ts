@@ -60,6 +60,7 @@ export const checklist: typeof en = {
     "backup-missing": () => "Todavía no hay ninguna copia de seguridad.",
     "backup-old": ({ time }) => `La última copia tiene más de un día: ${time}.`,
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
+    "backup-unreachable": () => "No se puede acceder al lugar de las copias de seguridad.",
     "backup-lagging": ({ time }) =>
       `La copia de seguridad va atrasada: puede faltarle el trabajo hecho desde el ${time}.`,
     "backup-lock-refused": () =>

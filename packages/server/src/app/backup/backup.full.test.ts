@@ -79,6 +79,8 @@ test("the backups of one notary", async (t) => {
   await t.test(
     "an older copy cannot be backed up over a newer one, and a restore does not overwrite a folder",
     async () => {
+      await assert.rejects(backUp({ data: at("busy"), location }), /has not taken over/);
+      rmSync(at("busy/writer.json")); // as in a copy that other tools have made
       await assert.rejects(backUp({ data: at("busy"), location }), { code: "VERIFY_CONSISTENCY" });
       await assert.rejects(restore({ location, data }), { code: "CONFLICT_EXISTS" });
       await assert.rejects(backUp({ data, location: join(data, "backup") }), /is in the data folder/);
@@ -136,7 +138,7 @@ test("the backups of one notary", async (t) => {
     assert.deepEqual(await findingsOf(options), []);
     const ownLocation = at("successor's backup");
     await backUp({ ...options, location: ownLocation });
-    await assert.rejects(backUp({ data: server.data, location: ownLocation }), /a separate location/);
+    await assert.rejects(backUp({ data: server.data, location: ownLocation }), { code: "CONFLICT_EXISTS" });
   });
 
   await t.test("damage at the notary is reported, and no earlier snapshot is removed", async () => {
