@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { repair } from "../../repair/repair.ts";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createAccessClient, createVaultClient } from "@attestry/core/client";
@@ -14,6 +13,7 @@ import { confirmRestore, findingsOf, type Stored, startCopy } from "../../../../
 import { randomContent } from "../../../../test-kit/http/vault.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { refuse, startMockS3 } from "../../../../test-kit/s3/mock.ts";
+import { repair } from "../../repair/repair.ts";
 import { backUp } from "../backup.ts";
 import { readOmissions } from "../omissions.ts";
 import { restore } from "../restore.ts";
