@@ -1,4 +1,4 @@
-// Needs a process of its own: it kills its only child process.
+// Needs a process of its own: it kills its child processes.
 import assert from "node:assert/strict";
 import {
   cpSync,
@@ -153,10 +153,10 @@ test("a running notary's changes reach the backup without a new snapshot", async
       await waitUntil(async () => (await access.backups()).running === undefined);
       const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").trim().split(" ");
       const writers = children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("process"));
-      assert.equal(writers.length, 1);
+      assert.equal(writers.length, 2); // the other one writes the heartbeat
       const stored = await store(3_000_000);
       await waitUntil(() => globSync(`${location}/objects/*/${stored.id}.*`).length > 0, 5);
-      process.kill(Number(writers[0]), "SIGKILL");
+      for (const pid of writers) process.kill(Number(pid), "SIGKILL");
       await register();
       const size = await awaitBackup(3);
       const copy = await restoreCopy();
