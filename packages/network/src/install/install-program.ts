@@ -61,11 +61,23 @@ export function findInstalledGeth(): string | undefined {
   return folder && join(folder, "geth");
 }
 
-export function findInstalledBesu(): { readonly home: string; readonly javaHome: string } | undefined {
-  const home = findInstalledFolder(besuReleaseOf());
-  const java = findInstalledFolder(currentPlatform && java25ReleaseOf(currentPlatform));
-  return home === undefined || java === undefined ? undefined : { home, javaHome: javaHomeOf(java) };
+interface InstalledBesu {
+  readonly home: string;
+  readonly javaHome: string;
 }
+
+const toInstalledBesu = (home: string | undefined, java: string | undefined): InstalledBesu | undefined =>
+  home === undefined || java === undefined ? undefined : { home, javaHome: javaHomeOf(java) };
+
+export const findInstalledBesu = (): InstalledBesu | undefined =>
+  toInstalledBesu(
+    findInstalledFolder(besuReleaseOf()),
+    findInstalledFolder(currentPlatform && java25ReleaseOf(currentPlatform)),
+  );
+
+/** The Besu that Attestry 0.5.0 installed. */
+export const findEarlierBesu = (): InstalledBesu | undefined =>
+  toInstalledBesu(findInstalledFolder({ name: "besu-26.8.0" }), findInstalledFolder({ name: "jre-25.0.4.1" }));
 
 export const findInstalledFabric = (): string | undefined =>
   findInstalledFolder(currentPlatform && fabricReleaseOf(currentPlatform));

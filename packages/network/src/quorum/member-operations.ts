@@ -50,7 +50,7 @@ export async function openMember(folder: NetworkFolder, member?: string): Promis
  */
 export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await loadEvmNetwork(folder);
-  await startTrial(network);
+  const warning = await startTrial(network);
   const nodes = await requireLocalNodes(network);
   await awaitBlocks(
     network.plan,
@@ -69,7 +69,7 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
     const message = `This chain has no contract at ${contract}. If contract.json in ${network.path} is left from a trial, delete it and run this again.`;
     throw new AttestryError("USAGE_FILE", message);
   }
-  return { contract, nodes: nodes.map(({ name, url }) => ({ name, url })) };
+  return { contract, nodes: nodes.map(({ name, url }) => ({ name, url })), warning };
 }
 
 export async function invite(folder: NetworkFolder): Promise<JsonFields> {

@@ -1,7 +1,7 @@
 /** Tests `up` with Besu on this machine, and upgrades of Besu on real machines. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -110,6 +110,31 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
     assert.deepEqual(await restartNodes(path), ["county-1", "court-1"]);
     assert.deepEqual(events, ["stop 26.8.0", "start 26.9.0", "stop 26.8.0", "start 26.9.0"]);
   });
+
+  await t.test(
+    "a trial goes on with the Besu that Attestry 0.5.0 installed, and a new trial does not get it",
+    async (t) => {
+      const programs = join(home, "attestry/programs");
+      mkdirSync(join(programs, "jre-25.0.4.1"), { recursive: true });
+      symlinkSync(join(home, "besu"), join(programs, "besu-26.8.0"));
+      t.mock.property(process, "env", { ...process.env, [variable]: "", XDG_CACHE_HOME: home });
+      await stopProcess(networkPathsOf(path).nodeFolder("court-1"));
+      const { nodes, warning } = await startNetwork(path);
+      assert.deepEqual(
+        nodes.map(({ name }) => name),
+        ["county-1", "court-1"],
+      );
+      assert.match(warning ?? "", /lacks security fixes.*attestry install besu/);
+      await assert.rejects(startNetwork((await networkOf(t, ["county"])).path), { data: { install: "besu" } });
+
+      rmSync(programs, { recursive: true });
+      await assert.rejects(restartNodes(path), { data: { install: "besu" } });
+      assert.ok(
+        await findRunningProcess(networkPathsOf(path).nodeFolder("county-1")),
+        "without Besu no node is stopped",
+      );
+    },
+  );
 
   await t.test(
     "on real machines an upgrade changes one node's files, and the next node's only while all are healthy",

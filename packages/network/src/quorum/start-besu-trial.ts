@@ -1,10 +1,11 @@
 /** Runs a trial's Besu nodes as processes of this machine, on loopback. */
 
 import { join, resolve } from "node:path";
+import { AttestryError } from "@attestry/core";
 import { looseObject, recordSchemaOf, v } from "@attestry/core/internal/schema";
 import { type EvmNetwork, evmPathsOf, listLocalNodes, readKnownPeers } from "../evm/evm-network.ts";
 import { findPorts } from "../free-ports.ts";
-import { findInstalledBesu } from "../install/install-program.ts";
+import { createInstallHintOptions, findEarlierBesu, findInstalledBesu } from "../install/install-program.ts";
 import { findJson, networkPathsOf, writeFileAtomic, writeJson } from "../network-folder.ts";
 import { hasRemoteNodes } from "../network-plan.ts";
 import { awaitAllStarts, findRunningProcess, startProcess } from "../node-process.ts";
@@ -34,24 +35,48 @@ export async function listTrialPeers(network: EvmNetwork): Promise<string[]> {
   return [...localPeers, ...(await readKnownPeers(network))];
 }
 
-/** The distribution that $ATTESTRY_BESU_HOME names, or else the one in the cache, with its own Java. */
-function findBesu(): { readonly home: string; readonly javaEnvironment: Readonly<Record<string, string>> } | undefined {
-  const envHome = process.env["ATTESTRY_BESU_HOME"];
-  if (envHome) return { home: envHome, javaEnvironment: {} };
-  const installation = findInstalledBesu();
-  return installation && { home: installation.home, javaEnvironment: { JAVA_HOME: installation.javaHome } };
+interface TrialBesu {
+  readonly home: string;
+  readonly javaEnvironment: Readonly<Record<string, string>>;
+  readonly warning?: string;
 }
 
-/** Starts the nodes that do not run, if this machine has Besu. @throws UNAVAILABLE_LEDGER */
-export async function startTrial(network: EvmNetwork): Promise<void> {
+/**
+ * The distribution that $ATTESTRY_BESU_HOME names, or else the one in the cache, with its own Java.
+ * @param hasRun Such a trial goes on with an earlier Attestry's Besu until the pinned one is installed.
+ * @throws UNAVAILABLE_LEDGER if the trial has run, and its Besu is gone
+ */
+function findBesu(hasRun: boolean): TrialBesu | undefined {
+  const envHome = process.env["ATTESTRY_BESU_HOME"];
+  if (envHome) return { home: envHome, javaEnvironment: {} };
+  const pinned = findInstalledBesu();
+  if (pinned !== undefined) return { home: pinned.home, javaEnvironment: { JAVA_HOME: pinned.javaHome } };
+  if (!hasRun) return undefined;
+  const earlier = findEarlierBesu();
+  if (earlier === undefined) {
+    const message = "This trial needs Besu. Name its folder in $ATTESTRY_BESU_HOME, or run attestry install besu.";
+    throw new AttestryError("UNAVAILABLE_LEDGER", message, createInstallHintOptions("besu"));
+  }
+  const warning =
+    "This trial's Besu lacks security fixes. Run attestry install besu, and then attestry network upgrade DIR.";
+  return { home: earlier.home, javaEnvironment: { JAVA_HOME: earlier.javaHome }, warning };
+}
+
+/**
+ * Starts the nodes that do not run, if this machine has Besu.
+ * @returns a warning about that Besu, if there is one
+ * @throws UNAVAILABLE_LEDGER
+ */
+export async function startTrial(network: EvmNetwork): Promise<string | undefined> {
   const { path, plan, genesis } = network;
-  const besu = findBesu();
-  if (besu === undefined || hasRemoteNodes(plan)) return;
+  if (hasRemoteNodes(plan)) return undefined;
+  const savedPorts = await readPorts(path);
+  const besu = findBesu(Object.keys(savedPorts).length > 0);
+  if (besu === undefined) return undefined;
   const program = resolve(besu.home, "bin/besu");
   const hint =
     "Unpack Besu's distribution, install Java 25, and name its folder in $ATTESTRY_BESU_HOME. Or unset that, and run attestry install besu.";
   await checkProgram(program, "--version", minBesuVersion, hint, besu.javaEnvironment);
-  const savedPorts = await readPorts(path);
   const localNodes = listLocalNodes(network);
   const freePorts = await findPorts(["peers", "rpc", "metrics"], localNodes.length);
   const nodes = localNodes.map(({ member, node: { name } }, index) => ({
@@ -100,4 +125,5 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
       });
     }),
   );
+  return besu.warning;
 }
