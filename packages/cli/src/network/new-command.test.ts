@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
@@ -115,4 +115,13 @@ test("new nodes get the pinned Besu and its checksum; an earlier plan keeps its 
   const earlier = await writeFiles();
   assert.match(earlier.script, /besu-26\.8\.0\.tar\.gz\.sha256/);
   assert.match(earlier.stderr, /a-1 \(26\.8\.0\).*attestry network upgrade/);
+});
+
+test("a trial that an earlier Attestry converted keeps its Besu, and is told to upgrade", async (t) => {
+  const home = temporaryHome(t);
+  await run("network new n --kind ethereum --members a".split(" "), { home });
+  const writeFiles = () => run("network files n --for compose --out out".split(" "), { home });
+  assert.doesNotMatch((await writeFiles()).stderr, /network upgrade/);
+  for (const file of globSync("n/keys/.for-real-*/besu-version.json", { cwd: home })) rmSync(join(home, file));
+  assert.match((await writeFiles()).stderr, /a-1 \(26\.8\.0\).*attestry network upgrade/);
 });

@@ -19,6 +19,7 @@ import { findJson, type NetworkFolder, writeJson } from "../network-folder.ts";
 import type { DeploymentFileOptions, GeneratedFiles, NetworkKind } from "../network-kind.ts";
 import { checkVersion, withNodes } from "../network-plan.ts";
 import { describeBesu, folderFilesOf } from "../quorum/besu-deployment.ts";
+import { findBesuUpgradeAdvice } from "../quorum/besu-versions.ts";
 import { readOperatorKeys } from "../quorum/operator-auth.ts";
 import { createQbftGenesis } from "../quorum/qbft-genesis.ts";
 
@@ -33,7 +34,12 @@ export const productionTargets: NetworkKind["targets"] = Object.fromEntries(
     async (trial: NetworkFolder, options: DeploymentFileOptions): Promise<GeneratedFiles> => {
       const { relativePath, chain } = await ensureProductionChain(trial);
       const files = await generate(chain, options);
-      return { ...files, keys: files.keys.map((key) => ({ ...key, sourcePath: `${relativePath}/${key.sourcePath}` })) };
+      const note = [files.note, findBesuUpgradeAdvice(chain)].filter(Boolean).join("\n");
+      return {
+        ...files,
+        note,
+        keys: files.keys.map((key) => ({ ...key, sourcePath: `${relativePath}/${key.sourcePath}` })),
+      };
     },
   ]),
 );
