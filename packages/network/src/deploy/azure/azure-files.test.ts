@@ -356,7 +356,8 @@ test("single sign-on has a group for each role of the staff, and the guides name
 test("an earlier deployment gets the group for registrars, unless its groups were edited", {
   skip: spawnSync("jq", ["--version"]).status !== 0 && "there is no jq",
 }, (t) => {
-  const [release, data] = [temporaryFolder(t), temporaryFolder(t)];
+  const release = temporaryFolder(t);
+  let data = temporaryFolder(t);
   writeFileSync(`${release}/portal.json`, portalFile);
   function startWith(roles: object): object {
     writeFileSync(`${data}/portal.json`, JSON.stringify({ providers: [{ id: "entra", roles }] }));
@@ -374,6 +375,8 @@ test("an earlier deployment gets the group for registrars, unless its groups wer
     "Attestry.Admin": ["administrator"],
   };
   assert.deepEqual(startWith(earlier), { ...earlier, "Attestry.Registrar": ["registrar"] });
+  assert.deepEqual(startWith(earlier), earlier, "a group that was then deleted stays deleted");
+  data = temporaryFolder(t);
   const edited = { ...earlier, "Attestry.Clerk": ["reader"] };
   assert.deepEqual(startWith(edited), edited);
 });

@@ -12,15 +12,18 @@ install_certificate
 [ -e "$data/vault.json" ] || cp "$release/vault.json" "$data/"
 
 # The deployment decides the provider's application. Its roles, and other providers, stay as they were edited.
-# Unedited roles from before there was a group for registrars get that group.
+# Unedited roles from before there was a group for registrars get that group, once.
 application='@APPLICATION@'
 if [ -n "$application" ]; then
   [ -e "$data/portal.json" ] || cp "$release/portal.json" "$data/"
-  jq --slurpfile deployed "$release/portal.json" '$deployed[0].providers[0] as $entra | .providers |= (. // [] |
-    map(if .id == "entra" and .roles == ($entra.roles | del(."Attestry.Registrar")) then .roles = $entra.roles else . end) |
+  is_first=true
+  [ ! -e "$data/registrars.deployed" ] || is_first=false
+  jq --argjson isFirst "$is_first" --slurpfile deployed "$release/portal.json" '$deployed[0].providers[0] as $entra | .providers |= (. // [] |
+    map(if $isFirst and .id == "entra" and .roles == ($entra.roles | del(."Attestry.Registrar")) then .roles = $entra.roles else . end) |
     if any(.id == "entra") then map(if .id == "entra" then . + ($entra | { issuer, clientId }) else . end) else . + [$entra] end)' \
     "$data/portal.json" > "$data/portal.tmp"
   mv "$data/portal.tmp" "$data/portal.json"
+  touch "$data/registrars.deployed"
   printf '%s\n' "$entra" > "$data/entra.secret"
 elif [ -e "$data/entra.secret" ] && [ -e "$data/portal.json" ]; then
   jq 'del(.providers[]? | select(.id == "entra"))' "$data/portal.json" > "$data/portal.tmp"
