@@ -7,7 +7,7 @@ import { loadEvmNetwork } from "./evm/evm-network.ts";
 import { acceptMember, joinNetwork, writeInvitation } from "./membership.ts";
 import { writeJson } from "./network-folder.ts";
 import { createNetwork, loadNetworkFolder } from "./network-operations.ts";
-import { formatPlan } from "./network-plan.ts";
+import { buildMember, formatPlan } from "./network-plan.ts";
 import { createPlan } from "./read-plan.ts";
 
 test("an invitation given as a request, or the reverse, is reported as the wrong file", async (t) => {
@@ -59,4 +59,11 @@ test("an invitation cannot choose the addresses that the newcomer's machine cont
     request: join(folder, "r.json"),
   });
   assert.doesNotMatch(readFileSync(join(path, "network.yaml"), "utf8"), /rpc/);
+});
+
+test("a newcomer's nodes take its regions in turn", () => {
+  const regionsOf = (region: string) =>
+    buildMember({ member: "health", nodes: 3, region }).nodes.map((node) => node.region);
+  assert.deepEqual(regionsOf("usgovtexas, usgovarizona"), ["usgovtexas", "usgovarizona", "usgovtexas"]);
+  assert.throws(() => regionsOf("usgovtexas,"), /cannot name a region/);
 });

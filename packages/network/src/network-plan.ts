@@ -54,6 +54,7 @@ export const localRegion = "local";
 export function buildMember(options: {
   readonly member: string;
   readonly nodes: number;
+  /** Several are separated by commas, and the nodes take them in turn. */
   readonly region?: string | undefined;
   /** The nodes' hosts, one for each node. */
   readonly hosts?: readonly string[] | undefined;
@@ -61,7 +62,7 @@ export function buildMember(options: {
 }): PlanMember {
   const { hosts, nodes } = options;
   const name = normalizeName(options.member, "member");
-  const region = normalizeName(options.region ?? localRegion, "region");
+  const regions = (options.region ?? localRegion).split(",").map((region) => normalizeName(region, "region"));
   if (hosts !== undefined && hosts.length !== nodes) {
     throw new AttestryError("USAGE", `Name a host for each node: there are ${nodes} nodes and ${hosts.length} hosts.`);
   }
@@ -69,7 +70,7 @@ export function buildMember(options: {
     const host = hosts?.[index];
     return {
       name: `${name}-${index + 1}`,
-      region,
+      region: regions[index % regions.length] ?? localRegion,
       ...(host !== undefined && { host: checkHost(host) }),
       ...parseOutbound(options.outbound),
     };

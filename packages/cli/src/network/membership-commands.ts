@@ -16,7 +16,7 @@ interface FileOptions {
 const joinFlags = {
   "--member <name>": required("your organization"),
   "--nodes <n>": { help: "number of your nodes", defaultValue: "1" },
-  "--region <name>": "the nodes' region (default: on this machine)",
+  "--region <names>": "the nodes' regions, comma-separated (default: on this machine)",
   "--host <names>": "the nodes' host names, comma-separated; not for trials on one machine",
   "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that their connections come from",
   "--out <file>": "where to write the request (default: request.json in the new folder)",
