@@ -6,7 +6,7 @@ import { withFailover } from "./node-failover.ts";
 import type { ExpectedChain } from "./node-survey.ts";
 import { type Rpc, toQuantity } from "./rpc-client.ts";
 
-const healthy = { chainId: 7, firstBlock: "0xaa", height: 100, code: "0x60", fault: "none" };
+const healthy = { chainId: 7, firstBlock: "0xaa", height: 100, code: "0x60", fault: "none", delayMs: 0 };
 type NodeFacts = typeof healthy;
 const timeoutMs = 10_000;
 
@@ -18,7 +18,10 @@ function createNodes(t: TestContext, changes: readonly Partial<NodeFacts>[], exp
   const nodes = facts.map((fact, index): Rpc => {
     const node = "abc".charAt(index);
     async function call(method: string): Promise<unknown> {
-      const { fault } = fact;
+      const { fault, delayMs } = fact;
+      if (delayMs > 0) await new Promise((resolve) => setTimeout(resolve, delayMs));
+      if (method === "revert" || (fault === "no state" && method === "eth_call"))
+        throw new AttestryError("UNAVAILABLE_LEDGER", `${node} answers with an error.`, { data: { rpc: 3 } });
       if (fault === "hang") await new Promise((resolve) => setTimeout(resolve, timeoutMs));
       if (["hang", "refuse", method].includes(fault)) throw new AttestryError("UNAVAILABLE_LEDGER", `${node} fails.`);
       return {
@@ -49,7 +52,7 @@ function createNodes(t: TestContext, changes: readonly Partial<NodeFacts>[], exp
   };
 }
 
-for (const fault of ["refuse", "hang", "eth_call"])
+for (const fault of ["refuse", "hang", "eth_call", "no state"])
   test(`the next node takes over, the failed one delays no later request, and it returns (${fault})`, async (t) => {
     const { a, call } = createNodes(t, [{}, {}]);
     assert.equal(await call(), "a");
@@ -143,4 +146,52 @@ for (const [name, start] of Object.entries(starts))
 
 test("one of three nodes cannot draw the requests by claiming a height", async (t) => {
   assert.equal(await createNodes(t, [{}, {}, { height: 900 }]).call(), "a");
+});
+
+test("two nodes that are far behind the third are reported", async (t) => {
+  const problems = await createNodes(t, [{}, {}, { height: 900 }]).listProblems();
+  assert.match(String(problems), /a lags: it is at block 100, and the chain has reached 900.*b lags/);
+});
+
+test("the first request after all nodes have hung uses the one that is back", async (t) => {
+  const { b, call } = createNodes(t, [{ fault: "hang" }, { fault: "hang" }]);
+  await assert.rejects(call());
+  t.mock.timers.tick(60_000);
+  await nextTurn();
+  Object.assign(b, { fault: "none", delayMs: 1 });
+  assert.equal(await call(), "b");
+});
+
+for (const other of [{ fault: "hang" }, { height: 3 }])
+  test(`an error in an answer waits only briefly for a node with ${JSON.stringify(other)}`, async (t) => {
+    const { call } = createNodes(t, [{}, other]);
+    await call();
+    const start = Date.now();
+    await assert.rejects(call("revert"), /a answers with an error/);
+    assert.ok(Date.now() - start < 3000);
+  });
+
+test("an error in an answer demotes no node, unless another has the result", async (t) => {
+  const { b, call } = createNodes(t, [{}, { fault: "refuse" }]);
+  await assert.rejects(call("revert"));
+  b.fault = "none";
+  t.mock.timers.tick(3000);
+  assert.equal(await call(), "a");
+});
+
+for (const delayMs of [2500, 7000])
+  test(`nodes that take ${delayMs} ms for each answer are used, and not reported`, async (t) => {
+    const { call, listProblems } = createNodes(t, [{ delayMs }, { delayMs }]);
+    assert.equal(await call(), "a");
+    assert.equal(await call(), "a");
+    assert.deepEqual(await listProblems(), []);
+  });
+
+test("after a reorganization to a shorter chain, requests go on once it has its former length", async (t) => {
+  const { a, b, call } = createNodes(t, [{}, {}]);
+  await call();
+  for (const node of [a, b]) Object.assign(node, { height: 98, delayMs: 1 });
+  await assert.rejects(call("eth_blockNumber"), /lags/);
+  for (const node of [a, b]) node.height = 100;
+  assert.equal(await call("eth_blockNumber"), toQuantity(100));
 });

@@ -22,13 +22,19 @@ const heightSchemas: Readonly<Record<string, Schema<number>>> = {
 
 /** @param nodes in order of preference @param timeoutMs the time limit of a request to one of them */
 export function withFailover(nodes: readonly [Rpc, ...Rpc[]], expected: ExpectedChain, timeoutMs: number): Rpc {
-  const survey = createNodeSurvey(nodes, expected, timeoutMs / 5);
+  const shortWaitMs = timeoutMs / 5;
+  const survey = createNodeSurvey(nodes, expected, shortWaitMs);
   const demotedUntil = new Map<Rpc, number>();
   let [lastUsed] = nodes;
   let outageStart: number | undefined;
 
-  /** Waits a while for a node that is slow or lags, since a stopped node may have been the first to have a block. */
-  async function chooseNode(candidates: readonly Rpc[]): Promise<Rpc | undefined> {
+  const demote = (node: Rpc): void => void demotedUntil.set(node, performance.now() + demotionMs);
+
+  /**
+   * Waits a while for a node that is slow or lags, since a stopped node may have been the first to have a block.
+   * @param hasAnswer whether another node has answered, with an error. That is no outage, so the wait is short.
+   */
+  async function chooseNode(candidates: readonly Rpc[], hasAnswer: boolean): Promise<Rpc | undefined> {
     function findBest(): Rpc | undefined {
       const now = performance.now();
       const rankOf = (node: Rpc): number => Math.max(demotedUntil.get(node) ?? 0, now);
@@ -38,8 +44,12 @@ export function withFailover(nodes: readonly [Rpc, ...Rpc[]], expected: Expected
     await survey.refreshIfDue();
     let node = findBest();
     if (node === undefined) {
-      outageStart ??= performance.now();
-      const deadline = outageStart + timeoutMs;
+      // Even late in an outage, a node that has hung needs a moment to show that it is back.
+      let deadline = performance.now() + shortWaitMs;
+      if (!hasAnswer) {
+        outageStart ??= performance.now();
+        deadline = Math.max(deadline, outageStart + timeoutMs);
+      }
       while (node === undefined) {
         await survey.refresh();
         if (findBest() === undefined) {
@@ -60,7 +70,8 @@ export function withFailover(nodes: readonly [Rpc, ...Rpc[]], expected: Expected
   ): Promise<T> {
     const failures = new Map<Rpc, AttestryError>();
     while (failures.size < nodes.length) {
-      const node = await chooseNode(nodes.filter((candidate) => !failures.has(candidate)));
+      const candidates = nodes.filter((candidate) => !failures.has(candidate));
+      const node = await chooseNode(candidates, [...failures.values()].some(isErrorAnswer));
       if (node === undefined) break;
       const seenHeight = survey.seenHeight();
       try {
@@ -70,17 +81,28 @@ export function withFailover(nodes: readonly [Rpc, ...Rpc[]], expected: Expected
           throw laggingError(node, height, seenHeight);
         survey.noteUse(node, height);
         lastUsed = node;
+        for (const failedNode of failures.keys()) demote(failedNode);
         return answer;
       } catch (error) {
         if (!isAttestryError(error)) throw error;
         failures.set(node, error);
+        if (isErrorAnswer(error)) continue; // it may be the request's fault, as with a revert
         survey.noteFailure(node, error);
-        demotedUntil.set(node, performance.now() + demotionMs);
+        demote(node);
       }
     }
     const errors = nodes.flatMap((node) => failures.get(node) ?? survey.problemOf(node)?.error ?? []);
     const message = errors.map((error) => error.message).join(" ");
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { ...errors[0]?.data } });
+  }
+
+  /** Any node lags for a moment after each block, so only a problem in several surveys counts. */
+  async function findLastingProblem(node: Rpc): Promise<AttestryError | undefined> {
+    for (let round = 1; ; round++) {
+      const problem = await survey.examine(node);
+      if (problem === undefined || round === 4) return problem;
+      await pause(pollIntervalMs);
+    }
   }
 
   return {
@@ -101,16 +123,14 @@ export function withFailover(nodes: readonly [Rpc, ...Rpc[]], expected: Expected
         (result) => result,
       ),
     async listNodeProblems() {
-      let suspects: readonly Rpc[] = nodes;
-      // Any node lags for a moment after each block, so only a problem in several surveys counts.
-      for (let round = 0; round < 4 && suspects.length > 0; round++) {
-        if (round > 0) await pause(pollIntervalMs);
-        await survey.refresh();
-        suspects = suspects.filter((node) => survey.problemOf(node) !== undefined);
-      }
-      return suspects.flatMap((node) => survey.problemOf(node)?.error.message ?? []);
+      const problems = await Promise.all(nodes.map(findLastingProblem));
+      return problems.flatMap((problem) => problem?.message ?? []);
     },
   };
+}
+
+function isErrorAnswer(error: AttestryError): boolean {
+  return error.data["rpc"] !== undefined;
 }
 
 function findHeight(method: string, result: unknown): number | undefined {

@@ -20,6 +20,8 @@ export interface NodeSurvey<Node> {
   refresh(): Promise<void>;
   /** Undefined if the node may be believed. */
   problemOf(node: Node): NodeProblem | undefined;
+  /** For a report: asks all nodes, waits for this one unless it has failed, and compares it with the highest of them. */
+  examine(node: Node): Promise<AttestryError | undefined>;
   /** The newest block that the caller has relied on. A node without it lags. */
   seenHeight(): number;
   /** Notes that the caller relies on the node, whose answer may have named a block. */
@@ -80,10 +82,17 @@ export function createNodeSurvey<Node extends NamedCaller>(
     Object.assign(stateOf(node), { view: undefined, failure, isSlow: true });
   }
 
+  /** The highest comes first. */
+  function listHeights(): number[] {
+    return listViews()
+      .flatMap((view) => (view.chain === chain ? view.height : []))
+      .sort((a, b) => b - a);
+  }
+
   /** Among three or more, one node cannot discredit the others by claiming a height. */
   function readChainHeight(): number | undefined {
-    const heights = listViews().flatMap((view) => (view.chain === chain ? view.height : []));
-    return heights.sort((a, b) => b - a)[heights.length > 2 ? 1 : 0];
+    const heights = listHeights();
+    return heights[heights.length > 2 ? 1 : 0];
   }
 
   async function survey(): Promise<void> {
@@ -119,8 +128,18 @@ export function createNodeSurvey<Node extends NamedCaller>(
     return { code: "lagging", error: laggingError(node, view.height, Math.max(neededHeight, chainHeight)) };
   }
 
+  async function examine(node: Node): Promise<AttestryError | undefined> {
+    await refresh();
+    const state = stateOf(node);
+    const [highest = 0] = listHeights();
+    if (state.failure === undefined) await state.probe;
+    const height = state.view?.height ?? highest;
+    return problemOf(node)?.error ?? (height < highest - 1 ? laggingError(node, height, highest) : undefined);
+  }
+
   return {
     refresh,
+    examine,
     refreshIfDue: async () => (performance.now() - surveyedAt > intervalMs ? refresh() : runningSurvey),
     problemOf,
     seenHeight: () => seenHeight,
