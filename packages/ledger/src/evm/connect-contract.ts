@@ -29,8 +29,8 @@ export async function connect(options: ConnectOptions): Promise<ContractRef> {
  */
 export async function connectToContract(options: ConnectOptions, name: string, code: Hex): Promise<ContractRef> {
   const { url, chainId } = options;
-  const rpc = createChainClient(url, { chainId });
   const contract = parseAddress(options.contract.toLowerCase()); // no checksum is needed: the code there is checked
+  const rpc = createChainClient(url, { chainId, contract });
   await checkChain(rpc, chainId);
   const deployedCode = await rpc.call("eth_getCode", [contract, "latest"]);
   if (deployedCode === "0x") throw noContractError(contract, name);
