@@ -1,5 +1,6 @@
 /** A contract on an EVM chain as a ledger that a log can be anchored on, and that hosts registers. */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { EvmAccount, EvmRegisterOptions, Nodes } from "@attestry/ledger/evm";
 import type { LedgerConfig, OpenLedger, RegisterHost, Schedule } from "../ledger-config.ts";
 import { hostOf, scheduleOf } from "../ledger-settings.ts";
@@ -72,6 +73,18 @@ export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
 /** The reasons why a register needs a new contract: its address has no contract, or a contract of another version. */
 const contractGoneReasons: readonly string[] = ["no-contract", "other-contract"];
 
+function isContractGone(error: unknown): boolean {
+  return isAttestryError(error) && contractGoneReasons.includes(String(error.data["reason"]));
+}
+
+/** A node that is still catching up lacks a contract too, and only the other nodes can show that it lags. */
+async function checkAllNodes(evm: Evm, nodes: Nodes): Promise<void> {
+  const problems = (await evm.createChainClient(nodes, {}).listNodeProblems?.()) ?? [];
+  if (problems.length === 0) return;
+  const message = "A node lacks the register's contract. A new one is deployed only while all nodes are in order.";
+  throw new AttestryError("UNAVAILABLE_LEDGER", [message, ...problems].join(" "));
+}
+
 /**
  * @param consortium The anchor contract, whose members also vote on the registers' rules.
  * @param getDeployer Returns the account that deploys a new contract. Default: `options.account`.
@@ -84,11 +97,16 @@ export function createRegisterHost(
 ): RegisterHost {
   return {
     async openRegister(currentAddress, log) {
-      const isOnThisChain = currentAddress !== undefined && currentAddress.chainId === options.chainId;
-      try {
-        if (isOnThisChain) return await evm.openRegisterLedger(options, `0x${currentAddress.contract}`, log);
-      } catch (error) {
-        if (!isAttestryError(error) || !contractGoneReasons.includes(String(error.data["reason"]))) throw error;
+      if (currentAddress?.chainId === options.chainId) {
+        const openCurrent = () => evm.openRegisterLedger(options, `0x${currentAddress.contract}`, log);
+        const ledger = await openCurrent()
+          .catch(async (error: unknown) => {
+            if (!isAttestryError(error) || error.data["reason"] !== "no-contract") throw error;
+            await checkAllNodes(evm, options.url);
+            return openCurrent();
+          })
+          .catch(fallbackIf(isContractGone, undefined));
+        if (ledger !== undefined) return ledger;
       }
       const deployedContract = await evm.deployRegister({ ...options, account: await getDeployer() }, consortium);
       return evm.openRegisterLedger(options, deployedContract, log);
