@@ -8,8 +8,7 @@ const codes: CodeWords = {
   "deputies-missing": ({ about, names }) => `${about}: only one person is appointed as ${names}.`,
   "members-awaited": ({ about, names }) =>
     `${about}: its rules and officers wait for other members of its ledger: ${names}. Ask their technical staff.`,
-  "register-ledger-degraded": ({ about }) =>
-    `${about}: a node of its ledger cannot be used. Work goes on through another.`,
+  "register-ledger-degraded": ({ about }) => `${about}: a node of its ledger cannot be used. Another one answers.`,
   "register-ledger-unconnected": ({ about }) =>
     `${about}: it is not connected to its ledger. Applications wait, and no extracts are issued.`,
   "register-ledger-unreachable": ({ about }) =>

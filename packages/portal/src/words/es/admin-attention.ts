@@ -12,7 +12,7 @@ export const attention: typeof en = {
     "members-awaited": ({ about, names }) =>
       `${about}: sus reglas y cargos esperan a otros miembros de su cadena de bloques: ${names}. Avise a su personal técnico.`,
     "register-ledger-degraded": ({ about }) =>
-      `${about}: un nodo de su cadena de bloques no se puede usar. El trabajo sigue por otro.`,
+      `${about}: un nodo de su cadena de bloques no se puede usar. Otro nodo responde.`,
     "register-ledger-unconnected": ({ about }) =>
       `${about}: no hay conexión con su cadena de bloques. Las solicitudes esperan y no se expiden extractos.`,
     "register-ledger-unreachable": ({ about }) =>

@@ -9,7 +9,7 @@ export const registerLedgerCodes: Readonly<Record<RegisterLedgerCode, CodeDefini
   "register-ledger-degraded": warn(
     "a node of a register's ledger cannot be used",
     ({ about, problem }) => [
-      `The register "${about}" works, but not through all of its ledger's nodes. ${problem}`,
+      `The ledger of the register "${about}" answers, but not all of its nodes are in order. ${problem}`,
       "Start the node, or tell the member that runs it.",
     ],
     afterHalfAnHour, // a node's daily backup stops it for up to 20 minutes
