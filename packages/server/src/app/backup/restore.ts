@@ -184,13 +184,15 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const isolated = { origin: snapshot.origin, source, oldNotary, hasOwnStore: newObjectStore !== undefined };
   await saveWriterState(data, isPlannedMove && oldNotary === undefined ? state : { ...state, isolated });
   await rememberSnapshot(options, newestNumber);
-  if (!isPlannedMove)
+  if (!isPlannedMove) {
     await requireConfirmation(options, {
       backupTime: snapshot.time,
       erased,
       lostSubjects,
       ...(successor && { decision: "successor" }),
     });
+    await saveWriterState(data, { ...state, isolated, isUnstarted: true });
+  }
   if (database !== undefined) await importTables(data, database);
   cleanup.dispose();
   rmSync(join(data, restoringFolderName), { recursive: true });

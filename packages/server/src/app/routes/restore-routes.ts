@@ -162,13 +162,16 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
     },
     async handler(request) {
       const isClosed = isClosedToGrants(await notary.restrictedMode.check());
-      const mayBeReplaced = isolation.getCode() === "replaced" || backups?.failureMessage() !== undefined;
+      // A notary that only a script backs up cannot see who writes to its backup.
+      const hasLocation = backups?.state().isSetUp === true;
+      const mayBeReplaced =
+        !hasLocation || isolation.getCode() === "replaced" || backups?.failureMessage() !== undefined;
       const takesBack = !isolation.isIsolated() && !isClosed && mayBeReplaced;
       if (!isolation.isIsolated() && !takesBack) return describeReview();
       // A closed copy's log may be paused. It takes over only after its confirmation, which is logged.
       if (!isClosed) await access.actions.record(principalOf(request), "takeover-chosen", {});
       await writerWatch?.takeOver();
-      if (takesBack) await backups?.start("backup");
+      if (takesBack && hasLocation) await backups?.start("backup");
       return describeReview();
     },
   });

@@ -51,7 +51,9 @@ export async function loadIsolation(
 ): Promise<Isolation> {
   const lock = createLock();
   const end = Promise.withResolvers<void>();
-  let state = readWriterState(folder);
+  const { isUnstarted, ...firstState } = readWriterState(folder);
+  if (isUnstarted) await saveWriterState(folder, firstState);
+  let state: WriterState = firstState;
   let code: TakeoverCode | undefined;
   const isIsolated = (): boolean => state.isolated !== undefined;
 

@@ -1,7 +1,7 @@
 /** The file `unconfirmed.json`: the restores of this copy that no administrator has confirmed (docs/format/backup.md). */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core/errors";
 import { type Schema, tryParseJson, v } from "@attestry/core/internal/schema";
 import { replacePrivateFile } from "../system/private-file.ts";
 

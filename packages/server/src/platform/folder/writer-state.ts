@@ -1,9 +1,10 @@
 /** The file `writer.json`: whether this copy of a notary may write outside its folder and database (docs/format/backup.md). */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core/errors";
 import { type Schema, tryParseJson, v, wholeNumber } from "@attestry/core/internal/schema";
 import { replacePrivateFile } from "../system/private-file.ts";
+import { readUnconfirmedRestores } from "./unconfirmed-restores.ts";
 
 export const writerStateFileName = "writer.json";
 
@@ -39,6 +40,8 @@ export interface WriterState {
   readonly isChosen?: boolean | undefined;
   /** Present from a restore until the copy takes over. */
   readonly isolated?: IsolatedCopy | undefined;
+  /** True from a restore until a notary of version 0.6 or later starts on the folder. */
+  readonly isUnstarted?: boolean | undefined;
 }
 
 const stateSchema: Schema<WriterState> = v.object({
@@ -46,6 +49,7 @@ const stateSchema: Schema<WriterState> = v.object({
   changedAt: wholeNumber(0),
   known: v.optional(v.object({ term: wholeNumber(0), treeSize: wholeNumber(0) })),
   isChosen: v.optional(v.boolean()),
+  isUnstarted: v.optional(v.boolean()),
   isolated: v.optional(
     v.object({
       origin: v.string(),
@@ -62,9 +66,17 @@ const stateSchema: Schema<WriterState> = v.object({
 export function readWriterState(folder: string): WriterState {
   const path = join(folder, writerStateFileName);
   const state = existsSync(path) ? tryParseJson(readFileSync(path), stateSchema) : { term: 0, changedAt: 0 };
-  if (state !== undefined) return state;
+  if (state !== undefined) return skipEndedIsolation(folder, state);
   const message = `${path} is damaged. Delete it, and then run attestry restore --copied on this folder.`;
   throw new AttestryError("USAGE_FILE", message);
+}
+
+/** After a rollback, a version that does not know this file has reopened the copy, and has run it as the office. */
+function skipEndedIsolation(folder: string, state: WriterState): WriterState {
+  const { isolated, ...rest } = state;
+  const hasEnded =
+    state.isUnstarted && isolated?.oldNotary !== "running" && readUnconfirmedRestores(folder).length === 0;
+  return hasEnded ? { ...rest, changedAt: state.changedAt + 1 } : state; // later than the database's note
 }
 
 /** @throws as `replacePrivateFile` */
