@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
+import { AttestryError } from "@attestry/core";
 import { accessSchema } from "../../access/access-schema.ts";
 import { openLogKeys } from "../../log/head-signer.ts";
 import { createSharedNotes } from "../../notary/peers/join-peers.ts";
@@ -10,7 +11,8 @@ import { peersSchema } from "../../notary/peers/peers-schema.ts";
 import { writeWriterNote } from "../../notary/restricted-mode/isolation.ts";
 import { writeRestoreNote } from "../../notary/restricted-mode/pending-restores.ts";
 import { openTables } from "../../platform/db/open-tables.ts";
-import { openStorage } from "../../platform/db/storage.ts";
+import { listRunningNotaries } from "../../platform/db/shared/older-notaries.ts";
+import { openSharedDatabase, openStorage } from "../../platform/db/storage.ts";
 import { dataFolder, writeAdminToken } from "../../platform/folder/data-folder.ts";
 import { checkRestoreFinished, markAsRestored } from "../../platform/folder/restore-markers.ts";
 import {
@@ -66,10 +68,20 @@ function clearEmbeddedTables(path: string): void {
     if (db.prepare("SELECT 1 FROM sqlite_schema WHERE name = ?").get(table)) db.exec(`DELETE FROM ${table}`);
 }
 
+/** A copied folder's settings still name the office's database, and marking that would close the office. */
+async function checkDatabaseIsIdle(url: string): Promise<void> {
+  await using resources = new AsyncDisposableStack();
+  const database = resources.adopt(await openSharedDatabase(url), (resource) => resource.close());
+  if ((await listRunningNotaries(database)).length === 0) return;
+  const message =
+    "A notary is running on this database, so nothing was changed. If that is your office, name a copy of the database in this folder's settings. Otherwise stop that notary first.";
+  throw new AttestryError("CONFLICT_LOCKED", message);
+}
+
 /**
  * Treats a copy that other tools have put back like one from `restore`.
  * @returns the time of its newest entry
- * @throws CONFLICT_LOCKED while its notary runs; as `openStoredLog` and `requireConfirmation`
+ * @throws CONFLICT_LOCKED while a notary runs on its folder or database; as `openStoredLog` and `requireConfirmation`
  */
 export async function markAsCopied(location: CopyLocation, isRehearsal = false): Promise<string> {
   const { data, database } = location;
@@ -77,6 +89,7 @@ export async function markAsCopied(location: CopyLocation, isRehearsal = false):
   await using log = await openStoredLog(data, database);
   using cleanup = new DisposableStack();
   cleanup.defer(acquireFolderLock(data, "The notary is running. Stop it first."));
+  if (database !== undefined) await checkDatabaseIsIdle(database);
   const backupTime = toIsoTime(log.head.time);
   await markAsRestored(data, log.head.size);
   const earlier = readWriterState(data);

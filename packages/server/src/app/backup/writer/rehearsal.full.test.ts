@@ -1,6 +1,6 @@
 // A copy beside a running office, and the ways in which a copy takes over.
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
@@ -15,6 +15,7 @@ import type { LedgerConfig } from "../../../notary/anchoring/ledger-config.ts";
 import type { ServerOptions } from "../../server.ts";
 import { backUp } from "../backup.ts";
 import { openBackupStore } from "../repository/open-backup-store.ts";
+import { markAsCopied } from "../require-confirmation.ts";
 import { type RestoreOptions, restore } from "../restore.ts";
 import { createHeartbeatWriter, listHeartbeats } from "./heartbeats.ts";
 
@@ -127,6 +128,7 @@ test("after a crash, a reopened copy takes over by itself, unless it sees only a
   const early = await startRestored(t, location, settings);
   assert.equal((await early.client.confirm("all")).takeover, "waiting");
   await early.close();
+  await assert.rejects(backUp({ data: early.data, location }), /uses no backup/);
   const copy = await startOnFolder(t, { ...settings, data: early.data, heartbeatTimes });
   await copy.notary.isolation.ended;
   await backUp({ data: copy.data, location });
@@ -159,6 +161,39 @@ test("if a copy takes over from a running office, that stays open and says so, a
   assert.equal(await restoreRoot({ writer: 2 }), (await statusOf(office)).rootHash);
 });
 
+test("a copy from other tools asks if it cannot see the backup that its notary wrote to", async (t) => {
+  const { office, location, settings } = await startOffice(t);
+  await office.close();
+  rmSync(location, { recursive: true }); // as on a cloned machine that lacks the share
+  await markAsCopied({ data: office.data });
+  const copy = await startOnFolder(t, { ...settings, data: office.data });
+  assert.equal((await copy.client.confirm("all")).takeover, "unknown");
+});
+
+test("an office that only a script backs up can take its backup back", async (t) => {
+  const location = temporaryFolder(t);
+  const office = await startOnFolder(t, { registers: [] });
+  await backUp({ data: office.data, location });
+  const copy = await startRestored(t, location, { registers: [] });
+  await copy.client.confirm("all");
+  await backUp({ data: copy.data, location });
+  await assert.rejects(backUp({ data: office.data, location }), /reopen --take-over/);
+  await office.client.takeOver();
+  await backUp({ data: office.data, location });
+});
+
+test("a copy that an earlier version has reopened after a rollback is the writer, unless it is a rehearsal", async (t) => {
+  const { office, location } = await startOffice(t);
+  await office.close();
+  const [rehearsal, data] = [temporaryFolder(t), temporaryFolder(t)];
+  await restore({ location, data: rehearsal, isRehearsal: true });
+  await restore({ location, data });
+  await assert.rejects(backUp({ data, location }), /uses no backup/);
+  for (const folder of [rehearsal, data]) rmSync(join(folder, "unconfirmed.json")); // as version 0.5 reopens
+  await assert.rejects(backUp({ data: rehearsal, location }), /uses no backup/);
+  await backUp({ data, location });
+});
+
 const postgres = postgresForTests();
 test("the notaries of one database are one writer", { skip: postgres.skip ?? false }, async (t) => {
   const database = await (await postgres.server()).createDatabase();
@@ -167,6 +202,7 @@ test("the notaries of one database are one writer", { skip: postgres.skip ?? fal
   await awaitCode(copy, "rehearsal");
   const data = temporaryFolder(t);
   cpSync(join(copy.data, "keys"), join(data, "keys"), { recursive: true });
+  await assert.rejects(markAsCopied({ data, database }), /running on this database/);
   const other = await startOnFolder(t, { ...settings, data, database });
   assert.equal((await statusOf(other)).takeover, "rehearsal");
   await office.close();

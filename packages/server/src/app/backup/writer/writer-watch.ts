@@ -7,6 +7,7 @@ import type { Logger } from "pino";
 import { firstOriginOf } from "../../../log/predecessor-archives.ts";
 import type { Notary } from "../../../notary/notary.ts";
 import { isClosedToGrants } from "../../../notary/restricted-mode/restricted-mode.ts";
+import { readLastBackupTime } from "../../../platform/folder/last-backup.ts";
 import { type IsolatedCopy, nextTerm, type RestoreSource } from "../../../platform/folder/writer-state.ts";
 import { withTimeout } from "../../../platform/system/with-timeout.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
@@ -69,6 +70,8 @@ export function watchWriter({
   const firstLooks = new Map<string, Pick<RestoreSource, "activityId" | "seenAt">>(
     source && [[source.location, source]],
   );
+  // Other tools have put this copy back, so only its own location can show whether the old notary sends heartbeats.
+  const mustSeeBackup = source === undefined && backup !== undefined && readLastBackupTime(data) !== undefined;
   let highestTerm = 0;
   let lastAnswer: LocationAnswer | undefined;
 
@@ -85,6 +88,7 @@ export function watchWriter({
 
   async function findOldNotary(): Promise<ReturnType<typeof judgeOldNotary>> {
     const observations = await Promise.all([observe(ownLocation, ownClient), observe(source?.location, sourceClient)]);
+    if (mustSeeBackup && observations.flat().length === 0) return "unknown";
     return judgeOldNotary(observations.flat(), { ...times, expectsHeartbeat: source?.hasHeartbeat === true });
   }
 

@@ -58,19 +58,33 @@ export async function checkNoOlderNotary(
   schemas: readonly DatabaseSchema[],
   needsMigration: () => Promise<boolean> = async () => true,
 ): Promise<void> {
-  const listOlder = async (): Promise<Heartbeat[]> =>
-    (await readHeartbeats(database)).filter((beat) => mayBeRunning(beat) && isOlder(beat, schemas));
-  if ((await listOlder()).length === 0 || !(await needsMigration())) return;
-  const firstKeys = new Set((await listOlder()).map(keyOf));
+  const hasOlder = (await readHeartbeats(database)).some((beat) => mayBeRunning(beat) && isOlder(beat, schemas));
+  if (!hasOlder || !(await needsMigration())) return;
+  const running = await listRunningNotaries(database, (beat) => isOlder(beat, schemas));
+  if (running.length > 0) throw createOlderNotaryError(running);
+}
+
+/**
+ * The notaries that write a heartbeat now. If one has ended without saying so, it waits for the limit of silence.
+ * @throws as the database's queries
+ */
+export async function listRunningNotaries(
+  database: Database,
+  isWanted: (beat: Heartbeat) => boolean = () => true,
+): Promise<Heartbeat[]> {
+  const listBeats = async (): Promise<Heartbeat[]> =>
+    (await readHeartbeats(database)).filter((beat) => mayBeRunning(beat) && isWanted(beat));
+  const firstKeys = new Set((await listBeats()).map(keyOf));
   let latestBeats: Heartbeat[] = [];
   const hasBeaten = (beat: Heartbeat): boolean => !firstKeys.has(keyOf(beat));
   async function isDecided(): Promise<boolean> {
-    latestBeats = await listOlder();
+    latestBeats = await listBeats();
     return latestBeats.every(hasBeaten); // so that the refusal names them all
   }
   await waitFor(isDecided, database.silenceLimitMs);
-  if (latestBeats.some(hasBeaten)) throw createOlderNotaryError(latestBeats.filter(hasBeaten));
+  if (latestBeats.some(hasBeaten)) return latestBeats.filter(hasBeaten);
   for (const beat of latestBeats) lastBeatsOfDead.add(keyOf(beat));
+  return [];
 }
 
 async function readHeartbeats(database: Database): Promise<Heartbeat[]> {
