@@ -54,7 +54,7 @@ export function configure(command: Command): void {
   addNotesHelp(command, [
     "Without --decide, a confirmation keeps the log's name, and so does any change made with admin.token before it. " +
       "The numbers of lost entries are then given out again. If a lost proof turns up, run --decide.",
-    "A rehearsal always gets a new name.",
+    "A rehearsal always gets a new name. So does a copy that cannot tell whether the old notary runs, unless you add --take-over.",
   ]);
   setAction<Options>(command, reopen);
 }
@@ -63,7 +63,7 @@ async function reopen({ output }: CommandContext, options: Options): Promise<Exi
   const connect = (): RestoreClient =>
     createRestoreClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
   const { decide, confirm, takeOver } = options;
-  if (decide || (confirm !== undefined && !takeOver && (await isRehearsal(connect(), output))))
+  if (decide || (confirm !== undefined && !takeOver && (await mayBeRehearsal(connect(), output))))
     await connect().decide();
   const client = connect(); // a copy that did not know that it was old has a new admin.token by now
   if (takeOver) await client.takeOver();
@@ -76,8 +76,8 @@ async function reopen({ output }: CommandContext, options: Options): Promise<Exi
   return review.closed === "behind" ? 3 : 0;
 }
 
-/** Whether the old notary runs. Under its name, a single proof from this copy would close it. */
-async function isRehearsal(client: RestoreClient, output: Output): Promise<boolean> {
+/** Whether the old notary may run. Under its name, a single proof from this copy would close it. */
+async function mayBeRehearsal(client: RestoreClient, output: Output): Promise<boolean> {
   let review = await client.review();
   if (review.decision === undefined) return false;
   if (review.takeover === "waiting") {
@@ -88,5 +88,5 @@ async function isRehearsal(client: RestoreClient, output: Output): Promise<boole
     };
     await waitFor(isSettled, 120_000, 2000);
   }
-  return review.takeover === "rehearsal";
+  return review.takeover !== undefined && review.takeover !== "replaced";
 }

@@ -281,16 +281,21 @@ interface StartupInfo {
 function printWelcome(
   { url, notary, registersProblem, objectStoreName, warnings, makePortalLink }: RunningServer,
   targets: readonly LedgerConfig[],
-  { data, database, publicUrl, passphraseOption }: StartupInfo,
+  { data, database, publicUrl: officeUrl, passphraseOption }: StartupInfo,
   output: Output,
 ): void {
   const { head, blockingError } = notary.status;
   const { size } = head;
+  // Until a restored copy has taken over, the public address may lead to the old notary.
+  const isIsolated = notary.isolation.isIsolated();
+  const publicUrl = isIsolated ? undefined : officeUrl;
   const anchoring = targets.map(({ kind, name }) => ({ kind, name }));
   // a service's output is stored and read by others, so it must not contain a link that gives full access
-  const isPublic = publicUrl !== undefined || !isLoopback(url);
+  const isPublic = officeUrl !== undefined || !isLoopback(url);
   const toDisplayUrl = publicUrl === undefined ? toBrowserUrl : (address: string): string => address;
-  const portalLink = !isPublic || process.stdout.isTTY ? toDisplayUrl(makePortalLink()) : undefined;
+  const isAddressInDoubt = isIsolated && officeUrl !== undefined;
+  const portalLink =
+    !isPublic || (process.stdout.isTTY && !isAddressInDoubt) ? toDisplayUrl(makePortalLink()) : undefined;
   output.printJson({
     url,
     portalLink,
@@ -303,7 +308,7 @@ function printWelcome(
   // a user who started this with `npm run up` needs npx to run further commands
   const attestry = process.env["npm_lifecycle_event"] === "up" ? "npx attestry" : "attestry";
   const reachableUrl = publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, "//localhost"); // 0.0.0.0 cannot be opened: use a loopback address
-  const serverOption = reachableUrl === serverUrl(undefined) ? "" : ` --server ${reachableUrl}`;
+  const serverOption = isIsolated || reachableUrl === serverUrl(undefined) ? "" : ` --server ${reachableUrl}`;
   const dataOption = data === defaultDataFolder() ? "" : ` --data ${quotePath(data)}`;
   const pageUrl = toDisplayUrl(reachableUrl);
   const name = sanitize(notary.origin);
@@ -317,7 +322,7 @@ function printWelcome(
       ? output.style(["green", "bold"], "The notary is running.")
       : `${output.style(["red", "bold"], "The notary answers, and registers nothing.")}\n\n  ${sanitize(blockingError.message)}`;
   const nextStep =
-    blockingError !== undefined || isService()
+    blockingError !== undefined || isIsolated || isService()
       ? ""
       : `
 Notarize something, in another terminal:

@@ -71,6 +71,7 @@ export function printRecoverySheet(
     ...bucket.lines,
     "It prints how to start the copy and open its portal. There the notary asks your witnesses, partner",
     "offices and ledgers what is missing, and says what to confirm, repeat and publish.",
+    "To practice, add --rehearsal. That copy leaves the office alone.",
     "────────────────────────────────────────────",
     "",
     ...(isOnSameDisk(data, backupLocation)

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core/errors";
-import { findOwnNotary } from "@attestry/server/internal/own-notary";
+import { findOwnNotary, isRehearsalFolder } from "@attestry/server/internal/own-notary";
 import { type Setting, type SettingGroup, settingsByName, settingsFileName } from "@attestry/server/internal/settings";
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Command, Option } from "commander";
@@ -84,7 +84,7 @@ const standaloneOptions = ["offline", "config"];
 /**
  * Gives a command that takes `--data` the address, passphrase file and database of the notary in that folder. Its
  * `publicUrl` is set as well, for links.
- * @throws USAGE, USAGE_FILE
+ * @throws USAGE, USAGE_FILE, UNAVAILABLE_SERVER
  */
 export async function applyFolderDefaults(command: Command): Promise<void> {
   const hasOption = (name: string): boolean => command.options.some((option) => option.attributeName() === name);
@@ -100,12 +100,16 @@ export async function applyFolderDefaults(command: Command): Promise<void> {
     if (value !== undefined) command.setOptionValueWithSource(name, value, "config");
   };
   const needsServer = unsetOptions.includes("server") && !process.env["ATTESTRY_SERVER"];
-  const server = needsServer && dataDir ? (findOwnNotary(dataDir) ?? (file && localAddressOf(file))) : undefined;
-  if (server !== undefined) {
+  const server = needsServer && dataDir ? findFolderServer(dataDir, file) : undefined;
+  if (dataDir && server !== undefined) {
+    const publicUrl = file?.readValue("publicUrl");
+    const isRehearsal = isRehearsalFolder(dataDir);
     set("server", server);
-    set("publicUrl", file?.readValue("publicUrl"));
+    if (!isRehearsal) set("publicUrl", publicUrl);
     set("data", dataDir);
-    if (file !== undefined) await trustFolderCertificate(file, server);
+    // A rehearsal shows the office's certificate at another address.
+    const certifiedName = isRehearsal ? URL.parse(String(publicUrl))?.hostname : undefined;
+    if (file !== undefined) await trustFolderCertificate(file, server, certifiedName);
   }
   if (file === undefined) return;
   // The passphrase is that of the folder's keys. A card or a module locks itself after a few wrong PINs.
@@ -114,14 +118,27 @@ export async function applyFolderDefaults(command: Command): Promise<void> {
   if (unsetOptions.includes("database")) set("database", file.readValue("database"));
 }
 
-async function trustFolderCertificate(file: SettingsFile, server: string): Promise<void> {
+/** @throws UNAVAILABLE_SERVER for a stopped rehearsal, since the real office would accept what its keys sign */
+function findFolderServer(dataDir: string, file: SettingsFile | undefined): string | undefined {
+  const runningServer = findOwnNotary(dataDir);
+  if (runningServer !== undefined) return runningServer;
+  if (!isRehearsalFolder(dataDir)) return file && localAddressOf(file);
+  const message = `The rehearsal in ${dataDir} is not running here, and its settings name the real office. Start it, or name its address with --server.`;
+  throw new AttestryError("UNAVAILABLE_SERVER", message);
+}
+
+async function trustFolderCertificate(
+  file: SettingsFile,
+  server: string,
+  certifiedName: string | undefined,
+): Promise<void> {
   const [pem, pfx, passwordFile] = ["tlsCert", "tlsPfx", "tlsPasswordFile"].map((name) =>
     file.readValue(name)?.toString(),
   );
   if ((pem ?? pfx) === undefined) return;
   const { trustOwnCertificate } = await import("./own-certificate.ts");
   try {
-    trustOwnCertificate(server, pfx === undefined ? { pem: String(pem) } : { pfx, passwordFile });
+    trustOwnCertificate(server, pfx === undefined ? { pem: String(pem) } : { pfx, passwordFile }, certifiedName);
   } catch (error) {
     // Often only root may read the file. The system's authorities then decide alone.
     if (!isAttestryError(error) || !error.code.startsWith("USAGE")) throw error;

@@ -8,6 +8,7 @@ import { isMissing } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { writeAtomicallySync } from "@attestry/files";
 import { isFileLocked, lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
+import { readWriterState } from "../folder/writer-state.ts";
 
 export const addressNoteFileName = "address.json";
 export const addressLockFileName = "address.lock";
@@ -70,6 +71,16 @@ export function readAddressNote(folder: string): AddressNote | undefined {
     return { ...note, isSameNetwork: !note.network || !ownNetwork || note.network === ownNetwork };
   } catch (error) {
     if (isOutOfReach(error) || sqliteFaultOf(error) === "damaged") return undefined;
+    throw error;
+  }
+}
+
+/** A rehearsal's settings name the address of the real office. @throws as `readWriterState` */
+export function isRehearsalFolder(folder: string): boolean {
+  try {
+    return readWriterState(folder).isolated?.oldNotary === "running";
+  } catch (error) {
+    if (isOutOfReach(error)) return false;
     throw error;
   }
 }

@@ -6,13 +6,15 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core/errors";
 import { isLoopback } from "../system/loopback.ts";
-import { readAddressNote, readNotedOrigin } from "./address-note.ts";
+import { isRehearsalFolder, readAddressNote, readNotedOrigin } from "./address-note.ts";
 import { chooseAddress, hostOf, listIps, matchAddress, normalizeUrl } from "./own-addresses.ts";
+
+export { isRehearsalFolder };
 
 /** The address of the notary that runs in the folder now, if any. */
 export function findOwnNotary(folder: string): string | undefined {
   const note = readAddressNote(folder);
-  return note && chooseAddress(note);
+  return note && chooseAddress(isRehearsalFolder(folder) ? { ...note, publicUrl: undefined } : note);
 }
 
 /** The IP addresses at which this process reaches the notary that runs in the folder now. */
