@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { globSync, rmSync } from "node:fs";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createNotaryClient, createVaultClient } from "@attestry/core/client";
@@ -35,4 +36,23 @@ test("a token that may only store does not learn of holds by repeating its commi
   await custodian.hold(id, "inquiry 7", "preserving");
   assert.deepEqual((await custodian.commit(id, statement, "filing")).holds, ["inquiry 7"]);
   assert.deepEqual((await camera.commit(id, statement, "filing")).holds, []);
+});
+
+test("a repeated commit does not vouch for lost content, and still tells of an erasure", async (t) => {
+  const server = await startVaultServer(t);
+  const camera = createVaultClient({ url: server.url, token: await server.tokenFor("camera", "creator") });
+  const content = Uint8Array.of(1);
+  const statement = await server.issuer.statement({ digest: sha256(content), subject: "first" });
+  async function store(): Promise<string> {
+    const id = await camera.beginUpload({ size: 1 });
+    await camera.append(id, 0, content);
+    return (await camera.commit(id, statement, "filing")).id;
+  }
+  const lostId = await store();
+  rmSync(globSync(`${server.data}/objects/*/${lostId}`)[0] ?? assert.fail());
+  await assert.rejects(camera.commit(lostId, statement, "filing"), { code: "NOT_FOUND" });
+  const newId = await store();
+  await createVaultClient({ url: server.url, token: server.token }).erase(lostId, "order 8", "lost");
+  assert.equal((await camera.commit(lostId, statement, "filing")).state, "erased");
+  assert.equal((await camera.commit(newId, statement, "filing")).state, "whole");
 });

@@ -236,7 +236,7 @@ async function commitUpload(
       statement instanceof Uint8Array &&
       equalBytes(parseStatement(statement).entry, (await statementAt(deps.notary, object.entryIndex)).entry);
     if (!isRepeat) await registerStatement(deps, statement, object.contentHash);
-    return object;
+    return requireContent(deps, object);
   };
   try {
     return (
@@ -270,6 +270,19 @@ async function commitUpload(
     if (object === undefined) throw error;
     return object; // the upload became an object between the two queries
   }
+}
+
+/**
+ * A restore may bring back an object without its content. Its sender must then upload its copy again, and not delete it.
+ * @throws NOT_FOUND
+ */
+async function requireContent({ objects, reader }: VaultDeps, object: ProvedObject): Promise<ProvedObject> {
+  // A restore destroys the key of an object that was erased after its snapshot.
+  const isErased = ({ state, wrappedKey }: ProvedObject): boolean => state === "erased" || wrappedKey.length === 0;
+  if (isErased(object) || (await objects.stat(object.storageId))?.sealed !== undefined) return object;
+  const current = await reader.readObject(object.id); // an erasure may just have removed the content
+  if (current !== undefined && isErased(current)) return current;
+  throw new AttestryError("NOT_FOUND", "The notary has lost this file's content. Upload it again.");
 }
 
 /**

@@ -250,7 +250,7 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    * statement, then the custody event. Repeated, it returns the same object.
    * @param statement a signed statement, or the index of a registered one
    * @throws VERIFY_DIGEST when the statement is about other content, CONFLICT_UPLOAD when the upload is not complete,
-   *   and the errors of `Notary.register` for refused statements
+   *   NOT_FOUND when the object's content is lost, and the errors of `Notary.register` for refused statements
    */
   commitUpload(
     uploadId: string,
