@@ -101,6 +101,9 @@ test("a restore from a backup with one damaged file", async (t) => {
   await register();
   fs.writeFileSync(join(data, "security.log"), `${"a line\n".repeat(50_000)}the last line\n`);
   fs.writeFileSync(join(data, "notes.txt"), "a note");
+  const lastingFiles = ["agency.json", "notices.json", "ways-in.json"]; // all snapshots share their chunks
+  fs.writeFileSync(join(data, "agency.json"), '{"name":"Lake County"}');
+  fs.writeFileSync(join(data, "notices.json"), "{ }");
   await backUp(options);
   const earlierSize = await register();
   await writeIncrement();
@@ -117,7 +120,7 @@ test("a restore from a backup with one damaged file", async (t) => {
   }
 
   await t.test("side files cost no entry", async () => {
-    const copy = await restoreWithout(["security.log", "notes.txt", "admin.token"].map(chunkOf));
+    const copy = await restoreWithout(["security.log", "notes.txt", "admin.token", ...lastingFiles].map(chunkOf));
     assert.partialDeepStrictEqual(copy, { snapshot: { number: 2, treeSize: newestSize }, registers: true });
     assert.match(String(copy.problems), /notes\.txt is damaged.*security\.log is damaged/);
     assert.match(fs.readFileSync(join(copy.data, "security.log.damaged"), "utf8"), /the last line/);

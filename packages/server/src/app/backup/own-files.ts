@@ -4,9 +4,11 @@ import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { listSectionFiles, loadSettings } from "../../platform/settings/settings-file.ts";
 import { settingsByName, settingsFileName } from "../../platform/settings/settings-schema.ts";
 
+const names = dataFolder("");
+
 /** All that is in one of our folders counts as ours. */
 const ownNames = new Set([
-  ...Object.values(dataFolder("")),
+  ...Object.values(names),
   settingsFileName,
   ...["log.db", "log.mark", "vault.db", "anchors.db", "ledger", "renewals", "predecessors", "evidence", "copies"],
   ...["witnesses.json", "logs.json", "witness-pace.json", "witness.name", "guards", "recorder-log.json"],
@@ -14,9 +16,9 @@ const ownNames = new Set([
 ]);
 
 /** A restored notary works without these, and loses no record. */
-const { securityLog, latency, guardReports, deviceReports, outbox, lastAudit, adminToken } = dataFolder("");
 const sideNames = new Set([
-  ...[securityLog, latency, guardReports, deviceReports, outbox, lastAudit, adminToken],
+  ...[names.securityLog, names.latency, names.guardReports, names.deviceReports, names.outbox, names.lastAudit],
+  ...[names.adminToken, names.agency, names.notices, names.signInMethods],
   ...["evidence", "copies", "witness-pace.json", "guards", "recorder-log.json"],
 ]);
 
