@@ -12,6 +12,9 @@ const members = [
   { member: "kmsKey", setting: "backupKmsKey", variables: ["ATTESTRY_S3_KMS_KEY"] },
 ] as const;
 
+/** Where a data folder keeps an access key that it was given. */
+export const keyFileName = "backup-s3.secret";
+
 /** Settings by their names. */
 export type BucketValues = {
   readonly [Name in (typeof members)[number]["setting"] | "backupTo" | "backupKeys"]?: unknown;
@@ -64,11 +67,10 @@ export function readBucketVariables(values: BucketValues, data: string): BucketV
   const names = found.map(({ name }) => name);
   const { AWS_ACCESS_KEY_ID: id, AWS_SECRET_ACCESS_KEY: secret, AWS_SESSION_TOKEN: token } = env;
   if (values.backupCredentialsFile !== undefined || !id || !secret || token) return { settings, names };
-  const backupCredentialsFile = "backup-s3.secret";
   const content = `[default]\naws_access_key_id = ${id.trim()}\naws_secret_access_key = ${secret.trim()}\n`;
   return {
-    settings: { ...settings, backupCredentialsFile },
+    settings: { ...settings, backupCredentialsFile: keyFileName },
     names: [...names, "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"],
-    keyFile: { path: resolve(data, backupCredentialsFile), content },
+    keyFile: { path: resolve(data, keyFileName), content },
   };
 }

@@ -17,6 +17,7 @@ import {
 } from "../backup/backup-options.ts";
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { findProofs, readProofs } from "../backup/client-proofs.ts";
+import { replaceDeadKey } from "../backup/replace-dead-key.ts";
 import { closedText, describeNextStep, printRestoreResult, toRestoreJson } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
@@ -261,7 +262,10 @@ async function restore(output: Output, options: Options, passphrase: string | un
     .catch(async (error: unknown) => restoreBackup({ ...settings, writer: await askWriter(error, output) }))
     .finally(progress.finish);
   printRestoreResult(result, settings, output);
-  if (!options.prepare) await updateRestoredSettings(data, options, output);
+  if (!options.prepare) {
+    await replaceDeadKey(settings, output);
+    await updateRestoredSettings(data, options, output);
+  }
   if (result.hasLeftObjectStore && result.recordsPlace === "database" && options.objectStore === undefined)
     output.note(
       "Warning: this notary kept its stored files in an object store, and the copy keeps them in its database, which suits only a few gigabytes. For more, restore with --object-store FILE or --keep-object-store.",
@@ -308,7 +312,7 @@ function parseWitnessUrl(text: string): string {
  */
 async function auditCopy(
   options: AuditDataOptions,
-  { erased, notArrived }: RestoreResult,
+  { erased, notArrived, problems }: RestoreResult,
   output: Output,
 ): Promise<number> {
   const { auditData } = await import("@attestry/server");
@@ -326,6 +330,7 @@ async function auditCopy(
     findingCount += 1;
     output.line(`✗ ${sanitize(finding.message)}`);
   }
-  output.line(findingCount === 0 ? "✓ No inconsistencies." : `✗ Inconsistencies: ${formatNumber(findingCount)}.`);
+  const cleanText = problems.length === 0 ? "✓ No inconsistencies." : "The audit found nothing beyond the ✗ above.";
+  output.line(findingCount === 0 ? cleanText : `✗ Inconsistencies: ${formatNumber(findingCount)}.`);
   return findingCount;
 }

@@ -42,6 +42,15 @@ test("init tries the bucket and keeps its variables, and the recovery sheet's co
   const restored = await run(command.split(" "), { home, env });
   assert.equal(restored.code, 0, restored.stdout + restored.stderr);
   assert.equal(readFileSync(join(home, "NEW_FOLDER/backup-s3.secret"), "utf8"), keyText);
+
+  // After a theft, the key in the backup is revoked.
+  s3.accessKeyId = "fresh";
+  const freshKeyText = keyText.replace("notary", "fresh");
+  writeFileSync(join(home, "KEY_FILE"), freshKeyText);
+  assert.equal((await run(command.replace("NEW_FOLDER", "second").split(" "), { home, env })).code, 0);
+  rmSync(join(home, "KEY_FILE"));
+  const { credentialsFile = "" } = (await loadBucketSettings(join(home, "second"), { location: s3.url })) ?? {};
+  assert.equal(readFileSync(credentialsFile, "utf8"), freshKeyText);
 });
 
 test("init asks for a bucket's settings, and warns at once if locks cannot be extended", async (t) => {
