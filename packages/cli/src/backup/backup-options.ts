@@ -1,4 +1,5 @@
 /** Shared by `backup` and `restore`: the options for a backup's location, and the display of a snapshot. */
+import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { ServerOptions } from "@attestry/server";
 import type { BackupLocation, Snapshot } from "@attestry/server/backup";
@@ -57,6 +58,12 @@ export async function loadBackupPlan(data: string, option: string): Promise<NonN
     "USAGE",
     `Name the backup's location: ${option} FOLDER, or "backupTo" in the settings of ${data}.`,
   );
+}
+
+/** Whether the folder's settings name another location for the notary's own backup. */
+export async function isExtraLocation(data: string, location: string): Promise<boolean> {
+  const ownLocation = (await loadFolderSettings(data))?.readValue("backupTo");
+  return typeof ownLocation === "string" && resolve(ownLocation) !== resolve(location);
 }
 
 export function toSnapshotJson(snapshot: Snapshot): object {

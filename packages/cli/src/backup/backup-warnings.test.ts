@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createNotary } from "@attestry/server";
@@ -24,4 +24,29 @@ test("backup names a skipped file, and fills a rotated folder only if --to names
   assert.equal(second.code, 0, second.stderr);
   assert.match(second.stderr, /Warning: .* has lost snapshots/);
   assert.ok(existsSync(join(location, "snapshots", "00000001")));
+
+  writeFileSync(join(location, "snapshots", "00000002"), "decayed");
+  const restored = await run(["restore", "--from", location, "--data", "copy"], { home });
+  assert.match(restored.stdout, /✗ Snapshot 2 is damaged.*The audit found nothing beyond/s);
+});
+
+test("a backup to another location leaves the warnings and the schedule of the notary's locked backup", async (t) => {
+  const home = temporaryHome(t);
+  const data = join(home, "data");
+  await (await createNotary({ data })).close();
+  writeFileSync(join(data, "settings.yaml"), "backupTo: ../own\n");
+  const notes = Object.entries({
+    "backup.locks": '{"state":"partial"}',
+    "backup.omitted": '{"skippedFiles":[],"pendingCount":2}',
+    "backup.time": "2020-01-01T00:00:00Z",
+  });
+  for (const [name, text] of notes) writeFileSync(join(data, name), text, { mode: 0o600 });
+  async function listNotesKeptBy(location: string): Promise<typeof notes> {
+    assert.equal((await run(["backup", "--data", data, "--to", location], { home })).code, 0);
+    return notes.filter(
+      ([name, text]) => existsSync(join(data, name)) && readFileSync(join(data, name), "utf8") === text,
+    );
+  }
+  assert.deepEqual(await listNotesKeptBy("disk"), notes);
+  assert.deepEqual(await listNotesKeptBy("own/"), []);
 });

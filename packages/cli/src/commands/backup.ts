@@ -2,7 +2,13 @@
 
 import { describeRootOwned } from "@attestry/files/internal/owner";
 import type { Command } from "commander";
-import { describeSnapshot, loadBackupPlan, parseBackupLocation, toSnapshotJson } from "../backup/backup-options.ts";
+import {
+  describeSnapshot,
+  isExtraLocation,
+  loadBackupPlan,
+  parseBackupLocation,
+  toSnapshotJson,
+} from "../backup/backup-options.ts";
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
@@ -67,6 +73,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     reread: options.reread,
     isFinal: options.final,
     allowsLostSnapshots: options.to !== undefined,
+    isExtra: await isExtraLocation(data, location.location),
     isFollowed: plan && plan.intervalSeconds !== undefined,
     scratch: options.scratch ?? plan?.scratch,
     onObject: () => progress.addFiles(1),

@@ -17,6 +17,8 @@ export interface BackupOptions extends BackupLocation, RereadOptions {
   readonly defersLargeObjects?: boolean | undefined;
   /** Also writes to a location that has lost snapshots, as one does that a script rotates. The result says so. */
   readonly allowsLostSnapshots?: boolean | undefined;
+  /** Whether the notary's own backup is in another location. The checks then go on describing that one. */
+  readonly isExtra?: boolean | undefined;
   /** Called after each vault object. */
   readonly onObject?: (() => void) | undefined;
 }

@@ -13,7 +13,7 @@ import {
 } from "../../features/vault/keyring-status.ts";
 import { loadKeysToRead } from "../../features/vault/load-vault-keys.ts";
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
-import type { LockState } from "../../platform/folder/backup-locks.ts";
+import { type LockState, readLockState } from "../../platform/folder/backup-locks.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { saveBackupTime } from "../../platform/folder/last-backup.ts";
 import {
@@ -72,7 +72,7 @@ export interface BackupResult {
    * later backup removes them.
    */
   readonly keptByStorage: { readonly erased: number; readonly snapshots: number };
-  /** Undefined if the storage has no locks that can be extended. */
+  /** Undefined if the storage has no locks. */
   readonly locks: LockState | undefined;
 }
 
@@ -160,8 +160,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   );
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await pruneIncrements(repository, author.replaced);
-  await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
-  if (problems.length === 0) await saveBackupTime(data, time);
+  await saveNotes(options, snapshot, skippedFiles);
   const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,
@@ -173,6 +172,17 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     keptByStorage: { erased: keptErasedCount, snapshots: keptSnapshotCount },
     locks: locks.state,
   };
+}
+
+async function saveNotes(
+  { data, isExtra }: BackupOptions,
+  { time, problems, pendingObjects = [] }: Snapshot,
+  skippedFiles: readonly SkippedFile[],
+): Promise<void> {
+  if (!isExtra) await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
+  // The time puts off the notary's next snapshot, and only its own snapshots extend its locks.
+  if (isExtra && readLockState(data) !== undefined) return;
+  if (problems.length === 0) await saveBackupTime(data, time);
 }
 
 async function checkOptions({

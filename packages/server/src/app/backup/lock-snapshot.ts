@@ -29,7 +29,7 @@ const cacheSchema = v.array(v.tuple([v.string(), v.number()]));
  * @throws UNAVAILABLE_STORAGE, USAGE_FILE
  */
 export async function lockSnapshot(
-  { data, location, keysLocation = location }: BackupOptions,
+  { data, location, keysLocation = location, isExtra }: BackupOptions,
   repository: BackupRepository,
   snapshot: Snapshot,
   copyPath: string,
@@ -51,7 +51,7 @@ export async function lockSnapshot(
   // harmless: optional; only a cache
   if (usefulEnds.length > 0) await replacePrivateFile(cachePath, JSON.stringify(usefulEnds)).catch(() => {});
   // harmless: optional; the backup of a full or read-only disk is complete without this note
-  await saveLockState(data, state).catch(() => {});
+  if (!isExtra) await saveLockState(data, state).catch(() => {});
   return { state, isLocked: (name) => ends.has(name) };
 }
 
