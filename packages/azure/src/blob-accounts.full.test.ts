@@ -9,7 +9,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type * as Blobs from "@azure/storage-blob";
 import { auditData } from "../../server/src/app/audit/audit-data.ts";
+import { backUp } from "../../server/src/app/backup/backup.ts";
+import { describeLockWarning } from "../../server/src/app/checks/codes/backup-lock-codes.ts";
 import { newObjectId } from "../../server/src/features/vault/objects/object-store.ts";
+import { readLockState } from "../../server/src/platform/folder/backup-locks.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
 import { blobFixture, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
@@ -128,5 +131,16 @@ test("Azure Blob: account settings that agencies use", { skip: missing ?? false 
     assert.match(audit.value.limits.join(" "), /kept until the storage's retention policy ends: 1\./);
     hasPolicy = false;
     assert.partialDeepStrictEqual(await sweep(), { orphans: 1 });
+  });
+
+  await t.test("a backup under a container's policy warns that its locks will end", async (t) => {
+    const { data } = await startVaultServer(t);
+    const { connectionString, container } = fixture();
+    const location = `${/BlobEndpoint=(.*);/.exec(connectionString)?.[1]}/${container}`;
+    const options = { data, location, connectionString, passphrase: "a long passphrase" };
+    assert.equal((await backUp(options)).locks, undefined);
+    hasPolicy = true;
+    await backUp(options);
+    assert.match(describeLockWarning(readLockState(data)) ?? "", /cannot be extended/);
   });
 });

@@ -52,6 +52,10 @@ export function openBlobBackup(
       );
     },
     remove: (file) => remove(prefix + file),
+    async readLocks() {
+      const { hasImmutabilityPolicy, hasLegalHold } = await send((options) => container.getProperties(options));
+      return hasImmutabilityPolicy && !hasLegalHold ? "fixed" : undefined; // a legal hold does not end by itself
+    },
   };
 }
 

@@ -61,6 +61,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-lagging": ({ time }) => `The backup is behind: work since ${time} may not be in it.`,
   "backup-lock-refused": () => "The backup's locks could not be read or extended. Once they end, it can be deleted.",
   "backup-lock-partial": () => "Not all files of the backup are locked against deletion.",
+  "backup-lock-fixed": () => "The backup's locks cannot be extended. Once the first ones end, it can be deleted.",
   "backup-lock-behind": () => "Some of the backup's locks have not been extended in time.",
   "backup-copying": ({ time, count }) =>
     `The backup has the work until ${time}. Stored files that are still on their way: ${count}.`,

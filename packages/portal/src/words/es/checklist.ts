@@ -66,6 +66,8 @@ export const checklist: typeof en = {
     "backup-lock-refused": () =>
       "No se pudieron leer o prolongar los bloqueos de la copia. Cuando venzan, se podrá borrar.",
     "backup-lock-partial": () => "No todos los archivos de la copia están bloqueados contra el borrado.",
+    "backup-lock-fixed": () =>
+      "Los bloqueos de la copia no se pueden prolongar. Cuando venzan los primeros, se podrá borrar.",
     "backup-lock-behind": () => "Algunos bloqueos de la copia no se han prolongado a tiempo.",
     "backup-copying": ({ time, count }) =>
       `La copia tiene el trabajo hasta el ${time}. Archivos guardados que aún están en camino: ${count}.`,

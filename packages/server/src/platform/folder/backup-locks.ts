@@ -9,17 +9,17 @@ export const backupLocksFileName = "backup.locks";
 
 /**
  * `partial`: a location of the backup locks no new file. `behind`: the time for extending ran out, and some locks end
- * soon or are not known.
+ * soon or are not known. `fixed`: the storage's locks cannot be extended.
  */
 export type LockState =
   | { readonly state: "locked"; readonly untilMs: number }
   | { readonly state: "refused"; readonly problem: string }
-  | { readonly state: "partial" | "behind" };
+  | { readonly state: "partial" | "behind" | "fixed" };
 
 const noteSchema: Schema<LockState> = v.union([
   looseObject({ state: v.literal("locked"), untilMs: v.number() }),
   looseObject({ state: v.literal("refused"), problem: v.string() }),
-  looseObject({ state: v.picklist(["partial", "behind"]) }),
+  looseObject({ state: v.picklist(["partial", "behind", "fixed"]) }),
 ]);
 
 /** Undefined if the backup's storage has no locks. A note that cannot be read counts as a refusal. */

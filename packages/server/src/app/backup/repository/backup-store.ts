@@ -15,8 +15,8 @@ export interface BackupStore {
   list(folder: string): Promise<string[]>;
   /** Safe to repeat. @throws POLICY_RETAINED while a policy of the storage itself forbids it */
   remove(name: string): Promise<void>;
-  /** Undefined if the storage has no locks that can be extended; `no-period` if it has, but gives new files none. */
-  readLocks?(): Promise<StoreLocks | "no-period" | undefined>;
+  /** Undefined if the storage has no locks that end; `no-period` if new files get none; `fixed` if none can be extended. */
+  readLocks?(): Promise<StoreLocks | "no-period" | "fixed" | undefined>;
 }
 
 /** The locks of a storage that keeps each new file for a time. Times are milliseconds, by the storage's clock. */

@@ -50,6 +50,7 @@ export async function extendLocks(
     untilMs = Math.min(untilMs, firstEndMs);
   }
   if (refusal !== undefined) return { state: "refused", problem: refusal };
+  if (dataLocks === "fixed" || keyLocks === "fixed") return { state: "fixed" };
   return state === "locked" ? { state, untilMs } : { state };
 }
 

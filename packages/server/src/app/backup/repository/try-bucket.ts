@@ -27,6 +27,7 @@ async function tryLock(store: BackupStore, name: string): Promise<LockState | un
   try {
     const locks = await store.readLocks?.();
     if (locks === "no-period") return { state: "partial" };
+    if (locks === "fixed") return { state: locks };
     await locks?.extend(name, Number.POSITIVE_INFINITY);
     return undefined;
   } catch (error) {

@@ -2,7 +2,7 @@
 import type { LockState } from "../../../platform/folder/backup-locks.ts";
 import { type CodeDefinition, warn } from "./code-definition.ts";
 
-export type BackupLockCode = `backup-lock-${"refused" | "partial" | "behind"}`;
+export type BackupLockCode = `backup-lock-${"refused" | "partial" | "behind" | "fixed"}`;
 
 const subject = "the backup is not kept locked";
 
@@ -18,6 +18,10 @@ export const backupLockCodes: Readonly<Record<BackupLockCode, CodeDefinition>> =
   "backup-lock-behind": warn(subject, () => [
     "Some of the backup's locks have not been extended in time.",
     "Each snapshot extends more of them. If this stays, lower backupEvery, or lengthen the bucket's default retention (docs/s3.md).",
+  ]),
+  "backup-lock-fixed": warn(subject, () => [
+    "The backup's locks cannot be extended. The container's policy counts from the first snapshot, and then the backup can be deleted.",
+    "Back up to a new folder before then, or keep a copy that another machine fetches (docs/s3.md).",
   ]),
 };
 
