@@ -53,8 +53,12 @@ elif [ -n "$RESTORE" ]; then
     # shellcheck disable=SC2086 # several options
     restore --data "$data.restored" $RESTORE
   ) || true # its report names damage
-  [ -e "$data.restored/keys" ] && [ ! -e "$data.restored/restore.tmp" ] && [ ! -e "$data.restored/retired.txt" ] ||
+  [ -e "$data.restored/keys" ] && [ ! -e "$data.restored/restore.tmp" ] ||
     fail "The backup was not restored, and the data was left as it was."
+  # A copy that lacks entries can be reopened under a new name, but the present data may have them.
+  if [ -e "$data.restored/retired.txt" ] && { has_keys || ! grep -q '^This copy was restored with' "$data.restored/retired.txt"; }; then
+    fail "$(cat "$data.restored/retired.txt") The data was left as it was. To use the copy anyway, add --successor NAME."
+  fi
   [ ! -e "$data" ] || mv -v "$data" "$(mktemp -d /data/earlier-XXXXXX)"
   mv "$data.restored" "$data"
   echo "$IMAGE" > /data/image

@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { restoredRetirementPrefix } from "../../../server/src/platform/folder/restore-markers.ts";
 import { type TestContext, test } from "node:test";
 import { missing, startBlobEmulator } from "../../../azure/test-kit/emulators.ts";
 import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
@@ -314,7 +315,8 @@ const pretenderOf = (pemPath: string, beforeServing = ""): string => `#!/bin/sh
 case "$*" in
   *--check*) exit ;;
   backup* | *--list*) echo '{"error":{"code":"USAGE_FILE"}}'; exit 2 ;;
-  restore*) echo restore >> "$ROOT/restores"; mkdir -p "$3/keys"; touch "$3/keys/log-es256.pem"; exit ;;
+  restore*) echo restore >> "$ROOT/restores"; mkdir -p "$3/keys"; touch "$3/keys/log-es256.pem"
+    [ ! -e "$ROOT/retired.txt" ] || cp "$ROOT/retired.txt" "$3"; exit ;;
 esac
 mkdir -p "$ATTESTRY_DATA/keys" && touch "$ATTESTRY_DATA/keys/log-es256.pem"
 ${beforeServing}
@@ -471,5 +473,12 @@ test("the chart guards a notary's data", { skip: skipUnlessRelease() || noSandbo
     assert.equal(countRestores(), 1);
     for (const restore of ["", "--from /backups/notary"]) assertOk(await deploy(restore));
     assert.equal(countRestores(), 2);
+  });
+
+  await t.test("a copy that lacks entries fills an empty volume, but replaces no data", async () => {
+    cluster.write("retired.txt", `${restoredRetirementPrefix} 7 entries`);
+    assertFails(await deploy("--from /backups/damaged"), /--successor/);
+    await cluster.loseVolume("data");
+    assertOk(await deploy("--from /backups/damaged"));
   });
 });
