@@ -56,6 +56,8 @@ interface ActiveSource extends SourceSettings {
   errorPages?: number;
   files?: FolderHealth;
   input?: InputWatch | undefined;
+  /** Why an interrupted recording has no proof. It fails the command only after the others are registered and stored. */
+  resumeError?: unknown;
 }
 
 /** Milliseconds that the end of a recording waits for the notary. The rest is registered at the next start. */
@@ -147,6 +149,7 @@ export async function runRecorder(
     }
     const exitCode = await drainAndReport(activeSources, uploads, restoreWatch, reporter, output);
     await reports?.reportStop();
+    for (const { resumeError } of activeSources) if (resumeError !== undefined) throw resumeError;
     return exitCode;
   } finally {
     healthServer?.close();
@@ -253,7 +256,9 @@ async function runSource(
     await (isService ? retry(record, retryDelayAfter, { signal: stop }).catch(() => {}) : record());
     if (!stop.aborted) activeSource.input?.end();
   }
-  await resuming;
+  await resuming.catch((error: unknown) => {
+    activeSource.resumeError = error;
+  });
 }
 
 /** A service may not be started again for months, so it cannot leave an interrupted recording to its next start. */

@@ -21,12 +21,13 @@ function stage(name: string): string {
   return out;
 }
 
-test("an unreadable interrupted recording fails the command, but its file is signed", async () => {
+test("an unreadable interrupted recording fails the command, but its file is signed and stored", async () => {
   const out = stage("once");
-  const { code, stderr } = await run(["record", "card/new.txt", "--name", "dock", "--out", out, ...target], { home });
+  const args = ["record", "card/new.txt", "--store", "--name", "dock", "--out", out, ...target];
+  const { code, stderr } = await run(args, { home });
   assert.notEqual(code, 0);
   assert.match(stderr, /dock-1/);
-  assert.ok(existsSync(join(out, "new.txt.proof")), stderr);
+  assert.match(stderr, /new\.txt is in the vault/);
 });
 
 test("an unreadable interrupted recording does not hold up a service's watched folder", async (t) => {
