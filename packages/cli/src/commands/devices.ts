@@ -6,6 +6,7 @@ import {
   createAccessClient,
   createDeviceClient,
   createNotaryClient,
+  type DeviceReport,
   type DeviceState,
   recordClassName,
   tokenName,
@@ -225,6 +226,17 @@ const offTexts: Partial<Record<NonNullable<DeviceState["health"]>, string>> = {
   silent: "off or offline",
 };
 
+function describeBacklog(report: DeviceReport, health: DeviceState["health"]): string[] {
+  const { waiting, waitedFor, uploads, uploadBytes } = report;
+  const isRegistered = waiting === 0 || waitedFor < usualWaitSeconds;
+  const pending = isRegistered ? undefined : `${waiting} segments pending for ${formatDuration(waitedFor)}`;
+  const unstored = uploads === 0 ? undefined : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`;
+  if (health !== "away" && health !== "silent") return [pending ?? "all registered", unstored ?? "all stored"];
+  // No report has the file that was open when the power was cut, or what is recorded out of reach.
+  const known = [pending, unstored].filter((text) => text !== undefined);
+  return known.length > 0 ? known : ["backlog unknown"];
+}
+
 function describeDevice(device: DeviceState): string[] {
   const { name, enrolledAt, lastSeen, revokedAt, report, health, clockAhead = 0 } = device;
   if (revokedAt !== undefined) return [`${name}  revoked ${formatMinute(revokedAt)}`];
@@ -232,14 +244,11 @@ function describeDevice(device: DeviceState): string[] {
     `${formatDuration(Math.max(0, (Date.now() - Date.parse(time)) / 1000))} ago`;
   if (lastSeen === undefined) return [`${name}  enrolled ${formatAgo(enrolledAt)}, not seen yet`];
   if (report === undefined) return [`${name}  seen ${formatAgo(lastSeen)}`];
-  const { sources, recording, waiting, waitedFor, uploads, uploadBytes, diskFree, diskSize, problems } = report;
+  const { sources, recording, diskFree, diskSize, problems } = report;
   const statusTexts = [
     `seen ${formatAgo(lastSeen)}`,
     offTexts[health ?? "new"] ?? `${recording} of ${sources} ${sources === 1 ? "source records" : "sources record"}`,
-    waiting === 0 || waitedFor < usualWaitSeconds
-      ? "all registered"
-      : `${waiting} segments pending for ${formatDuration(waitedFor)}`,
-    uploads === 0 ? "all stored" : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`,
+    ...describeBacklog(report, health),
     diskSize === 0 ? "disk unknown" : `disk ${Math.round((100 * diskFree) / diskSize)} % free`,
     Math.abs(clockAhead) < 60
       ? "clock right"

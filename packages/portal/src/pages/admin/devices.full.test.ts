@@ -30,6 +30,21 @@ test("a recorder's state follows from its health and the content of its last rep
   assert.deepEqual(judge({ health: "failing", report: { ...well, problems: ["Refused."] } }), ["trouble", "other"]);
 });
 
+test("a recorder that is off or offline is not said to have no backlog and no problem", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  let behindMs = 600_000;
+  const server = await startPortal(t, { clock: () => Date.now() - behindMs });
+  const admin = createDeviceClient({ url: server.url, token: server.token });
+  const { token } = await admin.enrol((await admin.invite("cam-7")).code, createIssuer().signer.publicKey);
+  await createDeviceClient({ url: server.url, token }).report(well);
+  behindMs = 0;
+  const page = await openPage(t, server.makePortalLink());
+  assert.ok(page);
+  await page.goto(`${server.url}/admin/devices`);
+  assert.match(await page.locator(".fleet tbody tr").innerText(), /Off or offline.*Not known\s+Not known/s);
+  await page.getByText("Devices: 1. With a problem: 0. Off or offline: 1.").waitFor();
+});
+
 test("a code enrolls a recorder, the one with a problem comes first, and a lost one is revoked as of a time", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);

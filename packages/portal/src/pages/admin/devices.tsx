@@ -76,10 +76,11 @@ function DeviceTable({ words, devices }: { readonly words: Words; readonly devic
   const now = Date.now();
   const assessedDevices = devices.map((device) => ({ device, ...assessDevice(device, now) }));
   const troubled = assessedDevices.filter(({ problems }) => problems.length > 0);
+  const awayCount = assessedDevices.filter(({ state }) => state === "away").length;
   const healthy = assessedDevices.filter(({ problems }) => problems.length === 0);
   return (
     <>
-      <p>{words.summary(formatNumber(devices.length), formatNumber(troubled.length))}</p>
+      <p>{words.summary(formatNumber(devices.length), formatNumber(troubled.length), formatNumber(awayCount))}</p>
       <Table class="fleet" isStacked columns={[words.name, words.lastSeen, words.backlog, words.problem]}>
         {[...troubled, ...healthy].map(({ device, state, problems }) => (
           <tr key={device.name}>
@@ -101,10 +102,10 @@ function DeviceTable({ words, devices }: { readonly words: Words; readonly devic
               </p>
             </td>
             <td data-label={words.backlog}>
-              <Backlog words={words} report={device.report} />
+              <Backlog words={words} device={device} />
             </td>
             <td data-label={words.problem}>
-              <Problems words={words} problems={problems} messages={device.report?.problems ?? []} />
+              <Problems words={words} state={state} problems={problems} messages={device.report?.problems ?? []} />
             </td>
           </tr>
         ))}
@@ -113,13 +114,16 @@ function DeviceTable({ words, devices }: { readonly words: Words; readonly devic
   );
 }
 
-function Backlog({ words, report }: { readonly words: Words; readonly report: DeviceState["report"] }): VNode {
+function Backlog({ words, device }: { readonly words: Words; readonly device: DeviceState }): VNode {
+  const { report, health } = device;
   const formatNumber = useNumberFormat();
   const formatDuration = useDurationFormat();
-  if (report === undefined) return <p>{words.backlogUnknown}</p>;
+  if (report === undefined) return <p>{words.unknown}</p>;
   const { waiting, waitedFor, uploads, uploadBytes } = report;
   const isRegistered = waiting === 0 || waitedFor < usualWaitSeconds;
-  if (isRegistered && uploads === 0) return <p>{words.noBacklog}</p>;
+  // No report has the file that was open when the power was cut, or what is recorded out of reach.
+  const isOutdated = health === "away" || health === "silent";
+  if (isRegistered && uploads === 0) return <p>{isOutdated ? words.unknown : words.noBacklog}</p>;
   return (
     <>
       {!isRegistered && <p>{words.unregistered(formatNumber(waiting), formatDuration(waitedFor))}</p>}
@@ -130,15 +134,17 @@ function Backlog({ words, report }: { readonly words: Words; readonly report: De
 
 interface ProblemsProps {
   readonly words: Words;
+  readonly state: DeviceHealth["state"];
   readonly problems: DeviceHealth["problems"];
   /** The recorder's own sentences, in English. */
   readonly messages: readonly string[];
 }
 
-function Problems({ words, problems, messages }: ProblemsProps): VNode {
+function Problems({ words, state, problems, messages }: ProblemsProps): VNode {
   const formatNumber = useNumberFormat();
   const formatDuration = useDurationFormat();
-  if (problems.length === 0 && messages.length === 0) return <p>{words.noProblem}</p>;
+  if (problems.length === 0 && messages.length === 0)
+    return <p>{state === "away" ? words.unknown : words.noProblem}</p>;
   return (
     <>
       {problems.map(({ kind, amount }) => (

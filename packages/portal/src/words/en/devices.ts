@@ -2,13 +2,14 @@
 export const devices = {
   intro: "Cameras, drones and other devices that sign what they record. Each reports its status every minute.",
   none: "There are no cameras or other devices yet. An administrator enrolls one with a code.",
-  summary: (all: string, troubled: string): string => `Devices: ${all}. With a problem: ${troubled}.`,
+  summary: (all: string, troubled: string, away: string): string =>
+    `Devices: ${all}. With a problem: ${troubled}. Off or offline: ${away}.`,
   name: "Device",
   lastSeen: "Last seen",
   never: "Never",
   backlog: "Not yet registered or uploaded",
   noBacklog: "Nothing",
-  backlogUnknown: "Not known",
+  unknown: "Not known",
   unregistered: (segments: string, wait: string): string => `Segments to register: ${segments}, the oldest for ${wait}`,
   unstored: (recordings: string, size: string): string => `Recordings to upload: ${recordings} (${size})`,
   problem: "Problem and solution",

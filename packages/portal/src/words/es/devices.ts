@@ -4,13 +4,14 @@ import type { devices as en } from "../en/devices.ts";
 export const devices: typeof en = {
   intro: "Cámaras, drones y otros dispositivos que firman lo que graban. Cada uno dice cada minuto cómo está.",
   none: "Todavía no hay cámaras ni otros dispositivos. Un administrador inscribe uno con un código.",
-  summary: (all, troubled) => `Dispositivos: ${all}. Con algún problema: ${troubled}.`,
+  summary: (all, troubled, away) =>
+    `Dispositivos: ${all}. Con algún problema: ${troubled}. Apagados o sin conexión: ${away}.`,
   name: "Dispositivo",
   lastSeen: "Última noticia",
   never: "Ninguna",
   backlog: "Sin registrar o sin subir",
   noBacklog: "Nada",
-  backlogUnknown: "No se sabe",
+  unknown: "No se sabe",
   unregistered: (segments, wait) => `Segmentos por registrar: ${segments}, el más antiguo desde hace ${wait}`,
   unstored: (recordings, size) => `Grabaciones por subir: ${recordings} (${size})`,
   problem: "Problema y qué hacer",

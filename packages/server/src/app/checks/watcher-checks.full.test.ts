@@ -46,6 +46,12 @@ test("devices are judged by their reports and their silence, also after a restar
   await createDeviceClient(contact).setMaxSilence("released", "unlimited");
   await createDeviceClient(contact).setMaxSilence("bus", "default");
   assert.deepEqual(await listFindings(server, "devices"), ["device-silent bus", "device-off released"]);
+
+  const { code } = await createDeviceClient(contact).invite("alive");
+  const { token } = await createDeviceClient(contact).enrol(code, createIssuer().signer.publicKey);
+  await createDeviceClient({ url: server.url, token }).report(wellReport);
+  const passed = (await access.checks()).items.find((item) => item.code === "devices-working");
+  assert.match(passed?.message ?? "", /no problem: 1\. Off or offline, and so not checked: 2\.$/);
 });
 
 test("a restart of a recorder or of the notary hides no dead camera", async (t) => {

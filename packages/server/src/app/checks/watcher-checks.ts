@@ -21,7 +21,8 @@ export const watcherChecks: Checks<WatcherSubject> = {
   async devices({ devices }) {
     const all = await devices.list();
     const count = all.filter(({ health }) => health === "working").length;
-    return [...all.flatMap(checkDevice), ...(count > 0 ? [{ code: "devices-working", count } as const] : [])];
+    const names = all.filter(({ health }) => health === "away").map(({ credential }) => credential.name);
+    return [...all.flatMap(checkDevice), ...(count > 0 ? [{ code: "devices-working", count, names } as const] : [])];
   },
 };
 

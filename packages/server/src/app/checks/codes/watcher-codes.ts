@@ -37,9 +37,12 @@ export const watcherCodes: Readonly<Record<WatcherCode, CodeDefinition>> = {
   ),
   "guard-unreadable": stalled("a guard cannot read tables", ({ about, count }) => [
     `Tables that the guard ${about} could not find or read in its last scan: ${count}.`,
-    'Let its login read them, or leave them out with attestry guard add --replace --ignore "TABLE.*". Then scan again.',
+    'Let its login read them, or leave them out: edit and run the command that attestry guard list prints. With --all, add --ignore "TABLE.*". Then scan again.',
   ]),
-  "devices-working": pass(({ count }) => `Devices that are recording, and report no problem: ${count}.`),
+  "devices-working": pass(({ count, names: awayNames = [] }) => {
+    const text = `Devices that are recording, and report no problem: ${count}.`;
+    return awayNames.length === 0 ? text : `${text} Off or offline, and so not checked: ${awayNames.length}.`;
+  }),
   "device-silent": stalled(
     "a device has fallen silent",
     ({ about, time }) => [
