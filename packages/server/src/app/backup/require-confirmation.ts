@@ -11,7 +11,7 @@ import { peersSchema } from "../../notary/peers/peers-schema.ts";
 import { writeWriterNote } from "../../notary/restricted-mode/isolation.ts";
 import { writeRestoreNote } from "../../notary/restricted-mode/pending-restores.ts";
 import { openTables } from "../../platform/db/open-tables.ts";
-import { listRunningNotaries } from "../../platform/db/shared/older-notaries.ts";
+import { hasRunningNotary } from "../../platform/db/shared/older-notaries.ts";
 import { openSharedDatabase, openStorage } from "../../platform/db/storage.ts";
 import { dataFolder, writeAdminToken } from "../../platform/folder/data-folder.ts";
 import { checkRestoreFinished, markAsRestored } from "../../platform/folder/restore-markers.ts";
@@ -72,7 +72,7 @@ function clearEmbeddedTables(path: string): void {
 async function checkDatabaseIsIdle(url: string): Promise<void> {
   await using resources = new AsyncDisposableStack();
   const database = resources.adopt(await openSharedDatabase(url), (resource) => resource.close());
-  if ((await listRunningNotaries(database)).length === 0) return;
+  if (!(await hasRunningNotary(database))) return;
   const message =
     "A notary is running on this database, so nothing was changed. If that is your office, name a copy of the database in this folder's settings. Otherwise stop that notary first.";
   throw new AttestryError("CONFLICT_LOCKED", message);

@@ -64,11 +64,16 @@ export async function checkNoOlderNotary(
   if (running.length > 0) throw createOlderNotaryError(running);
 }
 
+/** Waits and throws as `listRunningNotaries`. */
+export async function hasRunningNotary(database: Database): Promise<boolean> {
+  return (await listRunningNotaries(database)).length > 0;
+}
+
 /**
  * The notaries that write a heartbeat now. If one has ended without saying so, it waits for the limit of silence.
  * @throws as the database's queries
  */
-export async function listRunningNotaries(
+async function listRunningNotaries(
   database: Database,
   isWanted: (beat: Heartbeat) => boolean = () => true,
 ): Promise<Heartbeat[]> {
