@@ -72,6 +72,7 @@ test("a ledger that agrees, or gives no answer, proves nothing; successors follo
   await restore({ location, data, snapshot: 1 });
   const sibling = await startOnFolder(t, { data });
   assert.ok(![second, third].includes(await sibling.client.decide()));
+  await sibling.client.confirm("all"); // a closed copy writes to no backup of the office
   await backUp({ data, location });
 });
 
