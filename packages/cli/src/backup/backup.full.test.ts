@@ -61,5 +61,5 @@ test("a passphrase never adopts the key of an unprotected backup, which anybody 
   assert.equal((await runJson([...backup.with(-1, "new"), ...passphrase], { home })).values[0].protected, true);
   const restored = await restore("new");
   assert.equal(restored.code, 0);
-  assert.match(restored.stdout, /attestry reopen.*departures.*shielded names/s);
+  assert.match(restored.stdout, /closed until you reopen it.*\nNext, start it: [^\n]+\n$/s);
 });

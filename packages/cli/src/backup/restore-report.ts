@@ -71,11 +71,12 @@ function* describeRecords({
 export const closedText =
   "The copy is closed until you reopen it. Once it runs, it says how. It has a new admin.token.";
 
-function* describeState({ successor, needsConfirmation }: RestoreResult): Generator<string> {
+function* describeState({ successor, registers, needsConfirmation }: RestoreResult): Generator<string> {
   if (successor !== undefined) {
     yield `The log goes on as ${successor.origin}, with the key ${successor.verifierKeys[0]}.`;
     yield `Entry ${successor.index} names its predecessor: ${successor.announcement}`;
   }
+  if (!registers) yield "This copy registers nothing under the log's present name, since that log may have gone on.";
   if (needsConfirmation) yield closedText;
 }
 

@@ -14,6 +14,7 @@ import {
 import { loadKeysToRead } from "../../features/vault/load-vault-keys.ts";
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
 import { type LockState, readLockState } from "../../platform/folder/backup-locks.ts";
+import { readBackupState } from "../../platform/folder/backup-state.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { saveBackupTime } from "../../platform/folder/last-backup.ts";
 import {
@@ -180,8 +181,8 @@ async function saveNotes(
   skippedFiles: readonly SkippedFile[],
 ): Promise<void> {
   if (!isExtra) await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
-  // The time puts off the notary's next snapshot, and only its own snapshots extend its locks.
-  if (isExtra && readLockState(data) !== undefined) return;
+  // The time puts off the notary's next snapshot, and only its own snapshots extend its locks or end its failure.
+  if (isExtra && (readLockState(data) ?? readBackupState(data).failure) !== undefined) return;
   if (problems.length === 0) await saveBackupTime(data, time);
 }
 

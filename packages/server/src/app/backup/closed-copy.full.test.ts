@@ -122,7 +122,8 @@ test("a copy that may lack withdrawals", async (t) => {
       const init = { method, headers: { authorization: `Bearer ${token}` } };
       const response = await copy.fetch(url.replace(":register", "land").replace(/:\w+/g, "1"), init);
       // A status proof needs a new entry, so its route is served, and says that registration is paused.
-      const isRefused = method === "HEAD" || /restored from a backup\. It serves only/.test(await response.text());
+      const isRefused =
+        method === "HEAD" || /restored from a backup, and is closed\. It serves only/.test(await response.text());
       if (response.status !== 503 || !isRefused) answered.push(`${method} ${url}`);
     }
     const served = declared.filter(({ config }) => config?.whileClosed === "served");

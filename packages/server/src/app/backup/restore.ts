@@ -36,7 +36,7 @@ import { rememberSnapshot } from "./known-snapshots.ts";
 import { describePendingObject, leaveUnfinished, listPendingIds, type PendingObject } from "./pending-objects.ts";
 import { readLastIncrement } from "./repository/increment.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
-import { listSnapshotNumbers, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
+import { listSnapshotNumbers, readSnapshot, type Snapshot, termOf } from "./repository/snapshot.ts";
 import { requireConfirmation } from "./require-confirmation.ts";
 import { restoreState } from "./restore-state.ts";
 import { openStoredLog } from "./stored-log.ts";
@@ -182,7 +182,9 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const lostSubjects = [...new Set(missing?.lostProofs.map(({ subject }) => subject))];
   const oldNotary = options.isRehearsal || snapshot.writer?.isRehearsal ? ("running" as const) : undefined;
   const isolated = { origin: snapshot.origin, source, oldNotary, hasOwnStore: newObjectStore !== undefined };
-  await saveWriterState(data, isPlannedMove && oldNotary === undefined ? state : { ...state, isolated });
+  // A second restore of a final snapshot gets the same term, and so cannot displace the office that has moved.
+  const movedState = { ...state, term: termOf(snapshot) + 1 };
+  await saveWriterState(data, isPlannedMove && oldNotary === undefined ? movedState : { ...state, isolated });
   await rememberSnapshot(options, newestNumber);
   if (!isPlannedMove) {
     await requireConfirmation(options, {

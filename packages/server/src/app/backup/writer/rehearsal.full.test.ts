@@ -142,11 +142,11 @@ test("if a copy takes over from a running office, that stays open and says so, a
   await copy.client.takeOver();
   assert.ok(copy.notary.isolation.isIsolated(), "it is still closed");
   await copy.client.confirm("all");
-  const { snapshot: ofCopy } = await backUp({ data: copy.data, location });
   await awaitCode(office, "replaced");
+  await copy.close();
+  const { snapshot: ofCopy } = await backUp({ data: copy.data, location });
   await assert.rejects(backUp({ data: office.data, location }), /has taken over the backup/);
   await handOutPaper(office);
-  await copy.close();
   const store = await openBackupStore(location, {});
   const { origin } = office.notary;
   await waitUntil(async () => (await listHeartbeats(store, origin, ofCopy.number)).some(({ term }) => term === 0));
@@ -192,6 +192,20 @@ test("a copy that an earlier version has reopened after a rollback is the writer
   for (const folder of [rehearsal, data]) rmSync(join(folder, "unconfirmed.json")); // as version 0.5 reopens
   await assert.rejects(backUp({ data: rehearsal, location }), /uses no backup/);
   await backUp({ data, location });
+});
+
+test("a move's final backup that is restored again does not take the backup from the moved office", async (t) => {
+  const [finalLocation, location, data] = [temporaryFolder(t), temporaryFolder(t), temporaryFolder(t)];
+  const old = await startOnFolder(t, { registers: [] });
+  await old.close();
+  await backUp({ data: old.data, location: finalLocation, isFinal: true });
+  const office = await startRestored(t, finalLocation, { registers: [] });
+  await backUp({ data: office.data, location });
+  await restore({ location: finalLocation, data });
+  await backUp({ data, location });
+  await handOutPaper(office);
+  await backUp({ data: office.data, location });
+  await assert.rejects(backUp({ data, location }), { code: "VERIFY_CONSISTENCY" });
 });
 
 const postgres = postgresForTests();

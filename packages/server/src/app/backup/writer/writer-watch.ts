@@ -110,7 +110,8 @@ export function watchWriter({
   async function sendHeartbeat(isStopped: boolean): Promise<void> {
     if (ownClient === undefined || !isWriter()) return;
     lastAnswer = await ownClient.ask({ term: isolation.getState().term, isStopped });
-    highestTerm = lastAnswer.highestTerm ?? highestTerm;
+    // After each snapshot, the other copy's heartbeat is missing for a moment.
+    highestTerm = Math.max(highestTerm, lastAnswer.highestTerm ?? 0);
     isolation.setCode(highestTerm > isolation.getState().term ? "replaced" : undefined);
   }
 
