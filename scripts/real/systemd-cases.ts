@@ -25,7 +25,6 @@ const restart = "systemctl restart county";
 const curl = "curl --silent --show-error --fail-with-body";
 const health = `${curl} https://records.kent.test/healthz`;
 const backupsApi = `${curl} -H "authorization: Bearer $(cat ${data}/admin.token)" https://records.kent.test/v1/backups`;
-const checksApi = backupsApi.replace("/v1/backups", "/v1/checks");
 const enrollFile = fileURLToPath(new URL("./systemd-enroll.ts", import.meta.url));
 /** The notary checks every five minutes, and tells what it has found twice. */
 const twoRoundsMs = 660_000;

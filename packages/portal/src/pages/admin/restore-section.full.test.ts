@@ -37,6 +37,8 @@ test("the page lists who would come back, ends them again, and reopens the notar
     await page?.getByRole("button", { name: `${label} ${name}`.trim(), exact: true }).click();
     await page?.locator("form.ask").getByRole("button", { name: label }).click();
   }
+  assert.equal(await page.getByRole("button", { name: "The other server is gone" }).count(), 0);
+  await page.getByText("Not for practice").click();
   await confirm("The other server is gone");
   await page.getByText("This system was restored from a backup.").waitFor();
   await confirm("Go on under a new name");

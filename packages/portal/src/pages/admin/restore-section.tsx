@@ -26,21 +26,31 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
   if (review === undefined)
     return problem ? <FailureAlert words={context.words} error={problem} /> : <p>{context.words.loading}</p>;
   const words = context.words.restore.takeover;
+  const takeOverButton = (
+    <ConfirmButton
+      words={context.words}
+      id="take-over"
+      label={words.label}
+      title={words.title}
+      text={words.confirmText}
+      onConfirm={client.takeOver}
+      onDone={() => location.reload()} // the header's notice changes too
+    />
+  );
   return (
     <>
       {review.takeover !== undefined && (
         <>
           <h3>{words.heading}</h3>
           <p>{words[review.takeover]}</p>
-          <ConfirmButton
-            words={context.words}
-            id="take-over"
-            label={words.label}
-            title={words.title}
-            text={words.confirmText}
-            onConfirm={client.takeOver}
-            onDone={() => location.reload()} // the header's notice changes too
-          />
+          {review.takeover === "rehearsal" ? (
+            <details>
+              <summary>{words.emergency}</summary>
+              {takeOverButton}
+            </details>
+          ) : (
+            takeOverButton
+          )}
         </>
       )}
       {problem && <FailureAlert words={context.words} error={problem} />}

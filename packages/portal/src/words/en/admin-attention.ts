@@ -66,7 +66,6 @@ const codes: CodeWords = {
   "indexes-missing": () => "Lists of stored files are slow.",
   "snapshots-off": () => "The database lacks a setting, so searches and backups can fail.",
   "replicas-asynchronous": () => "If a standby database takes over, the newest work can be lost.",
-  "replicas-unknown": () => "It is not known whether a standby database has the newest work.",
   "ffmpeg-missing": () => "Recordings cannot be redacted until ffmpeg is installed.",
   "ffmpeg-unusable": () => "Videos cannot be redacted until a complete ffmpeg is installed.",
   "vault-key-missing": () => "A key of the stored files is missing.",

@@ -13,9 +13,10 @@ export const restore = {
     unknown:
       "This server cannot reach the old one’s backup, so it cannot tell. Until you answer, it makes no backup and sends nothing out. If you are only practicing, leave it so.",
     rehearsal:
-      "Yes, so this is a rehearsal. You can try every step. This copy leaves the office’s backup, stored files, partners, ledgers and mail alone. Have it stopped and deleted when you are done.",
+      "This is a rehearsal, so the real office is taken to be running. This copy leaves the office’s backup, stored files, partners, ledgers and mail alone. Have it stopped and deleted when you are done.",
     replaced:
       "A restored copy has taken over the backup, so the work here is not backed up. If that copy is the office now, have this server stopped. Otherwise have the copy stopped, and say so here.",
+    emergency: "Not for practice: the real office’s server was lost",
     label: "The other server is gone",
     title: "Is this the office’s only server from now on?",
     confirmText:

@@ -76,7 +76,6 @@ export const attention: typeof en = {
       "A la base de datos le falta un ajuste, y las búsquedas y las copias de seguridad pueden fallar.",
     "replicas-asynchronous": () =>
       "Si una base de datos de reserva toma el relevo, puede perderse el trabajo más reciente.",
-    "replicas-unknown": () => "No se sabe si alguna base de datos de reserva tiene el trabajo más reciente.",
     "ffmpeg-missing": () => "No se pueden ocultar partes de grabaciones hasta instalar ffmpeg.",
     "ffmpeg-unusable": () => "No se pueden ocultar partes de videos hasta instalar un ffmpeg completo.",
     "vault-key-missing": () => "Falta una clave de los archivos guardados.",

@@ -15,9 +15,10 @@ export const restore: typeof en = {
     unknown:
       "Este servidor no puede acceder a la copia de seguridad del anterior, así que no puede saberlo. Hasta que usted responda, no hace copias ni envía nada. Si solo está practicando, déjelo así.",
     rehearsal:
-      "Sí, así que esto es un simulacro. Puede probar cada paso. Este sistema no toca la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos ni el correo de la oficina. Pida que lo detengan y lo borren al terminar.",
+      "Esto es un simulacro, así que se supone que la oficina real sigue funcionando. Este sistema no toca la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos ni el correo de la oficina. Pida que lo detengan y lo borren al terminar.",
     replaced:
       "Un servidor restaurado se hizo cargo de la copia de seguridad, así que el trabajo de aquí no se respalda. Si ese es ahora el de la oficina, pida que detengan este. Si no, pida que detengan el otro, y dígalo aquí.",
+    emergency: "No es para practicar: se perdió el servidor de la oficina real",
     label: "El otro servidor ya no funciona",
     title: "¿Será este el único servidor de la oficina?",
     confirmText:

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import { issue } from "../../../../core/test-kit/certificates.ts";
