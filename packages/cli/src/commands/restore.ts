@@ -237,7 +237,6 @@ async function restore(output: Output, options: Options, passphrase: string | un
   const data = dataFolder(options.data);
   const database = databaseUrl(options.database);
   const unreadProofs: string[] = [];
-  const progress = createProgress("Restoring", !output.json, "records");
   const settings: RestoreOptions = {
     ...locationOf(options),
     passphrase,
@@ -255,12 +254,16 @@ async function restore(output: Output, options: Options, passphrase: string | un
     witnesses: [...new Set(options.witness?.map(parseWitnessUrl))],
     ledgers: () => configureLedgers(options, data),
     proofs: options.proofs && readProofs(findProofs(options.proofs), (path) => unreadProofs.push(path)),
-    onObject: () => progress.addFiles(1),
   };
   const { restore: restoreBackup } = await import("@attestry/server/backup");
-  const result = await restoreBackup(settings)
-    .catch(async (error: unknown) => restoreBackup({ ...settings, writer: await askWriter(error, output) }))
-    .finally(progress.finish);
+  // The progress line ends with each attempt, since it would erase the question between them.
+  function restoreWriter(writer: number | undefined): Promise<RestoreResult> {
+    const progress = createProgress("Restoring", !output.json, "records");
+    return restoreBackup({ ...settings, writer, onObject: () => progress.addFiles(1) }).finally(progress.finish);
+  }
+  const result = await restoreWriter(settings.writer).catch(async (error: unknown) =>
+    restoreWriter(await askWriter(error, output)),
+  );
   printRestoreResult(result, settings, output);
   if (!options.prepare) {
     await replaceDeadKey(settings, output);
