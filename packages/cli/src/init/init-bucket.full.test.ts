@@ -7,6 +7,7 @@ import { loadSettings } from "@attestry/server/internal/settings-file";
 import { refuse, startMockS3 } from "../../../server/test-kit/s3/mock.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
+import { replaceDeadKey } from "../backup/replace-dead-key.ts";
 import { planStorageSteps } from "../service/storage-variables.ts";
 import { completeBucket } from "./init-bucket.ts";
 
@@ -51,6 +52,16 @@ test("init tries the bucket and keeps its variables, and the recovery sheet's co
   rmSync(join(home, "KEY_FILE"));
   const { credentialsFile = "" } = (await loadBucketSettings(join(home, "second"), { location: s3.url })) ?? {};
   assert.equal(readFileSync(credentialsFile, "utf8"), freshKeyText);
+
+  // A bucket that fails for every key shows nothing about the kept one.
+  s3.intercept = () => refuse(404, "NoSuchBucket");
+  const bucket = { endpoint: s3.env["AWS_ENDPOINT_URL"], region: s3.region, credentialsFile: join(home, "KEY_FILE") };
+  writeFileSync(bucket.credentialsFile, keyText, { mode: 0o600 });
+  const notes: string[] = [];
+  const options = { data: join(home, "second"), location: `${s3.url}/notary`, bucket };
+  await replaceDeadKey(options, { note: (text) => void notes.push(text) });
+  assert.equal(readFileSync(credentialsFile, "utf8"), freshKeyText);
+  assert.match(notes.join(), /could not be tried.*NoSuchBucket/);
 });
 
 test("init asks for a bucket's settings, and warns at once if locks cannot be extended", async (t) => {
