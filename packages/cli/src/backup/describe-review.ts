@@ -7,7 +7,7 @@ const isolationText = "It uses no backup, shared store, partner, ledger or mail.
 
 export const textByTakeover: Readonly<Record<NonNullable<RestoreReview["takeover"]>, string>> = {
   waiting: `This copy listens for the old notary, for two minutes at most. ${isolationText}`,
-  unknown: `This copy cannot reach the old notary's backup, so it cannot tell whether that notary runs. ${isolationText}`,
+  unknown: `The old notary's backup is out of reach or full, so this copy cannot tell whether that notary runs. ${isolationText}`,
   rehearsal: `This copy is a rehearsal. ${isolationText} If the old notary is gone: attestry reopen --take-over`,
   replaced: "Another copy has taken over this notary's backup, so the work here is not backed up.",
 };

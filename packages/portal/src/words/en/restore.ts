@@ -11,7 +11,7 @@ export const restore = {
     waiting:
       "The old server has been silent since the restore. If it stays silent for two minutes, this one takes over. You can go on meanwhile.",
     unknown:
-      "This server cannot reach the old one’s backup, so it cannot tell. Until you answer, it makes no backup and sends nothing out. If you are only practicing, leave it so.",
+      "The old server’s backup is out of reach or full, so this one cannot tell. Until you answer, it makes no backup and sends nothing out. If you are only practicing, leave it so.",
     rehearsal:
       "This is a rehearsal, so the real office is taken to be running. This copy leaves the office’s backup, stored files, partners, ledgers and mail alone. Have it stopped and deleted when you are done.",
     replaced:

@@ -13,7 +13,7 @@ export const restore: typeof en = {
     waiting:
       "El servidor anterior no ha dado señales desde la restauración. Si sigue así dos minutos, este toma el relevo. Mientras tanto puede continuar.",
     unknown:
-      "Este servidor no puede acceder a la copia de seguridad del anterior, así que no puede saberlo. Hasta que usted responda, no hace copias ni envía nada. Si solo está practicando, déjelo así.",
+      "La copia de seguridad del servidor anterior no es accesible o está llena, así que este no puede saberlo. Hasta que usted responda, no hace copias ni envía nada. Si solo está practicando, déjelo así.",
     rehearsal:
       "Esto es un simulacro, así que se supone que la oficina real sigue funcionando. Este sistema no toca la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos ni el correo de la oficina. Pida que lo detengan y lo borren al terminar.",
     replaced:

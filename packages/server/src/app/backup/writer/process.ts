@@ -13,7 +13,7 @@ import { type Activity, createHeartbeatWriter, type HeartbeatWriter, readActivit
 export interface LocationTask {
   readonly backup: BackupLocation;
   readonly firstOrigin: string;
-  /** Without it, the task only reads the backup's activity. */
+  /** Without it, the task only reads. */
   readonly heartbeat?: { readonly term: number; readonly isStopped: boolean };
 }
 
@@ -38,7 +38,11 @@ const toFailure = ({ message }: Error): LocationAnswer => ({ failure: message })
 
 async function runTask({ backup, firstOrigin, heartbeat }: LocationTask): Promise<LocationAnswer> {
   store ??= await openBackupStore(backup.location, backup);
-  if (heartbeat === undefined) return { activity: await readActivity(store, firstOrigin) };
+  if (heartbeat === undefined)
+    return {
+      activity: await readActivity(store, firstOrigin),
+      disks: await measureDisks({ location: backup.location }),
+    };
   writer ??= createHeartbeatWriter(store, backup.location, firstOrigin);
   const writing = writer.write(heartbeat.term, heartbeat.isStopped);
   return { ...(await writing.then((highestTerm) => ({ highestTerm }), toFailure)), disks: await measureDisks(backup) };

@@ -2,18 +2,20 @@
  * A notary's part in the rule that a backup has one writer. The writer sends heartbeats. A restored copy listens for them,
  * and takes over once it is reopened and the old notary is gone.
  */
+
 import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { firstOriginOf } from "../../../log/predecessor-archives.ts";
 import type { Notary } from "../../../notary/notary.ts";
 import { isClosedToGrants } from "../../../notary/restricted-mode/restricted-mode.ts";
 import { readLastBackupTime } from "../../../platform/folder/last-backup.ts";
-import { type IsolatedCopy, nextTerm, type RestoreSource } from "../../../platform/folder/writer-state.ts";
+import { type IsolatedCopy, nextTerm } from "../../../platform/folder/writer-state.ts";
 import { withTimeout } from "../../../platform/system/with-timeout.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";
-import { judgeOldNotary, type Observation } from "./judge-old-notary.ts";
+import { judgeOldNotary } from "./judge-old-notary.ts";
 import { createLocationClient, type LocationClient } from "./location-client.ts";
+import { createObserver } from "./observe-location.ts";
 import type { LocationAnswer } from "./process.ts";
 
 export interface HeartbeatTimes {
@@ -67,29 +69,24 @@ export function watchWriter({
     source?.hasHeartbeat && source.location !== ownLocation
       ? createClient({ ...backup, location: source.location })
       : undefined;
-  const firstLooks = new Map<string, Pick<RestoreSource, "activityId" | "seenAt">>(
-    source && [[source.location, source]],
-  );
+  const observers = [
+    backup &&
+      ownClient &&
+      createObserver(ownClient, { location: describeLocation(backup.location), isOwnLocation: true }, source),
+    source && sourceClient && createObserver(sourceClient, { location: source.location, isOwnLocation: false }, source),
+  ];
   // Other tools have put this copy back, so only its own location can show whether the old notary sends heartbeats.
   const mustSeeBackup = source === undefined && backup !== undefined && readLastBackupTime(data) !== undefined;
   let highestTerm = 0;
   let lastAnswer: LocationAnswer | undefined;
 
-  async function observe(location: string | undefined, client: LocationClient | undefined): Promise<Observation[]> {
-    const askedAt = Date.now();
-    const activity = (await client?.ask())?.activity;
-    if (location === undefined || activity === undefined) return [];
-    const first = firstLooks.get(location) ?? { activityId: activity.id, seenAt: Date.now() };
-    firstLooks.set(location, first);
-    highestTerm = Math.max(highestTerm, ...activity.heartbeats.map(({ term }) => term));
-    const elapsedMs = askedAt - first.seenAt;
-    return [{ location, isOwnLocation: client === ownClient, activity, firstId: first.activityId, elapsedMs }];
-  }
-
   async function findOldNotary(): Promise<ReturnType<typeof judgeOldNotary>> {
-    const observations = await Promise.all([observe(ownLocation, ownClient), observe(source?.location, sourceClient)]);
-    if (mustSeeBackup && observations.flat().length === 0) return "unknown";
-    return judgeOldNotary(observations.flat(), { ...times, expectsHeartbeat: source?.hasHeartbeat === true });
+    const looks = await Promise.all(observers.map((observe) => observe?.()));
+    const observations = looks.filter((look) => look !== undefined);
+    for (const { term } of observations.flatMap(({ activity }) => activity.heartbeats))
+      highestTerm = Math.max(highestTerm, term);
+    if (mustSeeBackup && observations.length === 0) return "unknown";
+    return judgeOldNotary(observations, { ...times, expectsHeartbeat: source?.hasHeartbeat === true });
   }
 
   async function listen({ oldNotary }: IsolatedCopy): Promise<void> {

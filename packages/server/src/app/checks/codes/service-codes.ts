@@ -44,7 +44,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     "Wait two minutes. If the old notary stays silent, this copy takes over once it is reopened.",
   ]),
   "takeover-unknown": fail("this copy has not taken over", () => [
-    `This restored copy cannot reach the old notary's backup, so it cannot tell whether that notary runs. ${isolationText}`,
+    `The old notary's backup is out of reach or full, so this restored copy cannot tell whether that notary runs. ${isolationText}`,
     `If the old notary is gone, ${takeoverAdvice}`,
   ]),
   "takeover-rehearsal": fail("this copy is a rehearsal", () => [
