@@ -50,3 +50,27 @@ test("a backup to another location leaves the warnings and the schedule of the n
   assert.deepEqual(await listNotesKeptBy("disk"), notes);
   assert.deepEqual(await listNotesKeptBy("own/"), []);
 });
+
+test("a backup is not noted as a success if the state of its locks cannot be saved", async (t) => {
+  const home = temporaryHome(t);
+  const data = join(home, "data");
+  await (await createNotary({ data })).close();
+  mkdirSync(join(data, "backup.locks"));
+  const { code, stderr } = await run(["backup", "--data", data, "--to", "own"], { home });
+  assert.equal(code, 0, stderr);
+  assert.ok(existsSync(join(home, "own", "snapshots", "00000001")));
+  assert.equal(existsSync(join(data, "backup.time")), false);
+});
+
+test("a backup to another location does not end the failure of the notary's own backup", async (t) => {
+  const home = temporaryHome(t);
+  const data = join(home, "data");
+  await (await createNotary({ data })).close();
+  writeFileSync(join(data, "settings.yaml"), "backupTo: ../own\n");
+  const failurePath = join(data, "backup.failed");
+  writeFileSync(failurePath, '{"time":"2020-01-01T00:00:00Z","message":"The share is gone."}', { mode: 0o600 });
+  assert.equal((await run(["backup", "--data", data, "--to", "disk"], { home })).code, 0);
+  assert.equal(existsSync(failurePath), true);
+  assert.equal((await run(["backup", "--data", data, "--to", "own"], { home })).code, 0);
+  assert.equal(existsSync(failurePath), false);
+});

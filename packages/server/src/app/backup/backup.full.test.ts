@@ -138,7 +138,10 @@ test("the backups of one notary", async (t) => {
     assert.deepEqual(await findingsOf(options), []);
     const ownLocation = at("successor's backup");
     await backUp({ ...options, location: ownLocation });
-    await assert.rejects(backUp({ data: server.data, location: ownLocation }), { code: "CONFLICT_EXISTS" });
+    await assert.rejects(backUp({ data: server.data, location: ownLocation }), {
+      code: "CONFLICT_EXISTS",
+      message: /has taken over the backup/,
+    });
   });
 
   await t.test("damage at the notary is reported, and no earlier snapshot is removed", async () => {

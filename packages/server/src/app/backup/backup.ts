@@ -36,7 +36,7 @@ import { listErasures } from "./erasures.ts";
 import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
-import { lockSnapshot } from "./lock-snapshot.ts";
+import { lockSnapshot, type SnapshotLocks } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
 import { type SkippedFile, saveOmissions } from "./omissions.ts";
@@ -161,7 +161,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   );
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await pruneIncrements(repository, author.replaced);
-  await saveNotes(options, snapshot, skippedFiles);
+  await saveNotes(options, snapshot, skippedFiles, locks);
   const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,
@@ -179,11 +179,12 @@ async function saveNotes(
   { data, isExtra }: BackupOptions,
   { time, problems, pendingObjects = [] }: Snapshot,
   skippedFiles: readonly SkippedFile[],
+  locks: SnapshotLocks,
 ): Promise<void> {
   if (!isExtra) await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
   // The time puts off the notary's next snapshot, and only its own snapshots extend its locks or end its failure.
   if (isExtra && (readLockState(data) ?? readBackupState(data).failure) !== undefined) return;
-  if (problems.length === 0) await saveBackupTime(data, time);
+  if (problems.length === 0 && !locks.isStateUnsaved) await saveBackupTime(data, time);
 }
 
 async function checkOptions({

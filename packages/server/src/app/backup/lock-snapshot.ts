@@ -17,6 +17,8 @@ import { listCompleteObjects, storageIdOf } from "./vault-objects.ts";
 export interface SnapshotLocks {
   /** Undefined if the storage has no locks. */
   readonly state: LockState | undefined;
+  /** True if the data folder could not take the state, so that the checks do not know it. */
+  readonly isStateUnsaved: boolean;
   /** False also if it is not known. */
   isLocked(name: string): boolean;
 }
@@ -50,9 +52,12 @@ export async function lockSnapshot(
   const usefulEnds = [...ends].filter(([name]) => neededNames.has(name) || !/^(chunks|snapshots)\//.test(name));
   // harmless: optional; only a cache
   if (usefulEnds.length > 0) await replacePrivateFile(cachePath, JSON.stringify(usefulEnds)).catch(() => {});
-  // harmless: optional; the backup of a full or read-only disk is complete without this note
-  if (!isExtra) await saveLockState(data, state).catch(() => {});
-  return { state, isLocked: (name) => ends.has(name) };
+  let isStateUnsaved = false;
+  if (!isExtra)
+    await saveLockState(data, state).catch(() => {
+      isStateUnsaved = true; // harmless: reported; the backup is then not noted as a success
+    });
+  return { state, isStateUnsaved, isLocked: (name) => ends.has(name) };
 }
 
 function* listNeededNames(snapshots: readonly Snapshot[], copyPath: string): Generator<string> {
