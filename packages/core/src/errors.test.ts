@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { AttestryError, errorCatalogue } from "./errors.ts";
 import { refusals, waits } from "./register/refusal-reasons.ts";
 
-const page = readFileSync(join(import.meta.dirname, "../../../docs/errors.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../docs/reference/errors.md"), "utf8");
 
-test("docs/errors.md describes every code as the catalogue does, and no other code", () => {
+test("docs/reference/errors.md describes every code as the catalogue does, and no other code", () => {
   const rows = [...page.matchAll(/^\| `([A-Z_0-9]+)` \| (\d+) \| (yes|no) \| (\d) \| (.+) \|$/gm)];
   const written = Object.fromEntries(
     rows.map(([, code, status, retry, exit, meaning]) => [
@@ -18,7 +18,7 @@ test("docs/errors.md describes every code as the catalogue does, and no other co
   assert.deepEqual(written, { ...errorCatalogue });
 });
 
-test("docs/errors.md lists every reason of a register's decision with its meaning, and no others", () => {
+test("docs/reference/errors.md lists every reason of a register's decision with its meaning, and no others", () => {
   const rows = [...page.matchAll(/^\| `([A-Z_]+)` \| ([^|]+) \|$/gm)];
   assert.deepEqual(Object.fromEntries(rows.map(([, code, meaning]) => [code, meaning])), { ...refusals, ...waits });
 });

@@ -201,6 +201,7 @@ export type { Recipe, RecipeBox, RecipeMute, Rectangle } from "./recording/redac
 export type { RecordingSpan, RecordingSpan as Span, SegmentsReport } from "./recording/segment-differences.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/renewal-rule.ts";
 export { entryHashes } from "./statement/entry-hashes.ts";
+export type { InheritedEvidence } from "./statement/inherited-evidence.ts";
 export {
   encodeProofFile,
   isProofFileName,
@@ -222,6 +223,7 @@ export {
   receiptRoot,
   receiptToBeSigned,
   type TreeEvidence,
+  withInheritedReceipts,
   withTreeEvidence,
 } from "./statement/receipt.ts";
 export {

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { testLog, testSigner } from "../test-kit/log.ts";
 import * as core from "./index.ts";
 
-const page = readFileSync(join(import.meta.dirname, "../../../docs/library.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../docs/develop/library.md"), "utf8");
 
 test("the manual's example runs unchanged, and says who signed the file", async () => {
   const [, code] =

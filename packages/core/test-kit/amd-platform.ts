@@ -39,7 +39,9 @@ export async function amdPlatform(from: number, key: "VCEK" | "VLEK" = "VCEK"): 
     extension(`${amd}.${part}`, false, derInteger(firmware[at] ?? 0)),
   );
   const vcek = await issue({
-    ...{ subject: "CN=TEST ONLY SEV-VCEK", by: ask, kind: "P-384" },
+    subject: "CN=TEST ONLY SEV-VCEK",
+    by: ask,
+    kind: "P-384",
     extensions: [...versions, ...(key === "VCEK" ? [extension(`${amd}.4`, false, derOctets(chipId))] : [])],
   });
   return {

@@ -2,7 +2,11 @@
 import type { Fee, FeeSchedule, Rate } from "../src/register/profile/register-profile.ts";
 
 const fee = (label: string, amount: number, more: Partial<Fee> = {}): Fee => ({
-  ...{ label: { en: label }, for: ["record"], amount, after: 0, when: {} },
+  label: { en: label },
+  for: ["record"],
+  amount,
+  after: 0,
+  when: {},
   ...more,
 });
 const only = (...kind: string[]): Partial<Fee> => ({ when: { kind } });

@@ -88,7 +88,12 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
       const components = Array.from({ length: 16 }, () => ({ svn: least }));
       const none = "0".repeat(16);
       const info = {
-        ...{ id: kind === "sgx" ? "SGX" : "TDX", version: 3, ...dates, fmspc, pceId: "0000", tcbType: 0 },
+        id: kind === "sgx" ? "SGX" : "TDX",
+        version: 3,
+        ...dates,
+        fmspc,
+        pceId: "0000",
+        tcbType: 0,
         tcbEvaluationDataNumber: 1,
         ...(kind === "tdx" && {
           tdxModule: { mrsigner: "00".repeat(48), attributes: none, attributesMask: "F".repeat(16) },
@@ -109,13 +114,15 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
         ...options.info,
       };
       const qe = {
-        ...{ id: kind === "sgx" ? "QE" : "TD_QE", version: 2, ...dates, miscselect: "00000000" },
-        ...{
-          miscselectMask: "FFFFFFFF",
-          attributes: `11${"0".repeat(30)}`,
-          attributesMask: `FB${"F".repeat(14)}${none}`,
-        },
-        ...{ mrsigner: quotingEnclave.toString("hex").toUpperCase(), isvprodid: 1 },
+        id: kind === "sgx" ? "QE" : "TD_QE",
+        version: 2,
+        ...dates,
+        miscselect: "00000000",
+        miscselectMask: "FFFFFFFF",
+        attributes: `11${"0".repeat(30)}`,
+        attributesMask: `FB${"F".repeat(14)}${none}`,
+        mrsigner: quotingEnclave.toString("hex").toUpperCase(),
+        isvprodid: 1,
         tcbEvaluationDataNumber: 1,
         tcbLevels: [{ tcb: { isvsvn: 8 }, tcbDate: dates.issueDate, tcbStatus: "UpToDate" }],
         ...options.identity,

@@ -7,7 +7,12 @@ import { parseTrustedCode } from "./trusted-code.ts";
 
 const code = "ab".repeat(48);
 const appraisal: Appraisal = {
-  ...{ platform: "tdx", code, isDebug: false, reportData: new Uint8Array(64), level: "UpToDate", missing: [] },
+  platform: "tdx",
+  code,
+  isDebug: false,
+  reportData: new Uint8Array(64),
+  level: "UpToDate",
+  missing: [],
   registers: { rtmr1: "01".repeat(48), rtmr2: "02".repeat(48) },
 };
 const entry = { name: "agent 1", platform: "tdx", code: [code], registers: { rtmr1: "01".repeat(48) } };

@@ -1,6 +1,6 @@
 // biome-ignore-all format: generated
 /**
- * What a notary's HTTP API answers and takes in JSON (docs/http.md).
+ * What a notary's HTTP API answers and takes in JSON (docs/develop/vendors.md).
  * Do not edit: `npm run api-types` writes this file from the server's schemas.
  */
 
@@ -385,6 +385,8 @@ export interface AuditValue {
 export interface BackupState {
   /** Whether the settings name a place for backups */
   readonly isSetUp: boolean;
+  /** Set while this copy makes no backup and sends no mail, as in a rehearsal */
+  readonly isIsolated?: boolean;
   /** backup or trial */
   readonly running?: string;
   /** When the last backup without a problem was made */
@@ -416,7 +418,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "takeover-waiting" | "takeover-unknown" | "takeover-rehearsal" | "takeover-replaced" | "backup-unreachable" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "register-ledger-working" | "register-ledger-degraded" | "register-ledger-unconnected" | "register-ledger-unreachable" | "register-ledger-unapproved" | "register-ledger-other-rules" | "feed-working" | "feed-untried" | "feed-unapproved" | "feed-unchosen" | "feed-overdue" | "feed-unreadable" | "feed-refused" | "feed-unread" | "feed-failed" | "feed-alarm" | "feed-awaited" | "feed-differs" | "guard-working" | "guard-overdue" | "guard-unreported" | "guard-unscheduled" | "guard-unreadable" | "devices-working" | "device-silent" | "device-failing" | "device-off" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-copying" | "backup-skipped" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "replicas-synchronous" | "replicas-asynchronous" | "replicas-unknown" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "backup-lock-refused" | "backup-lock-partial" | "backup-lock-behind" | "backup-lock-fixed" | "erasure-held" | "erasure-in-case" | "erasure-copy-kept" | "erasure-part-kept" | "erasure-failed" | "files-unassigned" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "takeover-waiting" | "takeover-unknown" | "takeover-rehearsal" | "takeover-replaced" | "backup-unreachable" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "predecessors-missing" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-other-log" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "proxy-working" | "proxy-unused" | "proxy-invalid" | "proxy-missing" | "proxy-refuses" | "proxy-failing" | "register-ledger-working" | "register-ledger-degraded" | "register-ledger-unconnected" | "register-ledger-unreachable" | "register-ledger-unapproved" | "register-ledger-other-rules" | "feed-working" | "feed-untried" | "feed-unapproved" | "feed-unchosen" | "feed-overdue" | "feed-unreadable" | "feed-refused" | "feed-unread" | "feed-failed" | "feed-alarm" | "feed-awaited" | "feed-differs" | "guard-working" | "guard-overdue" | "guard-unreported" | "guard-unscheduled" | "guard-unreadable" | "devices-working" | "device-silent" | "device-failing" | "device-off" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-copying" | "backup-skipped" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "replicas-synchronous" | "replicas-asynchronous" | "replicas-unknown" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "backup-lock-refused" | "backup-lock-partial" | "backup-lock-behind" | "backup-lock-fixed" | "erasure-held" | "erasure-in-case" | "erasure-copy-kept" | "erasure-part-kept" | "erasure-failed" | "files-unassigned" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -527,6 +529,8 @@ export interface CourtPackage {
   /** The name of its file */
   readonly name: string;
   readonly size: number;
+  /** The witnesses whose confirmation was missing when the package was made */
+  readonly unconfirmedBy?: readonly string[];
 }
 
 /** What a credential says, and whose wallet it is bound to */
@@ -1674,12 +1678,14 @@ export interface Pairing {
   /** Until it is confirmed: the code to compare */
   readonly code?: string;
   readonly endedBy?: "us" | "them" | "renewal";
-  /** What this office has found (docs/witness.md) */
-  readonly condition?: "working" | "waiting" | "silent" | "refuses" | "shorter" | "rewritten" | "successor" | "outdated" | "memory-lost";
+  /** What this office has found (docs/trust/witness.md#when-something-is-wrong) */
+  readonly condition?: "working" | "waiting" | "silent" | "refuses" | "shorter" | "rewritten" | "successor" | "other-log" | "outdated" | "memory-lost";
   /** An error's own message */
   readonly problem?: string;
   /** At least this many entries that this office has cosigned are not in the other's log */
   readonly missingEntries?: number;
+  /** How a former partner's log last compared with what this office has cosigned */
+  readonly comparison?: "agrees" | "differs" | "unknown";
   /** Set if it has stopped cosigning */
   readonly witnessCondition?: "silent" | "refuses";
 }
@@ -2305,7 +2311,7 @@ export interface StaffMember {
   readonly offices: readonly StaffOffice[];
   /** The names of the tokens in `givenOut` */
   readonly tokens: readonly string[];
-  /** What they have given out, and still works */
+  /** What they have given out, and has not ended */
   readonly givenOut: readonly {
     /** Invitations and enrollment codes end with the person's right to invite */
     readonly kind: "token" | "certificate" | "disclosure-link" | "invitation" | "enrollment-code";
@@ -2314,6 +2320,12 @@ export interface StaffMember {
     readonly name: string;
     /** ISO 8601 */
     readonly madeAt: string;
+    /** Somebody else answers for it now, so no change of this person ends it */
+    readonly isTakenOver?: boolean;
+    /** When a token stops because a token that owns it expires */
+    readonly ownerExpiresAt?: string;
+    /** The roles that a token lacks until somebody takes it over */
+    readonly lostRoles?: readonly string[];
   }[];
   /** The names of the enrolled keys that are withdrawn when they leave */
   readonly keys: readonly string[];
@@ -2333,8 +2345,10 @@ export interface StaffOffice {
   readonly party: string;
   /** `joining` and `leaving` await approval. `stale`: a former passkey holds it, and no removal is proposed */
   readonly state: "held" | "joining" | "leaving" | "stale";
-  /** Whether no change of the register's offices can be approved without this key */
+  /** Whether no change of the register's offices can be approved without this key. Other holders count only if their passkeys work */
   readonly isNeeded: boolean;
+  /** What replaces a needed passkey after it has ended: 7 days and the other holders, 7 days and the recovery key, 30 days of public notice, or nothing on a ledger. Absent if unknown */
+  readonly recovery?: "holder" | "key" | "announcement" | "impossible";
 }
 
 /** The log's keys, size and health */

@@ -48,12 +48,18 @@ export function formatDayBookTable({ lines, timeZone }: DayBook): string {
       kind,
     ];
     const fees = (bill?.lines ?? []).map(({ label, amount, exemption }) => ({
-      ...{ verb: "fee", role: label.en, amount, currency: bill?.currency ?? "" },
+      verb: "fee",
+      role: label.en,
+      amount,
+      currency: bill?.currency ?? "",
       ...(exemption && { text: `${exemption.label.en}: ${exemption.reason}` }),
     }));
     // A correction takes back the earlier bill, so that the column of amounts adds up.
     const reversals = (previousBill?.lines ?? []).map(({ label, amount }) => ({
-      ...{ verb: "fee", role: label.en, amount: -amount, currency: previousBill?.currency ?? "" },
+      verb: "fee",
+      role: label.en,
+      amount: -amount,
+      currency: previousBill?.currency ?? "",
       text: "Charged before the correction",
     }));
     const rowChanges: readonly RowChange[] = changes.length === 0 ? [{}] : [...changes, ...reversals, ...fees];

@@ -4,7 +4,7 @@ import { AttestryError } from "../errors.ts";
 import type { CourtPackage, Disclosure, PackagePreview, PackingProgress, PreviewedEvent } from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./json-requests.ts";
-import { type SignWithPasskey, signInHash } from "./staff-client.ts";
+import { type ChallengeReply, type SignWithPasskey, signInHash } from "./staff-client.ts";
 
 export type { CourtPackage, Disclosure, PackagePreview, PackingProgress, PreviewedEvent };
 
@@ -32,6 +32,8 @@ export interface DisclosureResult {
   readonly disclosure: Disclosure;
   /** To hand over, if the recipient has no address. */
   readonly link?: string;
+  /** The witnesses whose confirmation was missing when the package was made. */
+  readonly unconfirmedBy?: readonly string[];
 }
 
 type OnProgress = (progress: PackingProgress) => void;
@@ -94,6 +96,16 @@ export interface LinkInfo {
   readonly address?: string;
 }
 
+/** What `POST /receive/ID/ACTION` answers, by the action. */
+export interface LinkReplies {
+  readonly link: LinkInfo;
+  readonly code: { readonly ticket: string };
+  readonly challenge: ChallengeReply;
+  readonly session: object;
+  readonly passkey: object;
+  readonly receipt: Pick<ReceivedPackage, "receivedAt">;
+}
+
 /** It needs a `fetch` that keeps cookies. Every method throws NOT_FOUND once the disclosure is over. */
 export interface DisclosureRecipientClient {
   /** The path of the whole package. */
@@ -107,7 +119,7 @@ export interface DisclosureRecipientClient {
   readContents(): Promise<ReceivedPackage>;
   readFile(file: ReceivedFile): Promise<Response>;
   /** Returns the time of the receipt. */
-  confirmReceipt(): Promise<number>;
+  confirmReceipt(): Promise<number | null>;
 }
 
 /** @param fragment what follows the "#" in the link. @throws NOT_FOUND if it is not complete */
@@ -117,15 +129,15 @@ export function createDisclosureRecipientClient(options: HttpOptions, fragment: 
   const send = createSend(options);
   const sendStreaming = createStreamingSend(options);
   const packagePath = `/receive/${id}/package.zip`;
-  const post = <T>(action: string, body = {}): Promise<T> =>
-    postJson<T>(send, `/receive/${id}/${action}`, { secret, ...body });
+  const post = <Action extends keyof LinkReplies>(action: Action, body = {}): Promise<LinkReplies[Action]> =>
+    postJson(send, `/receive/${id}/${action}`, { secret, ...body });
   return {
     packagePath,
     readLink: () => post("link"),
-    sendCode: async () => (await post<{ ticket: string }>("code")).ticket,
-    signIn: (ticket, code) => post("session", { ticket, code }),
+    sendCode: async () => (await post("code")).ticket,
+    signIn: async (ticket, code) => void (await post("session", { ticket, code })),
     async signInWithPasskey(sign, isNew) {
-      const { challenge } = await post<{ challenge: string }>("challenge");
+      const { challenge } = await post("challenge");
       await post("passkey", { challenge, signatures: await sign(signInHash(challenge)), isNew });
     },
     readContents: () => getJson(send, `/receive/${id}/contents`, ["files"]),
@@ -133,6 +145,6 @@ export function createDisclosureRecipientClient(options: HttpOptions, fragment: 
       size === 0
         ? new Response("")
         : sendStreaming({ path: packagePath, headers: { range: `bytes=${offset}-${offset + size - 1}` } }),
-    confirmReceipt: async () => (await post<{ receivedAt: number }>("receipt")).receivedAt,
+    confirmReceipt: async () => (await post("receipt")).receivedAt,
   };
 }

@@ -1,4 +1,4 @@
-/** Finds a proof's statement in a log that may be the successor of the proof's log (docs/restore.md). */
+/** Finds a proof's statement in a log that may be the successor of the proof's log (docs/operate/restore.md). */
 import { generationsOf, type KeyHistory } from "../log-keys/key-history.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { collectEntries, findProofAtIndexes } from "./find-entries.ts";

@@ -9,7 +9,7 @@ import type { TrustedLedger } from "../anchor/trusted-ledger.ts";
 import { isAttestryError } from "../errors.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
-import { type Receipt, receiptRoot } from "../statement/receipt.ts";
+import { type Receipt, receiptRoot, withInheritedReceipts } from "../statement/receipt.ts";
 
 /** A node of a ledger, however it is reached. */
 export interface LedgerNode {
@@ -40,7 +40,7 @@ export interface LedgerQueryResult {
 
 /** For each anchor, asks the nodes until one serves the anchor's chain. Does not throw on a bad proof or answer. */
 export async function queryLedgers(nodes: readonly LedgerNode[], proof: ProofFile): Promise<LedgerQueryResult> {
-  const anchors = proof.receipts.flatMap((receipt) =>
+  const anchors = withInheritedReceipts(proof.receipts).flatMap((receipt) =>
     (receipt.evidence.anchors ?? []).map((bytes) => ({ receipt, bytes })),
   );
   if (anchors.length === 0) {

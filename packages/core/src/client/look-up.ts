@@ -1,4 +1,5 @@
 /** Picks the author's entry among all entries of the same content, which anybody can register again. */
+import { storedFileIssuer } from "../statement/reserved-claims.ts";
 import type { Report } from "../verify/verify-report.ts";
 import type { EntrySummary } from "./api-types.ts";
 import { collectEntries } from "./find-entries.ts";
@@ -37,7 +38,8 @@ export const maxLookedUp = 1024;
 
 /**
  * Finds the entry that counts for the content with this hash. The issuer of the earliest proven entry is the author. If
- * that entry is withdrawn, only a later entry of the same issuer can replace it.
+ * that entry is withdrawn, only a later entry of the same issuer can replace it. Storing a file certifies nothing, so
+ * such an entry counts only for whoever names it or has its proof.
  * @throws as `NotaryClient.find`, NOT_FOUND
  */
 export async function lookUp<Result>(
@@ -53,7 +55,7 @@ export async function lookUp<Result>(
     const revokes = judgement.report?.statement?.relation?.kind === "revokes";
     return revokes && judgement.standing === "stands" ? { ...judgement, standing: "withdrawn" } : judgement;
   };
-  const sortedEntries = entries.toSorted((a, b) => a.index - b.index);
+  const sortedEntries = entries.filter(({ issuer }) => issuer !== storedFileIssuer).sort((a, b) => a.index - b.index);
   let firstUnproven: Judgement<Result> | undefined;
   for (const [position, { index }] of sortedEntries.entries()) {
     const judgement = await judge(index);

@@ -120,7 +120,7 @@ async function findEntries(reader: MirrorReader, query: EntryQuery): Promise<Ent
   const { digest, relatesTo, issuer, limit = 50, cursor = Number.POSITIVE_INFINITY } = query;
   const indexes = await (relatesTo
     ? reader.findLaterEntries([relatesTo], issuer)
-    : reader.findByDigest(digest as Uint8Array));
+    : reader.findByDigest(digest as Uint8Array, issuer));
   const entries: EntrySummary[] = [];
   for (const index of indexes.filter((candidate) => candidate < Number(cursor))) {
     if (entries.length === limit) return { entries, next: String(index + 1) };

@@ -1,4 +1,5 @@
 /** Shared by the writer and the readers of a mirror: its file names, keys and values (docs/format/mirror.md). */
+
 import { concatBytes, decodeUtf8, encodeUtf8, equalBytes } from "../bytes.ts";
 import { keyThumbprint, thumbprintUri } from "../cose/cose-key.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -13,6 +14,7 @@ import { readStatedRoot, type StatedRoot } from "../map/root-statement.ts";
 import { leafHash } from "../merkle/hash.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
 import { type Receipt, receiptRoot } from "../statement/receipt.ts";
+import { storedFileIssuer } from "../statement/reserved-claims.ts";
 import type { Statement } from "../statement/statement.ts";
 import { emptyTrust } from "../trust/trust-file.ts";
 import { checkIssuerSignature } from "../verify/check-issuer.ts";
@@ -71,8 +73,9 @@ const hashedKey = (kind: string, part: Uint8Array = new Uint8Array()): Uint8Arra
 
 /** The keys of the tree `index`. */
 export const indexKeys = {
-  /** The indexes of the entries with that hash. */
-  file: (digest: Uint8Array): Uint8Array => hashedKey("file", digest),
+  /** The indexes of the entries with that hash. Those of files that were only stored have a key of their own. */
+  file: (digest: Uint8Array, issuer?: string): Uint8Array =>
+    hashedKey(issuer === storedFileIssuer ? "stored" : "file", digest),
   /** The key or the certificates that a statement names. */
   signer: ({ kind, thumbprint }: Statement["key"]): Uint8Array => hashedKey(kind, thumbprint),
   /** The rule file with that hash. */

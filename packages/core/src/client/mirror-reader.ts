@@ -43,7 +43,7 @@ export interface MirrorReader {
   statusProof(index: number): Promise<Uint8Array | undefined>;
   recordStatusProof(name: RecordName): Promise<Uint8Array>;
   /** The entries with that hash, newest first. */
-  findByDigest(digest: Uint8Array): Promise<number[]>;
+  findByDigest(digest: Uint8Array, issuer?: string): Promise<number[]>;
   /** The entries that supersede or revoke one of the targets, by one issuer or by any; newest first. */
   findLaterEntries(targets: readonly Uint8Array[], issuer?: string): Promise<number[]>;
   revokedIssuers(): Promise<readonly EnrolledIssuer[]>;
@@ -225,11 +225,11 @@ export function createMirrorReader(
       const answers = await Promise.all(keysOfRecord(statedRoot.ownKeys, name).map(searchMap));
       return encodeStatusProof({ root: root.proofFile, entry: undefined, answers });
     },
-    async findByDigest(digest) {
+    async findByDigest(digest, issuer) {
       // The tree `index` always has the list of revoked issuers. Reading it detects an emptied tree, which would
       // otherwise answer "no such file".
       await revokedIssuers();
-      return parseNumbers((await searchIndex(indexKeys.file(digest))).value).reverse();
+      return parseNumbers((await searchIndex(indexKeys.file(digest, issuer))).value).reverse();
     },
     revokedIssuers,
     anchors: () => readList("anchors"),

@@ -1,4 +1,4 @@
-/** A client for administrators who pair their office with another (docs/witness.md). */
+/** A client for administrators who pair their office with another (docs/trust/witness.md). */
 
 import type { PairingList } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";

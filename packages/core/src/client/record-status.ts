@@ -174,6 +174,7 @@ async function isUnchanged({ proof, report, trust }: VerifiedProof, connection: 
   const { verdict, entry } = report;
   if (verdict !== "verified" || proof.later.length > 0 || entry?.origin !== connection.status.origin) return false;
   if (!showsTrustedKeys(connection.status, trust)) return false;
+  if (report.lateConfirmation !== undefined) return false; // the notary may have earlier evidence
   const wouldCountAnchor = trust.ledgers.length + trust.timeStampRoots.length > 0;
   if (wouldCountAnchor && anchorsOf(proof).length === 0) return false;
   return (await connection.isUnchanged?.(entry)) ?? false;

@@ -1,4 +1,4 @@
-/** The review and the confirmation of a restored notary (docs/restore.md). */
+/** The review and the confirmation of a restored notary (docs/operate/restore.md). */
 import { waitFor } from "../async/schedule.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";

@@ -1,8 +1,8 @@
-/** A notary's staff: their invitations, roles and offices, and signing in with a passkey (docs/staff.md). */
+/** A notary's staff: their invitations, roles and offices, and signing in with a passkey (docs/set-up/staff.md). */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import type { WrittenApproval } from "../register/written-approval.ts";
-import type { RulesChange, StaffInvitation, StaffMember } from "./api-types.ts";
+import type { RulesChange, StaffInvitation, StaffMember, StaffOffice } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getList, postJson } from "./json-requests.ts";
 import { postRulesChange } from "./rules-requests.ts";
@@ -38,16 +38,17 @@ export interface StaffClient {
   /**
    * Ends sessions, roles, tokens, links and enrolled keys, and proposes the removal from each office. Safe to repeat.
    * @param keep the ids of the tokens and disclosure links that go on working; the caller takes those tokens over
+   * @param options `requiresSuccessor` refuses while a register needs the person's passkey
    * @throws POLICY_LOCK_OUT
    */
-  remove(id: string, keep?: readonly string[]): Promise<StaffMember>;
+  remove(id: string, keep?: readonly string[], options?: { readonly requiresSuccessor: boolean }): Promise<StaffMember>;
   /** Lets a user of single sign-on who had left sign in again. @throws NOT_FOUND */
   readmit(id: string): Promise<StaffMember>;
   /** Proposes the changes under the register's rules. @throws POLICY_LOCK_OUT */
   appoint(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
   /**
    * As `appoint`, but replaces ended passkeys without their approval. Needs the data folder's token,
-   * and a second party or an announcement (docs/office-recovery.md).
+   * and a second party or an announcement (docs/operate/office-recovery.md).
    * @throws POLICY_FORBIDDEN, POLICY_LEDGER
    */
   recover(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
@@ -57,6 +58,31 @@ export interface StaffClient {
   acceptInvitation(secret: string, name: string, sign: SignWithPasskey): Promise<{ readonly party: string }>;
   /** Signs the browser in. @throws POLICY_SIGN_IN */
   signIn(sign: SignWithPasskey): Promise<{ readonly party: string; readonly name: string }>;
+}
+
+/** One office for each register that cannot do without its holder's passkey. */
+export function listNeededOffices(offices: readonly StaffOffice[]): StaffOffice[] {
+  return [...new Map(offices.filter(({ isNeeded }) => isNeeded).map((office) => [office.register, office])).values()];
+}
+
+/** As `listNeededOffices`, without passkeys that have ended: those cannot approve a successor anyway. */
+export function listOfficesNeedingSuccessor(person: {
+  readonly party?: string | undefined;
+  readonly offices: readonly StaffOffice[];
+}): StaffOffice[] {
+  return listNeededOffices(person.offices.filter(({ party }) => party === person.party));
+}
+
+/** Says in English what it costs to end a needed passkey. */
+export function describeNeed({ register, recovery }: StaffOffice): string {
+  const waits = {
+    holder: "replacing it takes 7 days and the other holders' approval",
+    key: "replacing it takes 7 days and the recovery key",
+    announcement: "replacing it takes 30 days of public notice",
+    impossible: "nothing can replace it, since the register is on a ledger",
+    unknown: "replacing it may take 30 days",
+  };
+  return `No change of the offices of ${register} can be approved without this passkey. Once it has ended, ${waits[recovery ?? "unknown"]}.`;
 }
 
 /** What a passkey signs to answer a notary's challenge. No step, rule file or pass has this hash. */
@@ -74,7 +100,7 @@ export function createStaffClient(options: HttpOptions): StaffClient {
   const send = createSend(options);
   const pathOf = (id: string, action: string): string => `/v1/staff/${encodeURIComponent(id)}/${action}`;
   async function signChallenge(sign: SignWithPasskey): Promise<object> {
-    const { challenge } = await postJson<{ challenge: string }>(send, "/auth/challenge", {});
+    const { challenge } = await postJson<ChallengeReply>(send, "/auth/challenge", {});
     return { challenge, signatures: await sign(signInHash(challenge)) };
   }
   return {
@@ -82,7 +108,7 @@ export function createStaffClient(options: HttpOptions): StaffClient {
     invite: (name, roles, days) => postJson(send, "/v1/staff", { name, roles, days }),
     setRoles: (id, roles, keep) => postJson(send, pathOf(id, "roles"), { roles, keep }),
     resetPasskey: (id, days, keep) => postJson(send, pathOf(id, "reset"), { days, keep }),
-    remove: (id, keep) => postJson(send, pathOf(id, "leave"), { keep }),
+    remove: (id, keep, leaving) => postJson(send, pathOf(id, "leave"), { keep, ...leaving }),
     readmit: (id) => postJson(send, pathOf(id, "readmit"), {}),
     appoint: (register, changes) => postRulesChange(send, register, "/v1/staff/appointments", { register, changes }),
     recover: (register, changes) =>
@@ -92,4 +118,9 @@ export function createStaffClient(options: HttpOptions): StaffClient {
       postJson(send, "/auth/acceptance", { secret, name, ...(await signChallenge(sign)) }),
     signIn: async (sign) => postJson(send, "/auth/passkey", await signChallenge(sign)),
   };
+}
+
+/** The answer to a request for a passkey's challenge. */
+export interface ChallengeReply {
+  readonly challenge: string;
 }

@@ -29,7 +29,12 @@ export function describeTlsError(error: unknown): string | undefined {
   return `was reached, and its certificate is not accepted (${code}).${hint}`;
 }
 
-/** Why a connection failed, to follow the server's name: the failure of TLS, or else the sentence's given end. */
+/** The code of an error whose message says what a proxy did, without a secret. */
+export const proxyErrorCode = "ERR_ATTESTRY_PROXY";
+
+/** Why a connection failed, to follow the server's name: the proxy's or TLS's failure, or else the given end. */
 export function describeConnectionFailure(error: unknown, otherwise = "cannot be reached."): string {
+  const { cause } = (error ?? {}) as { cause?: { code?: unknown; message?: unknown } };
+  if (cause?.code === proxyErrorCode) return `cannot be reached. ${cause.message}`;
   return describeTlsError(error) ?? otherwise;
 }

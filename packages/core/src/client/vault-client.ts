@@ -110,6 +110,11 @@ export interface VaultClient {
   stopDisposal(ref: string, purpose: string): Promise<VaultObject>;
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
+  /**
+   * Turns a complete, labeled upload into an object without a signing key, and certifies nothing (role creator or
+   * custodian). For a sidecar, `recording` is the SHA-256 of the recording that it came with. Hashes are hexadecimal.
+   */
+  storeUpload(id: string, file: { readonly sha256: string; readonly recording?: string }): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
   /** @throws VERIFY_DIGEST if the notary describes another object */
   object(ref: string): Promise<VaultObject>;
@@ -215,6 +220,11 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const response = await send({ path, method: "POST", body: statement, contentType: "application/cose" });
       return readJson(response, membersOfVaultObject());
+    },
+    async storeUpload(id, file): Promise<VaultObject> {
+      const object = await postJson<VaultObject>(send, `/v1/uploads/${id}/store`, file);
+      checkAgreement(`the upload ${id}`, { content: object.hash === file.sha256, state: object.state === "whole" });
+      return object;
     },
     find: ({ hash, limit = 50, ...filters }) =>
       getJson(send, `/v1/objects?${toSearchParams({ limit, hash: hash && encodeHex(hash), ...filters })}`, ["objects"]),

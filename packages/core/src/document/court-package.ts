@@ -18,6 +18,8 @@ export interface ExhibitList {
   /** Whole seconds of Unix time. */
   readonly madeAt: number;
   readonly exhibits: readonly ListedExhibit[];
+  /** The witnesses whose required confirmation was missing when the package was made. */
+  readonly unconfirmedBy?: readonly string[];
 }
 
 export interface ListedExhibit {

@@ -74,8 +74,7 @@ export interface ManifestQuestion {
  * version cannot parse them as one.
  */
 export function compareManifest({ path, bytes, statement, files }: ManifestQuestion): ManifestReport | undefined {
-  const isRegistered = statement?.contentType === manifestContentType && equalBytes(statement.digest, sha256(bytes));
-  const unmatched = isRegistered ? parseManifest(bytes) : undefined;
+  const unmatched = parseRegisteredManifest(bytes, statement);
   if (unmatched === undefined) return undefined;
   const listedCount = unmatched.size;
   const added: string[] = [];
@@ -98,6 +97,15 @@ export function manifestVerdict(report: ManifestReport | undefined): "verified" 
   const { missing, added, changed, unchecked } = report;
   if (missing.length + added.length + changed.length > 0) return "altered";
   return unchecked.length > 0 ? "incomplete" : "verified";
+}
+
+/** The hashes by their paths. Undefined unless the statement registers these bytes as a manifest. */
+export function parseRegisteredManifest(
+  bytes: Uint8Array,
+  statement: ManifestQuestion["statement"],
+): Map<string, string> | undefined {
+  const isRegistered = statement?.contentType === manifestContentType && equalBytes(statement.digest, sha256(bytes));
+  return isRegistered ? parseManifest(bytes) : undefined;
 }
 
 function parseManifest(bytes: Uint8Array): Map<string, string> | undefined {

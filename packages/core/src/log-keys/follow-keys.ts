@@ -8,6 +8,7 @@ import { parseThumbprintUri, thumbprintUri } from "../cose/cose-key.ts";
 import { AttestryError } from "../errors.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
+import { withInheritedReceipts } from "../statement/receipt.ts";
 import type { Trust, TrustedLog } from "../trust/trust-file.ts";
 import { type Generation, generationsOf, type KeyHistory, readKeyHistory } from "./key-history.ts";
 import { isInUse } from "./pins.ts";
@@ -52,7 +53,7 @@ export function propagateKeyThefts(trust: Trust): Trust {
 /** The key changes that a proof carries. @throws as `checkKeyChanges` */
 export async function readProofKeys({ receipts }: Pick<ProofFile, "receipts">): Promise<KeyHistory[]> {
   const histories: KeyHistory[] = [];
-  for (const { evidence } of receipts) {
+  for (const { evidence } of withInheritedReceipts(receipts)) {
     const history = evidence.keyChanges && (await readKeyHistory(evidence.keyChanges));
     if (history !== undefined) histories.push(history);
   }

@@ -35,6 +35,13 @@ export function keysOfMember<Key extends KeyIdentity>(member: string, keys: read
   return keys.filter((key) => member === key.name || member === keyLabel(key));
 }
 
+/** The keys that can help to satisfy the group. */
+export function listCountedKeys({ members }: WitnessGroup, keys: readonly VerifierKey[]): VerifierKey[] {
+  return members.flatMap((member) =>
+    typeof member === "string" ? keysOfMember(member, keys) : listCountedKeys(member, keys),
+  );
+}
+
 /** The rule as one group. */
 export function groupOf({ witnesses, quorum, witnessGroup }: WitnessRule): WitnessGroup {
   return witnessGroup ?? { threshold: quorum, members: [...new Set(witnesses.map(({ name }) => name))] };

@@ -48,8 +48,14 @@ test("invalid field rules and number formats are refused, and the error names th
 test("the notary may replace placeholders with record numbers, but may not change any other number", () => {
   const rules = parseRules(landRules);
   const draft: Step = {
-    ...{ register: "land", rules: rules.hash, record: "4711", version: 1, name: "split" },
-    ...{ instruments: [], applicant: "a".repeat(64), at: { number: 0, time: 0 } },
+    register: "land",
+    rules: rules.hash,
+    record: "4711",
+    version: 1,
+    name: "split",
+    instruments: [],
+    applicant: "a".repeat(64),
+    at: { number: 0, time: 0 },
     change: [
       { verb: "open", record: "new-1", holders: [] },
       { verb: "open", record: "4711b", holders: [] },

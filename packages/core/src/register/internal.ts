@@ -101,7 +101,7 @@ export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
 export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
-export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
+export { findSoleHolderWarning } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";
 export { canHideRecords, hasPublicCopies, seesSealed } from "./visibility.ts";
 export {

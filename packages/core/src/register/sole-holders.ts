@@ -4,7 +4,7 @@ import type { RegisterParty } from "./record-state.ts";
 import type { Rules } from "./register-rules.ts";
 
 /** Whether the others in office are too few to approve a change. */
-export function isRequiredForAmendment(rules: Rules, party: RegisterParty): boolean {
+function isRequiredForAmendment(rules: Rules, party: RegisterParty): boolean {
   const allOfficials = Object.values(rules.officials).flat();
   const changedRules = { ...rules, ownRules: "" };
   const otherOfficials = allOfficials.filter((official) => official !== party);
@@ -17,5 +17,5 @@ export function findSoleHolderWarning(rules: Rules): string | undefined {
     rules.officials[office]?.some((party) => isRequiredForAmendment(rules, party)),
   );
   if (offices.length === 0) return undefined;
-  return `The register "${rules.register}" is on a ledger. If one key is lost, its rules and officers can never change again. Appoint another holder as ${offices.join(" and as ")}, or a key file that you keep in a safe (docs/staff.md).`;
+  return `The register "${rules.register}" is on a ledger. If one key is lost, its rules and officers can never change again. Appoint another holder as ${offices.join(" and as ")}, or a key file that you keep in a safe (docs/set-up/staff.md#appoint-an-officer).`;
 }

@@ -6,7 +6,7 @@ import { AttestryError } from "../errors.ts";
 import { ifValid } from "../fallback.ts";
 import { parseNote } from "../note/note.ts";
 import { encodeProofFile, type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import { type Receipt, withTreeEvidence } from "../statement/receipt.ts";
+import { listInheritedReceipts, type Receipt, withTreeEvidence } from "../statement/receipt.ts";
 import { maxRenewals } from "./renewal-rule.ts";
 
 /** The most receipts and later statements in a proof file. */
@@ -92,13 +92,15 @@ export function hasNewerKeys(freshProof: ProofFile, oldProof: ProofFile): boolea
 /**
  * Lists a receipt's evidence from other parties (anchors, time stamps, cosignatures) as strings that can be compared.
  */
-function evidenceOf({ evidence, claims }: Receipt): string[] {
+function evidenceOf(receipt: Receipt): string[] {
+  const { evidence, claims } = receipt;
   const { anchors = [], timeStamps = [], checkpoint } = evidence;
   const signatures = checkpoint === undefined ? [] : parseNote(checkpoint).signatures;
   const cosignatures = signatures.filter(({ name }) => name !== claims.iss);
   return [
     ...[...anchors, ...timeStamps].map(encodeHex),
     ...cosignatures.map(({ name, keyId, signature }) => `${name} ${encodeHex(keyId)} ${encodeHex(signature)}`),
+    ...listInheritedReceipts(receipt).flatMap(evidenceOf),
   ];
 }
 

@@ -119,6 +119,8 @@ export const headerLabels = {
   /** Beside a receipt: anchor proofs and RFC 3161 tokens of its checkpoint. */
   anchors: "attestry/anchors",
   timeStamps: "attestry/time-stamps",
+  /** Beside a receipt: evidence of the same tree under the log's earlier names. Older versions ignore it. */
+  inherited: -65_670,
   /** Beside the statement: proof files of later statements about its entry. */
   later: "attestry/later",
 } as const;

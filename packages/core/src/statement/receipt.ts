@@ -5,6 +5,7 @@
  * The signature covers the root and not the tree size, so our receipts include the checkpoint of the same
  * tree, whose signature covers both. `verify()` checks the receipt and the checkpoint.
  */
+
 import {
   asArray,
   asBytes,
@@ -30,6 +31,7 @@ import { parseVerifierKey } from "../note/vkey.ts";
 import { isAllVisible } from "../text/invisible-characters.ts";
 import { findUnknownCritical, type UnknownFeature } from "../unknown-feature.ts";
 import { cwtClaimKeys, findDamagedLabel, headerLabels } from "./header-labels.ts";
+import { encodeInheritedEvidence, type InheritedEvidence, parseInheritedEvidence } from "./inherited-evidence.ts";
 import { encodeKccs, parseKccs } from "./kccs.ts";
 
 const code = "MALFORMED_RECEIPT";
@@ -68,6 +70,8 @@ export interface TreeEvidence {
   readonly anchors?: readonly Uint8Array[];
   /** RFC 3161 tokens of the checkpoint, DER. */
   readonly timeStamps?: readonly Uint8Array[];
+  /** Evidence of the same tree under the log's earlier names, the oldest first. */
+  readonly inherited?: readonly InheritedEvidence[] | undefined;
 }
 
 export interface Receipt {
@@ -191,14 +195,29 @@ export function withTreeEvidence(receipt: Receipt, evidence: TreeEvidence): Uint
   return encodeReceipt({ protectedBytes, signature, size, index, path, ...receipt.evidence, ...evidence });
 }
 
+/**
+ * The receipt's inherited evidence, in the shape of one receipt for each predecessor. These share its tree and its path.
+ * They have no key and no time, since the receipt's signature is not the predecessor's.
+ */
+export function listInheritedReceipts(receipt: Receipt): Receipt[] {
+  const { inherited = [] } = receipt.evidence;
+  return inherited.map(({ origin, ...evidence }) => ({ ...receipt, claims: { iss: origin }, evidence }));
+}
+
+/** The receipts, and then their inherited ones: all that may have a cosignature, an anchor or a time stamp. */
+export function withInheritedReceipts(receipts: readonly Receipt[]): Receipt[] {
+  return [...receipts, ...receipts.flatMap(listInheritedReceipts)];
+}
+
 function addTreeEvidence(unprotected: CborMap, evidence: TreeEvidence): void {
-  const { checkpoint, receiptKey, verifierKeys, keyChanges, anchors, timeStamps } = evidence;
+  const { checkpoint, receiptKey, verifierKeys, keyChanges, anchors, timeStamps, inherited } = evidence;
   if (receiptKey) unprotected.set(headerLabels.kccs, encodeKccs(receiptKey));
   if (checkpoint) unprotected.set(headerLabels.checkpoint, checkpoint);
   if (verifierKeys && verifierKeys.length > 0) unprotected.set(headerLabels.verifierKeys, [...verifierKeys]);
   if (keyChanges && keyChanges.length > 0) unprotected.set(headerLabels.keyChanges, [...keyChanges]);
   if (anchors && anchors.length > 0) unprotected.set(headerLabels.anchors, [...anchors]);
   if (timeStamps && timeStamps.length > 0) unprotected.set(headerLabels.timeStamps, [...timeStamps]);
+  if (inherited && inherited.length > 0) unprotected.set(headerLabels.inherited, encodeInheritedEvidence(inherited));
 }
 
 /** Reads a receipt strictly; checks no signature. @throws MALFORMED_RECEIPT, VERIFY_ALGORITHM */
@@ -294,6 +313,9 @@ function parseTreeEvidence(unprotected: CborMap): TreeEvidence {
     ...(keyChanges === undefined ? {} : { keyChanges }),
     ...(anchors === undefined ? {} : { anchors }),
     ...(timeStamps === undefined ? {} : { timeStamps }),
+    ...(unprotected.has(headerLabels.inherited) && {
+      inherited: parseInheritedEvidence(unprotected.get(headerLabels.inherited)),
+    }),
   };
 }
 

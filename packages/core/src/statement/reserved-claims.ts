@@ -5,6 +5,12 @@
 import { skeletonOf } from "../text/skeleton.ts";
 import type { StatementClaims } from "./statement-claims.ts";
 
+/**
+ * The name under which the notary signs a file that was stored without a key (docs/format/vault.md). Verifiers that do
+ * not know the name show it, so it says what it means.
+ */
+export const storedFileIssuer = "Stored file (not certified)";
+
 /** "notary": only the notary's own keys may sign it. "guard": only the issuer of that guard may. */
 type ReservedSigner = "notary" | "guard";
 

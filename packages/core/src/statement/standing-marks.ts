@@ -39,6 +39,8 @@ export interface StandingMarks {
   readonly isLand?: true;
   /** The fingerprint of the list of instruments that an extract of land prints. */
   readonly list?: string;
+  /** It is a redacted copy of a file that was only stored. */
+  readonly isCopyOfStored?: true;
 }
 
 /** What a register's paper says of its record, as of the day of issue. */
@@ -62,12 +64,13 @@ export const outdatedContentType = "application/vnd.attestry.register-outdated";
 
 /** @param digest the statement's own payload, so that no two statements share a subject */
 export function standingSubjects(marks: StandingMarks, digest: Uint8Array): string[] {
-  const { force = "full", order, term, isInstrument, isLand, list } = marks;
+  const { force = "full", order, term, isInstrument, isLand, list, isCopyOfStored } = marks;
   const hash = encodeHex(digest);
   return [
     ...(force === "full" ? [] : [`force:${force}:${order === undefined ? "" : `${order}:`}${hash}`]),
     ...(term === undefined ? [] : [`until:${term.lastDay}:${term.endsAt}:${hash}`]),
     ...(isInstrument ? [`on-record:${hash}`] : []),
+    ...(isCopyOfStored ? [`of-stored:${hash}`] : []),
     ...(isLand ? [`land:${hash}`] : []),
     ...(list === undefined ? [] : [`lists:${list}:${hash}`]),
   ];
@@ -82,6 +85,7 @@ export function standingMarksOf({ also = [] }: Pick<StatementClaims, "also">): S
   return {
     ...(findMark(/^on-record:([0-9a-f]{64})$/).length > 0 && { isInstrument: true }),
     ...(findMark(/^land:([0-9a-f]{64})$/).length > 0 && { isLand: true }),
+    ...(findMark(/^of-stored:([0-9a-f]{64})$/).length > 0 && { isCopyOfStored: true }),
     ...(list !== undefined && { list }),
     ...(force !== undefined && { force: force === "pending" ? force : toEndReason(force) }),
     ...(order !== undefined && { order }),

@@ -100,7 +100,8 @@ async function checkIssuer(
 
 /**
  * Checks that every certificate outside the path was signed by a certificate in the token or by a root. The path does
- * not need those certificates, but any change to a stored token should be detected.
+ * not need those certificates, but any change to a stored token should be detected. Only a path through a
+ * cross-certificate may end at an unknown issuer, since it is meant for verifiers with another root.
  * @throws VERIFY_TIME_STAMP stray_certificate, too_many_certificates
  */
 export async function checkNoUnrelatedCertificates(
@@ -108,14 +109,30 @@ export async function checkNoUnrelatedCertificates(
   certificates: readonly Certificate[],
   { roots, budget }: CertificatePathOptions,
 ): Promise<void> {
-  for (const certificate of certificates.filter((candidate) => !isAmong(candidate, [...path, ...roots]))) {
-    if (await isSignedByAny(certificate, [...certificates, ...roots], budget)) continue;
+  const issuers = [...certificates, ...roots];
+  const others = certificates.filter((candidate) => !isAmong(candidate, [...path, ...roots]));
+  const onOtherPaths = new Set(others.filter((other) => path.some((own) => isCrossCertificateOf(own, other))));
+  // The loop also visits the certificates that it adds, and so reaches the end of each path.
+  for (const certificate of onOtherPaths)
+    for (const issuer of others) if (matchesIssuerName(issuer, certificate)) onOtherPaths.add(issuer);
+  for (const certificate of others) {
+    if (onOtherPaths.has(certificate) && !issuers.some((issuer) => matchesIssuerName(issuer, certificate))) continue;
+    if (await isSignedByAny(certificate, issuers, budget)) continue;
     throw timeStampError(
       "stray_certificate",
       "The token has a certificate that none of the others issued.",
       certificate.subject,
     );
   }
+}
+
+/** Whether `other` certifies the same name and key anew (RFC 5280 §3.2). With the same signature it is a damaged copy. */
+function isCrossCertificateOf(own: Certificate, other: Certificate): boolean {
+  return (
+    equalBytes(own.raw.subject, other.raw.subject) &&
+    equalBytes(own.subjectKey.spki, other.subjectKey.spki) &&
+    !equalBytes(own.raw.signature, other.raw.signature)
+  );
 }
 
 async function isSignedByAny(

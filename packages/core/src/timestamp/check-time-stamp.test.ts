@@ -328,6 +328,25 @@ test("a certificate with no chain to a root is refused, even if it is not needed
   await accepts({ certificates: [...certificates, stranger.der] });
 });
 
+test("an authority's own root is enough for a token with cross-certificates", async () => {
+  const oldest = await issue({ subject: "CN=Oldest", ca: {} });
+  const older = await issue({ subject: "CN=Older", by: oldest, ca: {} });
+  const own = await issue({ subject: "CN=Own", ca: {} });
+  const cross = await issue({ subject: "CN=Own", keys: own.keys, by: older, ca: {} });
+  const leaf = await issueAuthority({ by: own });
+  const tokenWith = (...others: Uint8Array[]) => ({ authority: leaf, certificates: [leaf.der, ...others] });
+  await accepts(tokenWith(cross.der), { roots: [own.der] });
+  await accepts(tokenWith(older.der, cross.der), { roots: [own.der] });
+  await accepts(tokenWith(cross.der), { roots: [older.der], askOpenssl: false });
+  await refuses("untrusted_root", tokenWith(cross.der));
+
+  const otherKey = await issue({ subject: "CN=Own", by: older, ca: {} });
+  const otherName = await issue({ subject: "CN=Other", keys: own.keys, by: older, ca: {} });
+  const falseIssuer = await issue({ subject: "CN=Older", by: oldest, ca: {} });
+  for (const others of [[otherKey.der], [otherName.der], [cross.der, falseIssuer.der]])
+    await refuses("stray_certificate", tokenWith(...others), { roots: [own.der], askOpenssl: false });
+});
+
 test("a token with many CAs that all issued each other is refused quickly", async () => {
   const keys = root.keys;
   const ring = await Promise.all(Array.from({ length: 15 }, () => issue({ subject: "CN=Ring", keys, ca: {} })));

@@ -69,6 +69,8 @@ export interface TrustedOperator extends LogOperator {
 export interface Trust extends WitnessRule {
   /** Two entries with one origin are two generations of its keys. */
   readonly logs: readonly TrustedLog[];
+  /** Earlier names of these logs, whose inherited evidence counts. A trust file lists them among its `logs` instead. */
+  readonly predecessors?: readonly string[] | undefined;
   /** Who runs these logs. Only their keys speak for a log's registers. */
   readonly operators?: readonly TrustedOperator[] | undefined;
   /** The notaries that answer for these logs. An address adds no trust: the log's keys must still sign each answer. */

@@ -190,7 +190,10 @@ test("a Windows VBS token counts only for the key that it names, which must be i
   const part = (value: object): string => encodeBase64Url(encodeUtf8(JSON.stringify(value)));
   const outcome = async (n: Uint8Array, info: object) => {
     const claims = {
-      ...{ iss: "https://attest.example", nbf: now, exp: now + 60, "x-ms-policy-hash": encodeBase64Url(code) },
+      iss: "https://attest.example",
+      nbf: now,
+      exp: now + 60,
+      "x-ms-policy-hash": encodeBase64Url(code),
       nonce: encodeBase64Url(evidenceData(publicKey, after.rootHash).subarray(0, 32)),
       "x-ms-tpm-request-key": { jwk: { n: encodeBase64Url(n) }, info },
     };

@@ -81,7 +81,7 @@ export async function checkTree(
   };
 }
 
-function logTimeOf({ claims }: Receipt, origin: string): TimeBound | undefined {
+export function logTimeOf({ claims }: Receipt, origin: string): TimeBound | undefined {
   if (claims.iat === undefined) return undefined;
   const basis = `the own clock of the log ${origin}`;
   return { time: claims.iat, basis, source: "log", names: [origin], independent: false };
@@ -206,7 +206,8 @@ function checkLog(receipt: Receipt, log: TrustedLog | undefined, times: readonly
   return { detail: `The log is ${log.origin}.${checkRetiredKeys(receipt, log, times)}`, trust: log.basis, ...facts };
 }
 
-async function checkWitnesses(
+/** @param times gets the times that the cosignatures prove */
+export async function checkWitnesses(
   note: Note | AttestryError | undefined,
   trust: Trust,
   times: TimeBound[],

@@ -5,8 +5,7 @@ import { type PaperRecord, standingMarksOf } from "../statement/standing-marks.t
 import type { Statement } from "../statement/statement.ts";
 import type { OperatorKeys } from "./check-authority.ts";
 import type { TreeFinding } from "./check-tree.ts";
-import { findLateConfirmation } from "./confirmations.ts";
-import type { Check, Confirmation, Report, TimeBound } from "./verify-report.ts";
+import type { Check, Confirmation, LateConfirmation, Report, TimeBound } from "./verify-report.ts";
 
 /** The results of the checks that need only the proof file. */
 export interface ProofFindings {
@@ -18,17 +17,17 @@ export interface ProofFindings {
   readonly notAfter: TimeBound | undefined;
   readonly notBefore: TimeBound | undefined;
   readonly confirmations: readonly Confirmation[];
+  readonly lateConfirmation: LateConfirmation | undefined;
 }
 
 export function buildReportDetails(
   proof: ProofFile,
-  { tree, registrationTime, notAfter, notBefore, confirmations }: ProofFindings,
+  { tree, registrationTime, notAfter, notBefore, confirmations, lateConfirmation }: ProofFindings,
 ): Pick<
   Report,
   "statement" | "entry" | "registeredAt" | "notAfter" | "notBefore" | "confirmedBy" | "lateConfirmation"
 > {
   const { issuer, subject, issuedAt, digest, contentType, relation, after, key, algorithm, entry } = proof.statement;
-  const lateConfirmation = findLateConfirmation([issuedAt, registrationTime?.time], notAfter);
   return {
     statement: {
       issuer,
@@ -41,6 +40,7 @@ export function buildReportDetails(
       ...(relation === undefined ? {} : { relation }),
       ...(after === undefined ? {} : { after }),
       ...(proof.statement.recording && { isRecording: true }),
+      ...(standingMarksOf(proof.statement).isCopyOfStored && { isCopyOfStored: true }),
       ...(proof.statement.recipe && { recipe: proof.statement.recipe }),
       ...(proof.statement.redaction && { redaction: proof.statement.redaction }),
     },

@@ -103,6 +103,8 @@ export interface LateConfirmation {
   /** The earlier of the signer's claim and the log's own time. */
   readonly claimedAt: number;
   readonly confirmedAt: number;
+  /** Other organizations whose witnesses confirm the claimed time, but are fewer than the trust file's quorum. */
+  readonly timelyWitnesses?: readonly string[];
 }
 
 /** A proven later statement that supersedes or revokes the verified one. */
@@ -183,6 +185,8 @@ export interface Report {
     readonly relation?: Relation;
     readonly after?: QuotedCheckpoint;
     readonly isRecording?: true;
+    /** It is the notary's redacted copy of a file that was only stored. */
+    readonly isCopyOfStored?: true;
     readonly redaction?: Redaction;
     readonly recipe?: Recipe;
   };

@@ -4,6 +4,7 @@ import { type AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
 import { followKeys, propagateKeyThefts, readProofKeys } from "../log-keys/follow-keys.ts";
 import { leafHash } from "../merkle/hash.ts";
+import { groupOf, listCountedKeys } from "../note/witness-quorum.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import { isUnsupported } from "../unknown-feature.ts";
@@ -13,10 +14,10 @@ import { checkIssuerSignature, runIssuerCheck } from "./check-issuer.ts";
 import { checkLaterStatements, type EntryVerification } from "./check-later-statements.ts";
 import { checkNotBefore } from "./check-not-before.ts";
 import type { RegisterFinding } from "./check-register.ts";
-import { type SourceResult, toSourceCheck } from "./check-source.ts";
+import type { SourceResult } from "./check-source.ts";
 import { checkTime, earliestLogTime, earliestTime } from "./check-time.ts";
 import { checkTree, unknownFinding } from "./check-tree.ts";
-import { listConfirmations } from "./confirmations.ts";
+import { findLateConfirmation, listConfirmations } from "./confirmations.ts";
 import type { ProofVersion } from "./find-trusted-versions.ts";
 import { followProofKeys } from "./follow-proof-keys.ts";
 import { issuedByOf } from "./issued-by.ts";
@@ -26,7 +27,7 @@ import { findBlockingCheck, isFatalFailure, isUnresolved, optionalChecks, verdic
 import { summarizeUnreadable, summarizeVerdict } from "./verdict-summary.ts";
 import { noCache, type VerifyCache } from "./verify-cache.ts";
 import type { PostRegistrationOption, RecordStatusOptions, VerifyOptions } from "./verify-options.ts";
-import type { Check, RecordStatusReport, Report } from "./verify-report.ts";
+import type { Check, LateConfirmation, RecordStatusReport, Report } from "./verify-report.ts";
 import { determineVouchedBy } from "./vouched-by.ts";
 
 /**
@@ -168,7 +169,7 @@ async function buildReport(
     ...(options.renewalChecks ?? []),
     ...registerChecks,
     ...(await checkAuthority(proof.statement, { tree, trust, operators, hasHistory })),
-    ...(source ? toSourceCheck(source, findBlockingCheck(source.report)) : []),
+    ...(source ? (await import("./check-source.ts")).toSourceCheck(source, findBlockingCheck(source.report)) : []),
     ...statusChecks,
     ...laterChecks,
   ];
@@ -219,7 +220,11 @@ async function checkProof(proof: ProofFile, initialTrust: Trust, cache: VerifyCa
   // Signature checks are the slow part, so the issuer's and the log's run concurrently.
   const [{ issuerKeyCheck, signatureCheck, key }, ...trees] = await Promise.all([
     checkIssuerSignature(proof, cache),
-    ...proof.receipts.map((receipt) => checkTree(receipt, entryHash, trust, cache)),
+    ...proof.receipts.map(async (receipt) => {
+      const found = await checkTree(receipt, entryHash, trust, cache);
+      if (receipt.evidence.inherited === undefined) return found;
+      return (await import("./check-inherited.ts")).addInheritedEvidence(found, entryHash, trust, cache);
+    }),
   ]);
   // One invalid receipt makes the file invalid, even beside a valid one: somebody tampered with it.
   const brokenTree = trees.find(({ checks }) => checks.some(isFatalFailure));
@@ -260,7 +265,22 @@ async function checkProof(proof: ProofFile, initialTrust: Trust, cache: VerifyCa
   ];
   const confirmations = listConfirmations(trees.flatMap(({ confirmedTimes }) => confirmedTimes));
   const registrationTime = earliestLogTime(trees, tree);
-  return { checks, tree, operators, registrationTime, notAfter, notBefore, confirmations };
+  const late = findLateConfirmation([proof.statement.issuedAt, registrationTime?.time], notAfter);
+  const lateConfirmation = late && trust.quorum > 1 ? await addTimelyWitnesses(late, proof, initialTrust, cache) : late;
+  return { checks, tree, operators, registrationTime, notAfter, notBefore, confirmations, lateConfirmation };
+}
+
+/** A witness that joined later completes the quorum late for all earlier entries. The others tell which are backdated. */
+async function addTimelyWitnesses(
+  late: LateConfirmation,
+  proof: ProofFile,
+  trust: Trust,
+  cache: VerifyCache,
+): Promise<LateConfirmation> {
+  const witnesses = listCountedKeys(groupOf(trust), trust.witnesses);
+  const alone = await checkProof(proof, { ...trust, witnesses, quorum: 1, witnessGroup: undefined }, cache);
+  const timelyWitnesses = alone.lateConfirmation ? undefined : alone.notAfter?.organizations;
+  return timelyWitnesses ? { ...late, timelyWitnesses } : late;
 }
 
 /** @param isProven whether the issuer's signature or a trusted log shows that the statement is as it was signed */

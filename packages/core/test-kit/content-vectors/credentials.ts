@@ -22,8 +22,13 @@ const born = encode(["c2FsdCBvZiB0aGUgZGF0ZQ", "date-of-birth", "2020-03-14"]);
 /** A birth credential that is bound to the wallet, and discloses the name alone. */
 async function issue(signer: Signer): Promise<string> {
   const payload = {
-    ...{ iss: "https://notary.example.gov", iat: time - 60, vct: "urn:attestry:register:births" },
-    ...{ register: "births", record: "B17", version: 1, cnf: { jwk: jwkOf(wallet.publicKey) } },
+    iss: "https://notary.example.gov",
+    iat: time - 60,
+    vct: "urn:attestry:register:births",
+    register: "births",
+    record: "B17",
+    version: 1,
+    cnf: { jwk: jwkOf(wallet.publicKey) },
     claims: { _sd: [name, born].map(hashOf).sort() },
     _sd_alg: "sha-256",
   };

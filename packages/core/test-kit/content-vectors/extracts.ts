@@ -62,7 +62,11 @@ async function issue(office: Office, facts: Uint8Array, issuing: Issuing = {}): 
   const { keptBy = keeper, by = keeper, approvedBy = clerk, version = 1, hasHistory = true, isSuperseded } = issuing;
   const holder = partyByName(salt, "A. Moreau");
   const opening: Step = {
-    ...{ register: "land", rules: parseRules(rules).hash, record: "4711", version: 0, name: "register" },
+    register: "land",
+    rules: parseRules(rules).hash,
+    record: "4711",
+    version: 0,
+    name: "register",
     change: [{ verb: "open", holders: [{ party: holder, share: [1, 1] }] }],
     instruments: [],
     applicant: partyOf(applicant.publicKey),

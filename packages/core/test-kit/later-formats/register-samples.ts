@@ -50,7 +50,13 @@ export async function extractSample(parts: ExtractParts): Promise<Sample> {
   const hash = encodeHex(sha256(signedRules));
   const applicant = partyOf(stranger.publicKey);
   const opening: Step = {
-    ...{ register: "land", rules: hash, record: "4711", version: 0, name: "register", instruments: [], applicant },
+    register: "land",
+    rules: hash,
+    record: "4711",
+    version: 0,
+    name: "register",
+    instruments: [],
+    applicant,
     change: [{ verb: "open", holders: [{ party: applicant, share: [1, 1] }] }],
     at: { number: 1, time: time - 120 },
   };

@@ -5,6 +5,7 @@ import { hasNoHeader } from "../table/column-names.ts";
 import { isSameName, type Table } from "../table/read-table.ts";
 import { findAddressColumns } from "./address-columns.ts";
 import { findAreaParts } from "./area-parts.ts";
+import { birthFieldOf, personWordsByField } from "./birth-headers.ts";
 import { areaUnitOf, headerWordsOf, isBareNumber, isLandAreaHeader, isPercentHeader } from "./column-units.ts";
 import { withProposedEmptyTexts } from "./empty-cells.ts";
 import { fieldNameOf } from "./field-name.ts";
@@ -176,7 +177,7 @@ function proposeFields(
   // A header of several rows has whose name it is above the part: "Name of child" over "Surname", "Child" over "Sex".
   const personPatternOf = (personWords: string): string => `(parents?)?(nameof)?(${personWords})(s?name)?`;
   const fieldOf = (column: string): string | undefined =>
-    birthFieldOf(column) ?? birthFieldOf(column.replace(childPrefixPattern, ""));
+    birthFieldOf(column, columns) ?? birthFieldOf(column.replace(childPrefixPattern, ""), columns);
   const multiColumnFields = Object.entries(
     hasHolders
       ? { address: findAddressColumns(columns) }
@@ -210,27 +211,4 @@ function proposeFields(
   return Object.fromEntries([...fields, ...multiColumnFields]);
 }
 
-/** For each field, the header words that say whose name it is, such as "mother" in MOTHER_SURNAME. */
-const personWordsByField = {
-  name: "child|baby|kind|kindes|enfant|",
-  mother: "mother|mutter|mere|madre",
-  father: "father|vater|pere|padre",
-};
-
 const childPrefixPattern = /^(child|baby|kind|enfant|birth)(['’]s)?( details| particulars)? /i;
-
-/** The field's name in the rules of births, so that their steps can correct it later. */
-function birthFieldOf(column: string): string | undefined {
-  const normalizedHeader = normalizeHeader(stripHeaderRemarks(column));
-  return Object.entries(headersByBirthField).find(([, names]) => names.includes(normalizedHeader))?.[0];
-}
-
-const headersByBirthField: Readonly<Record<string, readonly string[]>> = {
-  name: ["name", "childsname", "childname", "nameofchild", "fullname", "nom", "nombre", "kind", "child", "enfant", "nombredelbautizado", "nombredelnino"],
-  "date-of-birth": ["dateofbirth", "birthdate", "dob", "born", "dateborn", "childsdateofbirth", "childdob", "geburtsdatum", "geburtstag", "datedenaissance", "fechadenacimiento", "fechanacimiento"],
-  "date-of-registration": ["dateofregistration", "registrationdate", "dateregistered", "registeredon", "whenregistered"],
-  "place-of-birth": ["placeofbirth", "birthplace", "geburtsort", "lieudenaissance", "lugardenacimiento"],
-  sex: ["sex", "gender", "geschlecht", "sexe", "sexo"],
-  mother: ["mother", "mothersname", "mothername", "nameofmother", "mutter", "mere", "madre"],
-  father: ["father", "fathersname", "fathername", "nameoffather", "vater", "pere", "padre"],
-}; // biome-ignore format: a list of words

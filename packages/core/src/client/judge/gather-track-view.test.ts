@@ -65,8 +65,9 @@ test("a table and a map keep their bytes, since verifiers of every version write
 
 test("a table or map has the verdict of its source, and none that is edited is verified", async () => {
   for (const view of [table, map]) {
-    const { verdict, isTrackView, proof } = await judge(view);
+    const { verdict, isTrackView, proof, sourceProof } = await judge(view);
     assert.deepEqual([verdict, isTrackView, proof], ["verified", true, undefined]);
+    assert.ok(sourceProof, "for the outside signatures on it");
     assert.equal((await judge(edit(view, "47.500977", "47.600977"))).verdict, "altered");
     assert.equal((await judge(edit(view, "bus%204402", "bus%204403"))).verdict, "altered");
     assert.equal((await judge(edit(view, "track/1", "track/2"))).verdict, "altered");

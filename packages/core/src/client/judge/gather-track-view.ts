@@ -28,7 +28,7 @@ export async function gatherTrackView(
   // The source's proof and segments do not describe this file.
   const { proof, hasNewAnchor, segments, ownEntry, ...result } = sourceResult;
   const outcome = result.outcome === "other_file" ? result.verdict : result.outcome;
-  const claims = [{ kind: "text", result: { ...result, outcome, isTrackView: true } }] as const;
+  const claims = [{ kind: "text", result: { ...result, outcome, sourceProof: proof, isTrackView: true } }] as const;
   if (!isGenuine(sourceResult)) return { claims };
   const version = ([1, 2] as const).find((candidate) => trackViewFormats[candidate] === header.format);
   if (version === undefined) return { claims, limits: [tooNewLimit(header)] };

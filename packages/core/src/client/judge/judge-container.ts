@@ -12,7 +12,7 @@ import { type AttestryError, isAttestryError } from "../../errors.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { sourceNameOf } from "../../track/track-view-header.ts";
 import { findSignatureFault } from "./container-signature-check.ts";
-import { withFolderComparison } from "./judge-folder.ts";
+import { createExhibitTest, type ExhibitTest, withFolderComparison } from "./judge-folder.ts";
 import type {
   ContainerFindings,
   ContainerRefusalReport,
@@ -64,20 +64,32 @@ async function judgeEach(
   const presentFiles = hashedFiles.flatMap(({ name, digest }): PresentFile[] =>
     digest ? [[name, encodeHex(digest)]] : [],
   );
-  const documents: JudgedDocument[] = [];
-  for (const { name, bytes, digest, proof, hidden = [] } of hashedFiles) {
-    if (bytes === undefined || digest === undefined) {
-      documents.push({ name, proof, found: undefined });
-      continue;
-    }
+  const exhibitTests: ExhibitTest[] = [];
+
+  async function judgeFile({
+    name,
+    bytes,
+    digest,
+    proof,
+    hidden = [],
+  }: (typeof hashedFiles)[number]): Promise<JudgedDocument> {
+    if (bytes === undefined || digest === undefined) return { name, proof, found: undefined };
     // `openContainer` has opened those containers that have no proof. One with a proof needs its name, to be looked into.
     const exhibit = { digest, content: contentOf(bytes), ...(proof && { name, proof: decodeSavedProof(proof) }) };
-    const fileResult = await judge({ ...exhibit, findSource: async () => findSource(contents, name) });
-    const result = isManifestPath(name)
-      ? withFolderComparison(fileResult, { path: name, bytes, files: [...presentFiles, ...hidden] })
-      : fileResult;
-    documents.push({ name, proof, found: { bytes, digest, answer: result } });
+    const isInPackage = (): boolean => exhibitTests.some((isExhibit) => isExhibit(name, encodeHex(digest)));
+    let answer = await judge({ ...exhibit, isInPackage, findSource: async () => findSource(contents, name) });
+    if (isManifestPath(name)) {
+      exhibitTests.push(createExhibitTest(answer, { path: name, bytes }));
+      answer = withFolderComparison(answer, { path: name, bytes, files: [...presentFiles, ...hidden] });
+    }
+    return { name, proof, found: { bytes, digest, answer } };
   }
+
+  // Manifests are judged first, since they say which files are exhibits.
+  const manifests = new Map<Contained, JudgedDocument>();
+  for (const file of hashedFiles) if (isManifestPath(file.name)) manifests.set(file, await judgeFile(file));
+  const documents: JudgedDocument[] = [];
+  for (const file of hashedFiles) documents.push(manifests.get(file) ?? (await judgeFile(file)));
   return documents;
 }
 

@@ -24,6 +24,7 @@ import {
   readFirstBytes,
   readTrackViewHeader,
 } from "./read-content.ts";
+import { isGenuine, isOnlyStored } from "./verdict-precedence.ts";
 
 /** What a result shows beside its verdict, and never bears on it. */
 type Details = Pick<JudgeResult, "segments" | "copyOf" | "isCutShort" | "attachments"> &
@@ -41,7 +42,7 @@ interface GatheredContent extends Gathered {
  * const { verdict, standing } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
  */
 export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<JudgedContent> {
-  const { details, ...gathered } = await gather(exhibit, context);
+  const { details, ...gathered } = await gatherPastStoredProof(exhibit, context);
   const options = {
     scanDigest: await findScanDigest(exhibit),
     content: exhibit.content,
@@ -56,6 +57,18 @@ async function findScanDigest({ digest, content, start, isOfEntry }: Exhibit): P
   const firstBytes = start ?? (content && (await readFirstBytes(content)));
   const mayBeScan = firstBytes === undefined || /^(%PDF|II\*\0|MM\0\*)/.test(String.fromCharCode(...firstBytes));
   return mayBeScan && !isOfEntry ? digest : undefined;
+}
+
+/** The proof of a file that was only stored is set aside if there is any other claim on the content. */
+async function gatherPastStoredProof(exhibit: Exhibit, context: JudgeContext): Promise<GatheredContent> {
+  const gathered = await gather(exhibit, context);
+  const isStored = gathered.claims.some(
+    ({ kind, result }) => kind === "named" && isGenuine(result) && isOnlyStored(result),
+  );
+  if (!isStored || exhibit.digest === undefined || exhibit.isOfEntry || (await exhibit.isInPackage?.()))
+    return gathered;
+  const others = await gather({ ...exhibit, proof: undefined, record: undefined }, context);
+  return others.claims.some(({ result }) => result.report !== undefined) ? others : gathered;
 }
 
 async function gather(exhibit: Exhibit, context: JudgeContext): Promise<GatheredContent> {

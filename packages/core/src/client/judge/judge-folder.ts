@@ -1,10 +1,13 @@
 /** Judges a folder by its manifest (docs/format/manifest.md). */
+
 import {
   compareManifest,
   type ManifestQuestion,
   type ManifestReport,
   manifestVerdict,
+  parseRegisteredManifest,
 } from "../../document/manifest.ts";
+import { belowManifest } from "../../document/manifest-name.ts";
 import type { Report } from "../../verify/verify-report.ts";
 import { incompleteLimit, type Limit } from "./claims.ts";
 import { decide } from "./decide.ts";
@@ -40,6 +43,23 @@ export function judgeFolder(
   const report = { verdict, summary, ...(statement && { statement }), checks: [], later: [] };
   const result = { ...emptyResultDetails, verdict, outcome: verdict, contact: "not_asked", report, standing } as const;
   return withFolderComparison(result, manifestInput);
+}
+
+/** Whether the file with this path and hexadecimal SHA-256 is an exhibit of a package. See `Exhibit.isInPackage`. */
+export type ExhibitTest = (path: string, hash: string) => boolean;
+
+/** A manifest's exhibits are the files that it lists. It has none unless it is verified, in a log that somebody vouches for. */
+export function createExhibitTest(
+  { verdict, report, isOfOtherNotary }: Pick<JudgedContent, "verdict" | "report" | "isOfOtherNotary">,
+  manifest: Pick<ManifestInput, "path" | "bytes">,
+): ExhibitTest {
+  const isUnvouched = report?.vouchedBy?.signer === "nobody" || isOfOtherNotary;
+  if (verdict !== "verified" || isUnvouched) return () => false;
+  const hashes = parseRegisteredManifest(manifest.bytes, report?.statement);
+  return (path, hash) => {
+    const name = belowManifest(manifest.path, path);
+    return name !== undefined && hashes?.get(name.normalize("NFC")) === hash;
+  };
 }
 
 function limitsOf(folder: ManifestReport | undefined): Limit[] {

@@ -7,6 +7,8 @@ import { isAttestryError } from "../../errors.ts";
 import { ifValid } from "../../fallback.ts";
 import { isWhole } from "../../recording/recording.ts";
 import type { ProofFile } from "../../statement/proof-file.ts";
+import { withInheritedReceipts } from "../../statement/receipt.ts";
+import { storedFileIssuer } from "../../statement/reserved-claims.ts";
 import type { Trust } from "../../trust/trust-file.ts";
 import { withNoLaterStatements } from "../../verify/check-later-statements.ts";
 import { verify } from "../../verify/verify.ts";
@@ -170,18 +172,30 @@ async function judgeProof(
     const mayReplace = proof?.later.length === 0 || isWithdrawn(result);
     if (mayReplace && result.report !== undefined && isFinalVerdict(result.report)) return result;
   }
+  const notaryProof =
+    recordStatus.proof ??
+    (proof?.later.length === 0 ? findInheritingProof(recordStatus.successorProof, report, context) : undefined);
   const isOutdated = report.verdict === "untrusted" && isSignedByEarlierKeys(proof, notary);
-  if ((report.verdict === "incomplete" || isOutdated) && recordStatus.proof !== undefined && isWholeFile) {
+  if ((report.verdict === "incomplete" || isOutdated) && notaryProof !== undefined && isWholeFile) {
     // The notary may have added what was missing, such as cosignatures, or the signatures of its new keys.
-    const refreshedReport = await verify({ proof: recordStatus.proof, ...verifyOptions });
+    const refreshedReport = await verify({ proof: notaryProof, ...verifyOptions });
     if (isFinalVerdict(refreshedReport)) {
       report = refreshedReport;
-      bestProof = recordStatus.proof;
+      bestProof = notaryProof;
+    }
+  }
+  if (report.verdict === "incomplete" && !isWholeFile && proof !== undefined && notaryProof !== undefined) {
+    const { completePartProof } = await import("./complete-part-proof.ts");
+    const completed = completePartProof(proof, notaryProof, sourceStatus?.proof);
+    const completedReport = completed && (await verify({ proof: completed, ...verifyOptions }));
+    if (completed !== undefined && completedReport?.verdict === "verified") {
+      report = completedReport;
+      bestProof = completed;
     }
   }
   const isUserProof = proofFrom === "file" && bestProof === bytes;
   const anchored = isUserProof
-    ? await verifyWithNewAnchors({ proof, report, notaryProof: recordStatus.proof }, verifyOptions, context, notary)
+    ? await verifyWithNewAnchors({ proof, report, notaryProof }, verifyOptions, context, notary)
     : undefined;
   report = anchored?.report ?? report;
   bestProof = anchored?.proof ?? bestProof;
@@ -208,6 +222,17 @@ async function judgeProof(
   return sourceStatus === undefined ? (addLedgerAnswer?.(result) ?? result) : withSourceVerdict(result, sourceStatus);
 }
 
+/** An unknown successor's proof is of use only for the evidence that it has inherited from the given proof's log. */
+function findInheritingProof(
+  bytes: Uint8Array | undefined,
+  { entry }: Report,
+  context: JudgeContext,
+): Uint8Array | undefined {
+  const inherited =
+    bytes && tryParseProof(bytes, context)?.receipts.flatMap(({ evidence }) => evidence.inherited ?? []);
+  return inherited?.some(({ origin }) => origin === entry?.origin) ? bytes : undefined;
+}
+
 /** Undefined if the notary has no new anchor, or if that would change the verdict: it must not spoil a given proof. */
 async function verifyWithNewAnchors(
   given: {
@@ -232,7 +257,9 @@ async function verifyWithNewAnchors(
 function isOfUnknownLog(proof: ProofFile | undefined, { verdict }: Report, { logs }: Trust): boolean {
   if (proof === undefined || (verdict !== "untrusted" && verdict !== "verified")) return false;
   const vouchedLogs = logs.filter(({ isNamedByProof }) => !isNamedByProof);
-  return !proof.receipts.some(({ claims }) => vouchedLogs.some(({ origin }) => origin === claims.iss));
+  return !withInheritedReceipts(proof.receipts).some(({ claims }) =>
+    vouchedLogs.some(({ origin }) => origin === claims.iss),
+  );
 }
 
 function isSignedByEarlierKeys(proof: ProofFile | undefined, { reached: connection }: CheckedNotary): boolean {
@@ -277,7 +304,8 @@ async function findOwnEntry(
     return undefined;
   try {
     const { entries } = await connection.notary.find({ digest, limit: 1 });
-    return entries[0]?.index;
+    // A mirror that an earlier version wrote also lists files that were only stored.
+    return entries.find(({ issuer }) => issuer !== storedFileIssuer)?.index;
   } catch (error) {
     if (isAttestryError(error)) return undefined; // optional: the verdict does not depend on it
     throw error;

@@ -30,8 +30,13 @@ export async function judgeStepDocument(
   if (results.length === 0) return { ...incompleteResult("step_unproven", "reached"), behindSteps: steps };
   const bestResult = results.find(({ verdict }) => verdict === "verified") ?? (results[0] as JudgeResult);
   const behindSteps = results.flatMap((result) => (result.verdict === bestResult.verdict && result.behindSteps) || []);
-  // Omit the proof: it covers the step's hash, not the document's.
-  return { ...bestResult, proof: undefined, ...(behindSteps.length > 0 && { behindSteps }) };
+  // The proof covers the step's hash, not the document's.
+  return {
+    ...bestResult,
+    proof: undefined,
+    sourceProof: bestResult.proof,
+    ...(behindSteps.length > 0 && { behindSteps }),
+  };
 }
 
 async function judgeStep(reportedStep: PaperStep, digest: Uint8Array, context: JudgeContext): Promise<JudgeResult> {

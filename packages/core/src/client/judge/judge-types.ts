@@ -59,6 +59,11 @@ export interface Exhibit extends Omit<StatementQuery, "segments">, PresentationC
   /** Set for an attachment of a PDF. Its own attachments are listed with those of that PDF. */
   readonly isAttached?: boolean | undefined;
   /**
+   * Whether a genuine manifest lists the file, as a court package's does. It is called only for the proof of a file
+   * that was only stored. That proof then decides, since a forged or revoked paper can be a whole exhibit.
+   */
+  readonly isInPackage?: (() => boolean | Promise<boolean>) | undefined;
+  /**
    * Finds the file that a track's table or map follows from: the one beside it whose name lacks the last extension.
    * Undefined if that file or its proof is missing. It is called only for such a table or map.
    */
@@ -152,6 +157,11 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly proofFrom?: "file" | "notary" | undefined;
   /** The most complete proof file, for saving. */
   readonly proof?: Uint8Array | undefined;
+  /**
+   * In place of `proof`, if the content has the verdict of a step that names it, or of a file that it follows from: the
+   * proof of that step or file. It does not match the content, so it is not for saving.
+   */
+  readonly sourceProof?: Uint8Array | undefined;
   /** Set if `proof` is the given proof with anchors or time stamps that only the notary had. */
   readonly hasNewAnchor?: true | undefined;
   /** The verdict is about the proof that the file itself carries. */

@@ -23,6 +23,7 @@ export interface Ending {
  * Why it is not known whether a paper holds:
  * - `unproven`: the verdict does not show that it is genuine
  * - `signer`: it was registered after its signer was revoked
+ * - `stored`: it was only stored, and nobody has certified it
  * - `unvouched`: its log's keys are known only from the proof itself
  * - `other_notary`: its log is pinned, but the notary that the user named has shown other keys
  * - `not_asked`, `unanswered`: no notary was asked for revocations, or none answered
@@ -37,6 +38,7 @@ export interface Ending {
 export type UnknownCause =
   | "unproven"
   | "signer"
+  | "stored"
   | "unvouched"
   | "other_notary"
   | "not_asked"

@@ -7,7 +7,7 @@ import type { LaterStatement, Report } from "../../verify/verify-report.ts";
 import type { LaterInstrument, OrderStatus, VersionStatus } from "../api-types.ts";
 import type { JudgedAttachment, JudgeResult, RecordAnswer } from "./judge-types.ts";
 import type { Ending, Standing, UnknownCause } from "./standing-types.ts";
-import { isGenuine, isWithdrawn } from "./verdict-precedence.ts";
+import { isGenuine, isOnlyStored, isWithdrawn } from "./verdict-precedence.ts";
 
 export interface StandingContext {
   /** Whole seconds since 1970. */
@@ -76,6 +76,7 @@ function standingOfEntry(result: JudgeResult, context: StandingContext): Standin
   if (verdict === "issuer_revoked") return unknownStanding("signer");
   if (isWithdrawn(result)) return ended(endingOfWithdrawn(result, report));
   if (outcome !== "verified" && outcome !== "registered") return unknownStanding("unproven");
+  if (isOnlyStored(result) || report.statement?.isCopyOfStored) return unknownStanding("stored");
   const { force = "full", lastDay, endsAt } = report.record ?? {};
   const order = result.recordStanding?.order;
   const hasExpired = lastDay !== undefined && context.now > (endsAt ?? endOfDayEverywhere(lastDay));

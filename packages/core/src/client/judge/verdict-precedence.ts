@@ -1,4 +1,5 @@
 /** How a finding about content, or about something in it, bears on a verdict (docs/format/verification.md). */
+import { storedFileIssuer } from "../../statement/reserved-claims.ts";
 import type { Check, Verdict } from "../../verify/verify-report.ts";
 import type { JudgeResult } from "./judge-types.ts";
 
@@ -27,6 +28,11 @@ export function isGenuine({ verdict, report }: JudgeResult): boolean {
 /** Whether the content is genuine, and no longer in force. */
 export function isWithdrawn({ verdict }: JudgeResult): boolean {
   return verdict === "revoked" || verdict === "superseded" || verdict === "issuer_revoked";
+}
+
+/** Whether the entry says only that somebody stored the content, which may be a forgery that is kept as evidence. */
+export function isOnlyStored({ report }: JudgeResult): boolean {
+  return report?.statement?.issuer === storedFileIssuer;
 }
 
 export const emptyResultDetails: Pick<JudgeResult, "others" | "withdrawn" | "warnings"> = {

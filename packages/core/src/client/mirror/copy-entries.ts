@@ -107,7 +107,7 @@ async function collectStatement(
   writer: MirrorWriter,
 ): Promise<void> {
   if (statement === undefined) return;
-  const file = encodeHex(indexKeys.file(statement.digest));
+  const file = encodeHex(indexKeys.file(statement.digest, statement.issuer));
   const fileIndexes = indexesByFile.get(file);
   if (fileIndexes === undefined) indexesByFile.set(file, [index]);
   else fileIndexes.push(index);

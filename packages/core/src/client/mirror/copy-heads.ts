@@ -102,7 +102,7 @@ interface VouchingParty {
   hasVouchedFor(receipt: Receipt): boolean;
 }
 
-function listVouchingParties({ origin, witnesses = [], anchoring }: NotaryStatus): VouchingParty[] {
+function listVouchingParties({ origin, witnesses = [], anchoring, gaps = [] }: NotaryStatus): VouchingParty[] {
   const isCosigned = ({ evidence }: Receipt): boolean =>
     parseNote(evidence.checkpoint ?? "").signatures.some(({ name }) => name !== origin);
   const isAnchored = ({ evidence }: Receipt): boolean => (evidence.anchors ?? evidence.timeStamps) !== undefined;
@@ -116,6 +116,11 @@ function listVouchingParties({ origin, witnesses = [], anchoring }: NotaryStatus
       name: `${kind} ${name}`,
       vouchedSize: finalSize,
       hasVouchedFor: isAnchored,
+    })),
+    ...gaps.slice(-1).map(({ index }) => ({
+      name: "predecessors",
+      vouchedSize: index,
+      hasVouchedFor: ({ evidence }: Receipt) => evidence.inherited !== undefined,
     })),
   ];
 }

@@ -16,6 +16,7 @@ const endTexts: Readonly<Record<EndReason, string>> = {
 
 /** A cause without a text here is already explained by the verdict's own sentence, or by an open check. */
 const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
+  stored: "It was stored, not certified: this shows only that it is unchanged since it was stored.",
   unvouched:
     "Anybody could have made this proof, with a notary of their own. Check it with the agency's trust file (--trust), or at the agency's notary (--server).",
   other_notary:

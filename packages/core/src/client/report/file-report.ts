@@ -6,6 +6,7 @@ import type { SegmentsReport } from "../../recording/segment-differences.ts";
 import type { HolderBinding } from "../../register/credential/holder-binding.ts";
 import type { ShownCredential } from "../../register/credential/record-credential.ts";
 import type { ReadRowProof } from "../../row/row-proof.ts";
+import type { OutdatedTrust } from "../../trust/compare-trust.ts";
 import type { Check, Report } from "../../verify/verify-report.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { CopiedRecord, InnerSeal, LesserClaim, Unchecked } from "../judge/judge-types.ts";
@@ -30,6 +31,8 @@ export interface FileReport extends Omit<Report, "checks"> {
   readonly hash?: Uint8Array | undefined;
   /** The notary that the command or the library asked, whether or not it answered. */
   readonly asked?: AskedNotary | undefined;
+  /** The notary publishes another trust file than the given one, which may be the cause of this verdict. */
+  readonly outdatedTrust?: OutdatedTrust | undefined;
   /** The ledgers on which the entry's notary says that it anchors, if the command or the library has reached it. */
   readonly notaryLedgers?: readonly { readonly isBuiltIn: boolean; readonly chainId: number | undefined }[] | undefined;
   /** Source of the proof: its path, or the notary. */

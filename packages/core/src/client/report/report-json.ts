@@ -4,8 +4,25 @@ import { thumbprintUri } from "../../cose/cose-key.ts";
 import type { Check, Report } from "../../verify/verify-report.ts";
 import type { FileReport } from "./file-report.ts";
 
+/** A JSON object with at least these members. */
+type JsonWith<Members> = Members & Readonly<Record<string, unknown>>;
+type CheckJson = JsonWith<Pick<Check, "status" | "detail"> & { readonly name: string }>;
+type StatementJson = JsonWith<{ readonly issuer: string; readonly subject: string }>;
+
+/** The members that the HTTP API describes. */
+interface ReportJson extends Pick<FileReport, "verdict" | "standing" | "summary" | "warnings"> {
+  readonly hash: string | undefined;
+  readonly issuedBy: FileReport["issuedBy"];
+  readonly registeredBy: FileReport["registeredBy"];
+  readonly unchecked: FileReport["unchecked"];
+  readonly checks: readonly CheckJson[];
+  readonly statement?: StatementJson;
+  readonly entry?: JsonWith<{ readonly index: number; readonly origin: string }>;
+  readonly notAfter?: JsonWith<{ readonly time: string; readonly basis: string }>;
+}
+
 /** Has bytes as hexadecimal, times as ISO 8601. */
-export function reportToJson(file: string | undefined, report: FileReport): object {
+export function reportToJson(file: string | undefined, report: FileReport): JsonWith<ReportJson> {
   const { verdict, summary, vouchedBy, checks, statement, entry, notAfter, notBefore, later, warnings } = report;
   const { proof, ended, ownEntry, ownProof, segments, source, credential, camera } = report;
   return {
@@ -22,6 +39,7 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
       since: formatIsoTime(since),
     })),
     lateConfirmation: report.lateConfirmation && {
+      ...report.lateConfirmation,
       claimedAt: formatIsoTime(report.lateConfirmation.claimedAt),
       confirmedAt: formatIsoTime(report.lateConfirmation.confirmedAt),
     },
@@ -54,6 +72,7 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
       })),
     })),
     asked: report.asked,
+    outdatedTrust: report.outdatedTrust,
     attachments: report.attachments?.map((attachment) => reportToJson(attachment.name, attachment)),
     segments,
     ...(source && { source: sourceToJson(source) }),
@@ -88,7 +107,7 @@ function sourceToJson({ verdict, vouchedBy, statement, entry, notAfter, notBefor
   };
 }
 
-function statementToJson(statement: NonNullable<Report["statement"]>): object {
+function statementToJson(statement: NonNullable<Report["statement"]>): StatementJson {
   const { digest, keyThumbprint, relation, after, redaction, issuedAt, ...rest } = statement;
   return {
     ...rest,
@@ -101,7 +120,7 @@ function statementToJson(statement: NonNullable<Report["statement"]>): object {
   };
 }
 
-function checkToJson(check: Omit<Check, "name"> & { name: string }): object {
+function checkToJson(check: Omit<Check, "name"> & { name: string }): CheckJson {
   const { evidence, ...rest } = check;
   return evidence === undefined || Object.keys(evidence).length === 0 ? rest : { ...rest, evidence };
 }

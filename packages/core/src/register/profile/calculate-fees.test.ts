@@ -12,7 +12,11 @@ import type { FeeSchedule, Profile } from "./register-profile.ts";
 const kinds = ["deed", "mortgage", "release", "lien"];
 const rules = parseRules(
   JSON.stringify({
-    ...{ register: "deeds", version: 1, title: "Deeds", states: ["recorded"], officials: { keeper: [] } },
+    register: "deeds",
+    version: 1,
+    title: "Deeds",
+    states: ["recorded"],
+    officials: { keeper: [] },
     fields: { kind: { type: "choice", of: kinds } },
     steps: { record: { from: ["none"], to: "recorded", needs: ["keeper"], change: ["open", "set"] } },
   }),
@@ -87,7 +91,8 @@ test("a bill says what a tax was on, and why a line is free", () => {
     note: "On $300,000.00",
   });
   assert.deepEqual(noteOf({ exemptions: [{ name: "parent-to-child", reason: "Daughter" }] }), {
-    ...{ label: "Transfer tax", value: "$0.00" },
+    label: "Transfer tax",
+    value: "$0.00",
     note: "Exempt: Parent to child (Daughter)",
   });
 });

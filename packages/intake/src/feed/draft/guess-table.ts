@@ -1,4 +1,6 @@
 /** Guesses what a table's columns mean, from their names and from a sample. A person checks the guess. */
+import { birthFieldOf, personWordsByField } from "../../register/birth-headers.ts";
+import { findSplitNameColumns } from "../../register/holder-headers.ts";
 import { stripTimeOfDay } from "../../table/cells/parse-day.ts";
 import type { FeedValue } from "../feed-value.ts";
 import { knownCodes, knownColumnGroups, knownColumnNames, toPlainName } from "./known-columns.ts";
@@ -128,6 +130,16 @@ function guessFilePattern(columns: readonly Column[], files: readonly string[]):
   return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
+function findBirthTemplate(meaning: Meaning, columns: readonly Column[]): string | undefined {
+  const field = meaning.key.replace(/^field /, "");
+  const names = columns.map(({ name }) => name);
+  const personWords = Object.hasOwn(personWordsByField, field) ? personWordsByField[field] : undefined;
+  const nameParts = personWords === undefined ? [] : findSplitNameColumns(names, personWords);
+  if (nameParts.length > 0) return nameParts.map((name) => templateFor(meaning, name)).join(" ");
+  const whole = names.find((name) => birthFieldOf(name, names) === field);
+  return whole && templateFor(meaning, whole);
+}
+
 export function guessAssignments(sample: TableSample, context: GuessContext): Assignment[] {
   const { meanings, first, files = [], isCautious } = context;
   const columns = columnsOf(sample);
@@ -154,6 +166,8 @@ export function guessAssignments(sample: TableSample, context: GuessContext): As
     const column =
       hasHeader || isCautious ? named : findByContent(meaning, (each) => contentTests[key]?.(each) === true);
     if (column !== undefined) free.delete(column);
+    const isBirth = meanings.some((other) => other.key === "field mother");
+    if (column === undefined && isBirth) return findBirthTemplate(meaning, [...free]);
     return column && templateFor(meaning, column.name);
   }
   // The first table holds the values that a record has only once. The other tables hold a record's lists.
