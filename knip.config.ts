@@ -17,7 +17,7 @@ const tests = "src/**/*.test.ts";
 const config: KnipConfig = {
   // Programs of the operating system, such as openssl and ffmpeg, are not packages. Tests skip themselves without them.
   exclude: ["binaries"],
-  // With isolatedDeclarations, a type in an exported signature is part of the module's contract.
+  // A type in an exported signature is part of the module's contract.
   ignoreExportsUsedInFile: { interface: true, type: true },
   workspaces: {
     ".": {
@@ -27,7 +27,7 @@ const config: KnipConfig = {
         "scripts/**/*.test.ts",
         "examples/*.js",
         "examples/camera/main.mjs",
-        "scripts/{kill-recorder,restore-drill,upgrade-drill}.ts", // run by hand, as CONTRIBUTING.md says
+        "scripts/{kill-recorder,restore-drill,upgrade-drill}.ts", // run by hand, as contributing/testing.md says
         "scripts/enclave/recorder.ts", // bundled into the enclave
         "scripts/test/host.ts", // started by the runner
         "scripts/test/{libraries,programs,untracked}.cjs", // loaded by --require
@@ -84,7 +84,7 @@ const config: KnipConfig = {
         tests,
         ...programsIn("packages/server/"),
         "test-kit/**/*-child.ts",
-        "test-kit/{doomed-disclosure,doomed-key,doomed-succession,log/hold-log,measure-media-memory,vault/own-nonces}.ts",
+        "test-kit/{doomed-disclosure,doomed-key,doomed-succession,http/mistyped-routes,log/hold-log,measure-media-memory,vault/own-nonces}.ts",
       ],
       ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
     },

@@ -1,5 +1,5 @@
 // `npm run interop`: a real notary registers 700 statements, and independent tools check everything that it publishes:
-// Go's and Tessera's, Python's, Java's, OpenSSL's. Each check prints agreed, disagreed or skipped; see docs/tested.md.
+// Go's and Tessera's, Python's, Java's, OpenSSL's. Each check prints agreed, disagreed or skipped; see docs/reference/tested.md.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

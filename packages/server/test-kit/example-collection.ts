@@ -1,4 +1,4 @@
-/** The example of CONTRIBUTING.md, which a test compares with this file and then runs. */
+/** The example of contributing/stored-state.md, which a test compares with this file and then runs. */
 import { accessSchema } from "../src/access/access-schema.ts";
 import { type DerivedCollection, defineDerivedCollection } from "../src/log/state/derived-collection.ts";
 import type { Migration } from "../src/platform/db/sql/schema-types.ts";

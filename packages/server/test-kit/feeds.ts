@@ -138,7 +138,11 @@ export async function startFeedOffice(t: TestContext, options: Partial<ServerOpt
   const registrar = createFeedClient({ url, token: registrarToken });
   let nightCount = 0;
   return {
-    ...{ server, root, registrarToken, admin, registrar },
+    server,
+    root,
+    registrarToken,
+    admin,
+    registrar,
     staff: createRegisterClient({ url, token: registrarToken }),
     anybody: createRegisterClient({ url }),
     setUp: (register, mapping, publishes) =>

@@ -131,8 +131,17 @@ export function createGuardWorld(t: TestContext): GuardWorld {
   const county = createIssuer();
   const addGuard: GuardWorld["addGuard"] = (name, issuer = county) => inventGuard(name, issuer).bind(null, { notary });
   const world: GuardWorld = {
-    ...{ now: 1_600_000_000, isActionMissing: false, entries: [], actions: [], notices: [], errors: [] },
-    ...{ path: join(folder, "guards.json"), notes: new Map(), scan: addGuard("county"), addGuard, start },
+    now: 1_600_000_000,
+    isActionMissing: false,
+    entries: [],
+    actions: [],
+    notices: [],
+    errors: [],
+    path: join(folder, "guards.json"),
+    notes: new Map(),
+    scan: addGuard("county"),
+    addGuard,
+    start,
   };
   return world;
 }

@@ -88,7 +88,7 @@ export function readTags(pdf: Uint8Array): PdfTags {
   };
 }
 
-/** What docs/accessibility.md says of every paper. Returns its tags as one line. */
+/** What docs/reference/accessibility.md says of every paper. Returns its tags as one line. */
 export function checkTags(pdf: Uint8Array): string {
   const { outline, title, figures, ...tags } = readTags(pdf);
   assert.deepEqual(tags, { isTagged: true, language: "en", untagged: [] });

@@ -56,8 +56,11 @@ export async function writeSeededVideo(camera: SeededCamera, path: string): Prom
   const random = randomFrom(seed * 7919 + seededCameras.indexOf(camera) * 104_729);
   const [shownWidth, shownHeight] = rotation % 180 === 0 ? [width, height] : [height, width];
   const moments = [random(1, 2), random(3, 4), random(5, 7)].map((time) => ({
-    ...{ at: time, x: random(0, 0.7), y: random(0, 0.7) },
-    ...{ width: (side + 2) / shownWidth, height: (side + 2) / shownHeight },
+    at: time,
+    x: random(0, 0.7),
+    y: random(0, 0.7),
+    width: (side + 2) / shownWidth,
+    height: (side + 2) / shownHeight,
   }));
   const box = { reason: "a minor", from: random(1, 3), to: random(5, 8), moments };
   const mute = { reason: "a name", from: random(2, 3), to: random(3.2, 4) };

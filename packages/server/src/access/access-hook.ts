@@ -8,6 +8,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { isRestrictedModeError } from "../notary/restricted-mode/restricted-mode.ts";
 import { logRefusals } from "../platform/http/security-hook.ts";
 import type { IdentifyRequest } from "./identify.ts";
+import { signInMethodOf } from "./principal.ts";
 import { can, type Permission, type Principal, permittedCaseNumbers, withRegisterRoles } from "./roles.ts";
 
 declare module "fastify" {
@@ -37,7 +38,7 @@ declare module "fastify" {
 export function addAccessHook(app: FastifyInstance, identify: IdentifyRequest): void {
   app.decorateRequest("principal", undefined);
   app.decorateRequest("unidentified", undefined);
-  app.addHook("onRequest", (request, _reply, done) => {
+  app.addHook("onRequest", (request, reply, done) => {
     const { permission, hasOwnTokens } = request.routeOptions.config;
     // Most requests take this path, which stays synchronous.
     if (permission === undefined && (hasOwnTokens || !hasCredentials(request))) return done();
@@ -46,6 +47,8 @@ export function addAccessHook(app: FastifyInstance, identify: IdentifyRequest): 
         // A register's feed has the register's name.
         const { feed, register = feed } = request.params as { register?: string; feed?: string };
         request.principal = principal && withRegisterRoles(principal, register);
+        // A browser's cache outlasts signing out. A route whose answer is the same for everybody may set another value.
+        if (principal && signInMethodOf(principal.kind) === "session") reply.header("cache-control", "no-store");
         if (permission !== undefined) checkPermission(request, permission);
       })
       .catch((error: unknown) => {

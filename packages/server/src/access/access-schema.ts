@@ -64,7 +64,7 @@ export interface AccessTables {
     expires_at: number;
     state: string;
     received_at: number | null;
-    ending: string | null;
+    ending: "withdrawn" | "expired" | "interrupted" | null;
     ended_by: string | null;
   };
   packages: { id: string; kind: string; expires_at: number; content: string; seal: string | null };

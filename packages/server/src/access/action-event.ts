@@ -69,6 +69,8 @@ export type ActionName =
   | "disclosure-changed"
   | "pairing-changed"
   | "partner-log-rewritten"
+  | "partner-log-differs"
+  | "partner-difference-noted"
   | "witness-keys-replaced"
   | "officials-appointed"
   | "office-recovered"

@@ -63,11 +63,9 @@ export interface CredentialStore {
   revoke(actor: Principal, id: string): Promise<Credential>;
   /**
    * Makes the actor the credential's owner, whose rights limit it from now on. Safe to repeat.
-   * @param options set `isKept` if the credential is only being kept while its owner leaves; it then also stays listed
-   *   under that person
    * @throws NOT_FOUND as `revoke`; POLICY_FORBIDDEN if the actor is that token, or gets its rights from it
    */
-  takeOver(actor: Principal, id: string, options?: { readonly isKept: boolean }): Promise<Credential>;
+  takeOver(actor: Principal, id: string): Promise<Credential>;
   /** The roles that a credential has now, which its owner's rights limit. */
   readonly readRights: TokenRightsReader;
   /** The token's principal. @throws POLICY_UNAUTHORISED, with the reason in `data.why` for the server's log */
@@ -267,7 +265,7 @@ export function createCredentialStore({
         return { ...target, revokedAt: time };
       }),
 
-    takeOver: (actor, id, { isKept } = { isKept: false }) =>
+    takeOver: (actor, id) =>
       lock.run(async () => {
         const target = await requireUnrevoked(id);
         const grants = readTokenGrants((await sources.readHistory()).actions);
@@ -276,7 +274,7 @@ export function createCredentialStore({
           throw new AttestryError("POLICY_FORBIDDEN", message);
         }
         const facts = { id, kind: target.kind, name: target.name, roles: [...target.roles] };
-        await actions.record(actor, "token-taken-over", facts, { kept: isKept });
+        await actions.record(actor, "token-taken-over", facts);
         return target;
       }),
 

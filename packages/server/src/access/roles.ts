@@ -116,6 +116,11 @@ export interface Principal extends PrincipalRef {
   readonly registerRoles?: readonly { readonly role: Role; readonly register: string }[];
   /** Roles that count only for the exhibits of one case, by its folded number. */
   readonly caseRoles?: readonly { readonly role: Role; readonly caseNumber: string }[];
+  /**
+   * The key in registers of the passkey that opened this request's session. Only `Sessions.find` sets it: a token, a
+   * link or a provider proves no key, whoever it names.
+   */
+  readonly sessionParty?: string | undefined;
 }
 
 /** A role that is limited to a case neither adds records nor destroys them. */

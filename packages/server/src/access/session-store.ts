@@ -58,7 +58,8 @@ export interface Sessions {
   /** Starts a session under a new id, and returns the id. */
   start(user: SessionUser): Promise<string>;
   /**
-   * Starts a session that has the person's present roles, for as long as they have this passkey.
+   * Starts a session that has the person's present roles, for as long as they have this passkey. It reads registers as
+   * that key, so call this only after the passkey has signed a challenge.
    * @throws POLICY_SIGN_IN if there is or was a session with that id
    */
   startForPerson(person: Person, id: string): Promise<void>;
@@ -145,7 +146,7 @@ export function createSessions({
     }
     const person = await people.read(personId);
     if (person === undefined || passkeyProviderOf(person) !== session.provider) return undefined;
-    return { principal: principalOfPerson(person), person };
+    return { principal: { ...principalOfPerson(person), sessionParty: person.party }, person };
   }
 
   async function read(key: string): Promise<StoredSession | undefined> {

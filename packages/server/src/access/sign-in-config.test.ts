@@ -27,8 +27,8 @@ test("a configuration is read completely; without one there is no provider", asy
   assert.deepEqual(await readSignInConfig(join(temporaryFolder(t), "portal.json")), { providers: [] });
 });
 
-test("the configurations in docs/sign-in.md are accepted", async () => {
-  const page = readFileSync(join(import.meta.dirname, "../../../../docs/sign-in.md"), "utf8");
+test("the configurations in docs/set-up/sign-in.md are accepted", async () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../../docs/set-up/sign-in.md"), "utf8");
   const [whole, loginGov, ...more] = [...page.matchAll(/```json\n(.*?)```/gs)].map(([, json]): unknown =>
     JSON.parse(json ?? ""),
   );

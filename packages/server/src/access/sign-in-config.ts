@@ -1,5 +1,5 @@
 /**
- * `DIR/portal.json`: the OpenID providers for signing in, and which of their claims give which roles (docs/sign-in.md).
+ * `DIR/portal.json`: the OpenID providers for signing in, and which of their claims give which roles (docs/set-up/sign-in.md).
  * Secrets are in separate files beside it.
  */
 
@@ -86,7 +86,7 @@ const reservedIds = new Set(["local", "logout"]);
 const reservedParameterPattern =
   /^(client_id|response_type|response_mode|redirect_uri|scope|state|nonce|code_challenge.*|request.*)$/;
 
-const hint = "See docs/sign-in.md.";
+const hint = "See docs/set-up/sign-in.md.";
 
 /** Reads the file, and `portal` in the settings. No providers without both. @throws USAGE, with the member that is wrong */
 export async function readSignInConfig(path: string): Promise<SignInConfig> {

@@ -98,7 +98,7 @@ export function createSignIn({ providers, links, issuer, now }: SignInDeps): Sig
 
     async redeemLocalCode(code: string): Promise<SignInResult> {
       if (!(await links.redeem(code))) throw signInError("the link was used, has expired, or never existed");
-      return { user: { name: localPrincipal.name, roles: [...localPrincipal.roles] }, returnTo: "/" };
+      return { user: { name: localPrincipal.name, roles: [...localPrincipal.roles] }, returnTo: "/staff" };
     },
 
     async start(id, { browserSecret, redirectUri, returnTo, isRenewal }): Promise<string> {

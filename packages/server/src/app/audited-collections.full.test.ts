@@ -53,10 +53,12 @@ async function setScene(t: TestContext) {
   return { ...running, data, table, earlier, sql: (text: string) => edit(join(data, "access.db"), text) };
 }
 
-test("CONTRIBUTING.md shows the declaration and the migration that run here", () => {
+test("contributing/stored-state.md shows the declaration and the migration that run here", () => {
   const read = (path: string): string => readFileSync(join(import.meta.dirname, path), "utf8");
   const example = read("../../test-kit/example-collection.ts");
-  assert.ok(read("../../../../CONTRIBUTING.md").includes(example.slice(example.indexOf("export const addStaff"))));
+  assert.ok(
+    read("../../../../contributing/stored-state.md").includes(example.slice(example.indexOf("export const addStaff"))),
+  );
 });
 
 test("no edit of any column changes an answer, and the audit names each", async (t) => {

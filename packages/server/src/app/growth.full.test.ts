@@ -1,7 +1,7 @@
 // No wait grows with the office. This test fills each collection to two sizes, and counts what each route reads at both.
 // It times nothing. A new route is tried here by itself. If the notary refuses that request, the route needs a task in
 // `test-kit/growth/tasks/`, or a reason in `route-lists.ts`.
-// Needs a process of its own: it counts every query of the process, and lowers the limit of every cache.
+// Needs a process of its own: it counts every query of the process, and lowers the limit of every cache and page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
@@ -9,18 +9,13 @@ import { prepareAllWork } from "../../test-kit/growth/all-work.ts";
 import { countReads, type ReadCounts } from "../../test-kit/growth/count-reads.ts";
 import { startGrowingOffice, type Tasks } from "../../test-kit/growth/growing-office.ts";
 import { noteMeasuredRoutes } from "../../test-kit/growth/measured-routes.ts";
-import { describeGrowth, measure, type Probe, probesOf } from "../../test-kit/growth/probes.ts";
-import {
-  boundedReads,
-  decidesAllPending,
-  listsEverything,
-  notMeasured,
-  onlyByTasks,
-} from "../../test-kit/growth/route-lists.ts";
+import { describeGrowth, measure, type Probe, pageSize, probesOf } from "../../test-kit/growth/probes.ts";
+import { decidesAllPending, listsEverything, notMeasured, onlyByTasks } from "../../test-kit/growth/route-lists.ts";
 import { addTargets, type Targets } from "../../test-kit/growth/targets.ts";
 import { withHiddenRoutes } from "../../test-kit/http/routes.ts";
 import { listRoutes } from "../../test-kit/simulation/withdrawals/routes.ts";
 import { limitCachesForTest } from "../platform/system/bounded-cache.ts";
+import { limitPagesForTest } from "../platform/system/page-limits.ts";
 
 const smallSize = 8;
 const largeSize = 80;
@@ -42,7 +37,7 @@ test("no route reads more when the office is ten times as large", async (t) => {
     noteMeasuredRoutes(measuredRoutes, () => startGrowingOffice(t)),
   );
   const routes = listRoutes(await (await office.server.fetch("/openapi.json")).json(), hiddenRoutes);
-  const { filling, others } = await prepareAllWork(office);
+  const { filling, others, fillBeforeRoutes } = await prepareAllWork(office);
   // Requests change their targets, so each size has its own. Both are older than all other items.
   const smallTargets = await addTargets(office);
   const largeTargets = await addTargets(office);
@@ -59,10 +54,11 @@ test("no route reads more when the office is ten times as large", async (t) => {
   }
   async function measureAll(probes: readonly Probe[]): Promise<Measurement[]> {
     using _caches = limitCachesForTest(cacheSize);
-    return await Array.fromAsync(probes, async (probe) => ({
-      name: probe.name,
-      counts: await attempt(probe.name, () => measure(probe)),
-    }));
+    return await Array.fromAsync(probes, async (probe) => {
+      // Only a search by words may pass over items until it gives up. Any other filter must use an index.
+      using _pages = limitPagesForTest(probe.name.endsWith("?text") ? { pageSize, maxMisses: pageSize } : { pageSize });
+      return { name: probe.name, counts: await attempt(probe.name, () => measure(probe)) };
+    });
   }
   async function addItems(count: number): Promise<void> {
     const fill = ({ name, run }: Probe) => attempt(name, () => Array.fromAsync({ length: count }, () => run()));
@@ -80,8 +76,10 @@ test("no route reads more when the office is ten times as large", async (t) => {
   const otherRoutes = routes
     .filter(({ name, method }) => method === "GET" || !taskRoutes.has(name))
     .filter(({ name }) => !onlyByTasks.includes(name) && !notMeasured.includes(name));
-  const measureRoutes = (targets: Targets) =>
-    measureAll(otherRoutes.flatMap((route) => probesOf(office, targets, route)));
+  async function measureRoutes(targets: Targets): Promise<Measurement[]> {
+    await fillBeforeRoutes();
+    return measureAll(otherRoutes.flatMap((route) => probesOf(office, targets, route)));
+  }
   const small = [...smallOfTasks, ...(await measureRoutes(smallTargets))];
 
   await addItems(largeSize - smallSize);
@@ -102,7 +100,7 @@ test("no route reads more when the office is ten times as large", async (t) => {
   });
 
   await t.test("only the listed routes grow", () => {
-    const listed = [...listsEverything, ...boundedReads, ...decidesAllPending];
+    const listed = [...listsEverything, ...decidesAllPending];
     const unexpected = [...growthByName].filter(([name]) => !listed.includes(name));
     assert.deepEqual(Object.fromEntries(unexpected), {});
   });

@@ -1,5 +1,5 @@
 /**
- * `@attestry/server/join`: the file with which a further notary joins a shared database (docs/several-notaries.md). It
+ * `@attestry/server/join`: the file with which a further notary joins a shared database (docs/set-up/several-notaries.md). It
  * has the keys and settings of a data folder, encrypted with AES-256-GCM under a key that the passphrase unlocks.
  */
 
@@ -109,7 +109,7 @@ function checkUsesSharedDatabase(data: string): void {
     throwUsageError(`${data} has no notary's keys. Name a notary's folder: --data DIR.`);
   if (existsSync(logDatabasePath(data)))
     throwUsageError(
-      `The log is in ${data}, where no other notary can use it. Move it to a database first (docs/restore.md).`,
+      `The log is in ${data}, where no other notary can use it. Move it to a database first (docs/operate/move.md#to-postgresql-and-s3).`,
     );
   if (existsSync(dataFolder(data).access))
     throwUsageError(

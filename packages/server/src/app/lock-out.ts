@@ -12,9 +12,9 @@ import { isAdministrator, type Person } from "../access/people/person.ts";
 import { readSignInConfig } from "../access/sign-in-config.ts";
 import { findLastPasskeyOrigin, hasPasskeyApproval } from "../features/registers/passkey-traces.ts";
 import type { SealedNotes } from "../notary/peers/sealed-notes.ts";
+import { loadStateStore, openNote } from "../notary/peers/state-store.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import type { DataFolder } from "../platform/folder/data-folder.ts";
-import { createJsonSaver, readSavedJson } from "../platform/system/saved-file.ts";
 import type { ServerOptions } from "./server-options.ts";
 
 /** The ways in that a start has offered. */
@@ -48,7 +48,6 @@ const schema = v.object({
   hasProviderAdministrators: v.boolean(),
   strandedPasskeys: recordSchemaOf(v.string()),
 });
-const noteName = "ways in";
 
 /** Empty if passkeys do not work at that address. */
 function passkeyHostOf(publicUrl = "http://localhost"): string {
@@ -61,8 +60,10 @@ export async function checkSignInMethods(options: ServerOptions, deps: LockOutDe
   // A copy that only serves changes nothing, and people go on using the notary that it was copied from.
   if (options.serveOnly) return { strandedPasskeys: new Set(), save: async () => {} };
   const { providers } = await readSignInConfig(folder.portal);
-  const ownLast = readSavedJson<SignInMethods>(folder.signInMethods, schema);
-  const last = (await notes?.read<SignInMethods>(noteName)) ?? ownLast ?? (await inferSignInMethods(storage));
+  const note = openNote<SignInMethods>(notes, "ways in");
+  const store = loadStateStore({ path: folder.signInMethods, schema, note, merge: (_own, shared) => shared, logger });
+  const ownLast = store.peek();
+  const last = (await store.read()) ?? (await inferSignInMethods(storage));
   const [host, lastHost] = [passkeyHostOf(options.publicUrl), passkeyHostOf(last?.publicUrl)];
   const hasProviderAdministrators = providers.some(({ roles }) =>
     Object.values(roles).flat().includes("administrator"),
@@ -110,11 +111,7 @@ export async function checkSignInMethods(options: ServerOptions, deps: LockOutDe
   };
   return {
     strandedPasskeys: new Set(stranded.map(([party]) => party)),
-    async save() {
-      if (JSON.stringify(next) !== JSON.stringify(ownLast))
-        await createJsonSaver(folder.signInMethods, () => next, logger)();
-      await notes?.write(noteName, next).catch((err: unknown) => logger.warn({ err }, "the address was not noted"));
-    },
+    save: () => store.write(next).catch((err: unknown) => logger.warn({ err }, "the address was not noted")),
   };
 }
 
@@ -134,6 +131,6 @@ function describeEndedPasskeys(people: readonly Person[], { publicUrl }: SignInM
   return (
     `Passkeys work only at ${lastHost}, so this address ends ${ended}. ` +
     `Start ${oldSetting} again. If the name must change, first give each office in the registers a holder with a key file, ` +
-    "who can appoint the others anew (docs/move.md)."
+    "who can appoint the others anew (docs/operate/move.md#to-another-address)."
   );
 }

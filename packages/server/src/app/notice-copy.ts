@@ -9,6 +9,8 @@ import { AttestryError } from "@attestry/core";
 import { channelsOf, createNoticeSender, type NoticeMessage } from "../access/notices/notice-channels.ts";
 import { type NoticeConfig, readNoticeSettings } from "../access/notices/notice-config.ts";
 import { dataFolder } from "../platform/folder/data-folder.ts";
+import { routeRequests } from "../platform/proxy/process-proxy.ts";
+import { type ProxyVariables, readProxyFile } from "../platform/proxy/proxy-variables.ts";
 import { loadSettings } from "../platform/settings/settings-file.ts";
 import { readAgency } from "./agency.ts";
 
@@ -18,6 +20,7 @@ interface NoticeCopy {
   readonly config: NoticeConfig;
   readonly senderName: string;
   readonly host: string | undefined;
+  readonly proxy?: ProxyVariables | undefined;
 }
 
 const copyFileName = "notices.json";
@@ -27,7 +30,12 @@ export function readNoticeCopy(dataDir: string, copyFolder: string): Map<string,
   const folder = dataFolder(dataDir);
   const host = URL.parse(String(loadSettings(dataDir)?.readValue("publicUrl")))?.hostname;
   const senderName = readAgency(folder.agency)?.name ?? host ?? hostname();
-  const copy: NoticeCopy = { config: readNoticeSettings(folder.notices), senderName, host };
+  const copy: NoticeCopy = {
+    config: readNoticeSettings(folder.notices),
+    senderName,
+    host,
+    proxy: readProxyFile(dataDir),
+  };
   const files = new Map<string, Uint8Array | string>();
   const json = JSON.stringify(copy, (key, value) => {
     if (!key.endsWith("File")) return value;
@@ -45,7 +53,8 @@ export function hasNoticeChannel(dataDir: string): boolean {
 export async function sendWithNoticeCopy(copyFolder: string, message: NoticeMessage): Promise<void> {
   const path = join(copyFolder, copyFileName);
   if (!existsSync(path)) return;
-  const { config, senderName, host } = JSON.parse(readFileSync(path, "utf8"), reviveMember) as NoticeCopy;
+  const { config, senderName, host, proxy } = JSON.parse(readFileSync(path, "utf8"), reviveMember) as NoticeCopy;
+  if (proxy !== undefined) routeRequests(proxy);
   const sender = createNoticeSender({ getConfig: () => config, sender: { name: senderName }, host });
   const subject = `${message.subject} (${host ?? hostname()})`;
   const results = await Promise.allSettled(

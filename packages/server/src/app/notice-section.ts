@@ -31,7 +31,11 @@ export function readNoticeSection(
   { omitsWebhook = false }: { omitsWebhook?: boolean } = {},
 ): NoticeSection {
   const text = readSettingsText(path);
-  if (text === undefined) throw new AttestryError("USAGE_FILE", `${path} does not exist. See docs/notices.md.`);
+  if (text === undefined)
+    throw new AttestryError(
+      "USAGE_FILE",
+      `${path} does not exist. See docs/operate/notices.md#on-azure-or-kubernetes.`,
+    );
   const settings = parseSettingsDocument(text, path, { omitsFileValues: true });
   const refuse = (keyPath: string, problem: string): never => {
     throw new AttestryError("USAGE", `${settings.locate(keyPath)}: ${problem}`);
@@ -40,7 +44,7 @@ export function readNoticeSection(
   if (names.join() !== "notices")
     refuse(
       names.find((name) => name !== "notices") ?? "",
-      'the file must have the section "notices:", and nothing else. See docs/notices.md.',
+      'the file must have the section "notices:", and nothing else. See docs/operate/notices.md#on-azure-or-kubernetes.',
     );
   const { mail, webhook } = settings.read("notices", noticeFileSchema);
   if (webhook !== undefined)

@@ -52,7 +52,7 @@ export interface ServerOptions
   readonly alertNetworks?: readonly string[];
   /** The folder in which each feed may have a folder for its exports. Without it, exports must be sent. */
   readonly feedsFolder?: string | undefined;
-  /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
+  /** Limits on the data that strangers may store in the registers; default: docs/reference/limits.md. */
   readonly strangerLimits?: StrangerLimits;
   /**
    * Which of the shipped registers the office keeps; default: all three. A register that has been used, or was made

@@ -4,11 +4,14 @@ import type { RegisterParty } from "@attestry/core/register";
 import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
 import { describeStatus } from "../notary/routes/status-routes.ts";
 import type { SecurityLog } from "../platform/http/security-log.ts";
+import { getProxyRouter } from "../platform/proxy/process-proxy.ts";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
 import { partnerChecks } from "./checks/partner-checks.ts";
+import { predecessorChecks } from "./checks/predecessor-checks.ts";
 import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
+import { proxyChecks } from "./checks/proxy-checks.ts";
 import { registerLedgerChecks } from "./checks/register-ledger-checks.ts";
 import { statusChecks } from "./checks/status-checks.ts";
 import { storageChecks } from "./checks/storage-checks.ts";
@@ -78,6 +81,8 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...(await run(watcherChecks, deps)),
       ...(await run(storedFileChecks, deps)),
       ...processItems,
+      ...(await run(predecessorChecks, deps)),
+      ...(await run(proxyChecks, getProxyRouter())),
       ...(await run(tokenChecks, deps.access)),
       ...(await run(officeChecks, { ...describeOffice(options, deps, now), processItems })),
       ...(await run(timeStampChecks, deps)),

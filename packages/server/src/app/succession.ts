@@ -1,5 +1,5 @@
 /**
- * Lets a running notary go on as its own successor (docs/restore.md). Everything in a notary is built for one origin, so it
+ * Lets a running notary go on as its own successor (docs/operate/restore.md). Everything in a notary is built for one origin, so it
  * stops, the log is renamed, and it starts again at the same address, all within one process.
  */
 import { AttestryError } from "@attestry/core";

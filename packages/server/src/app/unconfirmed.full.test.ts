@@ -45,7 +45,11 @@ async function setScene(t: TestContext) {
   const real = Date.now;
   t.after(() => Object.assign(Date, { now: real }));
   return {
-    ...{ kept, upload, pending, overNotice, officer },
+    kept,
+    upload,
+    pending,
+    overNotice,
+    officer,
     stateAt: async (at: TestServer) => (await registerOf(at).application("land", pending.application)).state,
     /** Starts the notary as after a reboot, with a clock that is so many days ahead. */
     start(days: number, options: Partial<ServerOptions> = {}): Promise<TestServer> {

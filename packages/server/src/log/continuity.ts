@@ -224,4 +224,4 @@ export async function hasSignedHead(
 
 const restoreHint =
   "This copy is old, or a fork, so registration has stopped. If a newer copy exists, stop the notary and restore the " +
-  "newest copy. Otherwise run attestry reopen --decide to go on with a successor log (docs/restore.md).";
+  "newest copy. Otherwise run attestry reopen --decide to go on with a successor log (docs/operate/restore.md#a-successor).";

@@ -17,10 +17,8 @@ import {
   type Statement,
   type TreeEvidence,
   thumbprintUri,
-  type VerifierKey,
 } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
-import type { Logger } from "pino";
 import type { AnchoredHead } from "./anchored-head.ts";
 import { createNoteSanitizer } from "./cosigned-notes.ts";
 import { readEntryStates } from "./entry-states.ts";
@@ -28,6 +26,7 @@ import type { FoundEntry } from "./find-entries.ts";
 import type { Freshness } from "./freshness.ts";
 import { createHeadResigner } from "./head-resigner.ts";
 import type { HeadSigner } from "./head-signer.ts";
+import { createInheritedEvidenceReader, type InheritedEvidenceOptions } from "./inherited-evidence.ts";
 import { createChainReader } from "./issuers/chains.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import type { LogReader } from "./log-reader.ts";
@@ -64,11 +63,14 @@ export interface EntryProver {
 export interface FurtherCosignedHeads {
   /** The newest head with the quorum, if the checkpoint was cosigned before today's witnesses were added. */
   readonly quorumHead: CurrentHead | undefined;
-  /** The sizes of the newest stored heads that paced witnesses (see `WitnessOption.intervalMs`) have cosigned. */
+  /**
+   * The sizes of stored heads: in that same case the first one with the quorum, and the newest that each paced witness
+   * (see `WitnessOption.intervalMs`) has cosigned.
+   */
   readonly storedSizes: readonly number[];
 }
 
-export interface EntryProverOptions {
+export interface EntryProverOptions extends InheritedEvidenceOptions {
   readonly store: LogStore;
   readonly reader: LogReader;
   readonly entries: ProvedEntries;
@@ -83,12 +85,9 @@ export interface EntryProverOptions {
   readonly currentSize: () => number;
   /** The newest head that witnesses cosigned, which may not be stored yet. */
   readonly newestCosignedHead: () => CurrentHead | undefined;
-  readonly findFurtherCosigned: (note: Uint8Array) => FurtherCosignedHeads;
+  readonly findFurtherCosigned: (index: number, note: Uint8Array) => Promise<FurtherCosignedHeads>;
   /** Returns the heads that cover the entry and are anchored or time-stamped. */
   readonly readAnchoredHeads: (index: number) => Promise<readonly AnchoredHead[]>;
-  /** The keys of the configured witnesses. */
-  readonly getWitnessKeys: () => readonly VerifierKey[];
-  readonly logger: Pick<Logger, "error">;
 }
 
 /** The most later statements in a proof file. */
@@ -117,6 +116,7 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
 
   const inclusionPath = createPathBatcher(reader);
   const sanitizeNote = createNoteSanitizer(options);
+  const readInherited = createInheritedEvidenceReader(options, (size) => headOf(size - 1));
   const readChain = createChainReader(issuers, options.mismatches);
 
   /** The parts that all receipts of a head share. */
@@ -206,29 +206,32 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
 
   /**
    * The receipt that `receipt` returns, and one more for each further head that is anchored, proves an earlier time,
-   * or has cosignatures that the first lacks.
+   * has cosignatures that the first lacks, or has evidence from a predecessor.
    */
   async function receiptsFor(entry: FoundEntry): Promise<Uint8Array[]> {
     const { index } = entry;
-    const [primaryHead, batchHead, anchoredHeads] = await Promise.all([
+    const [primaryHead, batchHead, anchoredHeads, inherited] = await Promise.all([
       chooseHead(index),
       headOf(index),
       readHeadsWithAnchors(index),
+      readInherited(index),
     ]);
-    const primaryAnchored = anchoredHeads.find(({ head }) => head.size === primaryHead.size);
-    const otherAnchored = anchoredHeads.filter((pair) => pair !== primaryAnchored);
     // If the entry's own head is earlier than the cosigned one, its receipt is added too. Verifiers who trust none of
     // the witnesses use the log's own time, and should get the earliest.
-    const isEarlier =
-      batchHead.time < primaryHead.time && !otherAnchored.some(({ head }) => head.size === batchHead.size);
+    const earlierHeads = batchHead.time < primaryHead.time ? [batchHead] : [];
+    const inheritedHeads = await Promise.all([...inherited.keys()].map((size) => headOf(size - 1)));
+    const candidates = [primaryHead, ...earlierHeads, ...inheritedHeads, ...anchoredHeads.map(({ head }) => head)];
+    const heads = candidates.filter(({ size }, at) => candidates.findIndex((first) => first.size === size) === at);
     const furtherHeads = await readFurtherCosigned(index, primaryHead, anchoredHeads);
-    const freeCount = Math.max(0, maxReceipts - 2 - otherAnchored.length);
-    return Promise.all([
-      checkedReceipt(entry, primaryHead, primaryAnchored?.anchoredHead, { keyChanges }),
-      ...(isEarlier ? [checkedReceipt(entry, batchHead)] : []),
-      ...otherAnchored.map(({ head, anchoredHead }) => checkedReceipt(entry, head, anchoredHead)),
-      ...furtherHeads.slice(0, freeCount).map((head) => checkedReceipt(entry, head)),
-    ]);
+    const receipts = [
+      ...heads.map((head) => {
+        const { anchoredHead } = anchoredHeads.find((pair) => pair.head.size === head.size) ?? {};
+        const evidence = { inherited: inherited.get(head.size), ...(head === primaryHead && { keyChanges }) };
+        return checkedReceipt(entry, head, anchoredHead, evidence);
+      }),
+      ...furtherHeads.map((head) => checkedReceipt(entry, head)),
+    ];
+    return (await Promise.all(receipts)).slice(0, maxReceipts);
   }
 
   async function readFurtherCosigned(
@@ -236,7 +239,7 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
     primaryHead: CurrentHead,
     anchoredHeads: readonly HeadWithAnchors[],
   ): Promise<CurrentHead[]> {
-    const { quorumHead, storedSizes } = options.findFurtherCosigned(primaryHead.note);
+    const { quorumHead, storedSizes } = await options.findFurtherCosigned(index, primaryHead.note);
     const knownSizes = [primaryHead.size, ...anchoredHeads.map(({ head }) => head.size)];
     const sizes = [...new Set(storedSizes)].filter(
       (size) => size > index && size <= currentSize() && !knownSizes.includes(size),

@@ -1,7 +1,10 @@
 /**
  * Searches entries by file hash, issuer, subject, relation and time of registration. Newest first, a page at a time.
  */
+
 import { AttestryError, equalBytes, leafHash, parseStatement, type Statement } from "@attestry/core";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
+import { standingMarksOf } from "@attestry/core/internal/proofs";
 import { createCandidateCursor, findCandidates } from "./find-candidates.ts";
 import { digestKey, issuerKey, subjectKey, targetByIssuerKey, targetKey } from "./look-up-keys.ts";
 import { type DigestIndex, digestIndexKeyOf } from "./map/digest-index.ts";
@@ -12,6 +15,8 @@ import type { LogStore } from "./store/log-store.ts";
 export interface EntryQuery {
   /** SHA-256 of the file. */
   readonly digest?: Uint8Array | undefined;
+  /** Storing certifies nothing, so a search by `digest` finds a file that was only stored just with this or `issuer`. */
+  readonly includesStored?: boolean;
   readonly issuer?: string | undefined;
   readonly subject?: string | undefined;
   /** Leaf hash of the earlier entry. */
@@ -155,6 +160,8 @@ function keysOf({ digest, relatesTo, subject, issuer }: EntryQuery): Uint8Array[
 function matchesQuery({ statement, registeredAt }: FoundEntry, query: EntryQuery): boolean {
   const { digest, issuer, subject, relatesTo, from = registeredAt, to = Number.POSITIVE_INFINITY } = query;
   const { relation } = statement;
+  const skipsStored = digest !== undefined && issuer === undefined && !query.includesStored;
+  if (skipsStored && (statement.issuer === storedFileIssuer || standingMarksOf(statement).isCopyOfStored)) return false;
   return (
     registeredAt >= from &&
     registeredAt < to &&

@@ -237,6 +237,9 @@ export interface HeadSigner extends HeadVerifier {
    * time, unless this signer has made it recently. It has no cosignatures.
    */
   noteOf(head: SignedHead): Promise<Uint8Array>;
+
+  /** The same keys under a predecessor's name. Sign only trees that this log took over from it: another would be a fork. */
+  withOrigin(origin: string): HeadSigner;
 }
 
 const maxCachedNotes = 1024;
@@ -267,6 +270,7 @@ export function createHeadSigner(origin: string, keys: LogKeys): HeadSigner {
   return {
     ...verifier,
     receiptSigner: keys.es256,
+    withOrigin: (other) => createHeadSigner(other, { ...keys, keyChanges: [] }),
     async sign(head: Head): Promise<Pick<CurrentHead, "note" | "noteSignature" | "receiptSignature">> {
       const signing = keys.ed25519.sign(encodeUtf8(checkpointTextOf(head)));
       const [note, noteSignature, receiptSignature] = await Promise.all([

@@ -121,7 +121,7 @@ export async function checkLastKeyChange(
   const lastChange = keyChanges.at(-1);
   if (lastChange !== undefined) {
     if (await hasKeyChange(store, lastChange)) return;
-    const message = `The log's keys were replaced in entry ${lastChange.size}, which this copy of the log lacks. Restore the newest copy (docs/restore.md).`;
+    const message = `The log's keys were replaced in entry ${lastChange.size}, which this copy of the log lacks. Restore the newest copy (docs/operate/restore.md#restore).`;
     throw new AttestryError("FATAL_CORRUPT", message);
   }
   const range = { from: 0, to: (await store.readHead())?.size ?? 0, limit: 1, order: "ascending" } as const;

@@ -122,12 +122,12 @@ function noLogError({ folder }: DataFolder): AttestryError {
  * is created in its place.
  */
 function logElsewhereError({ folder, isShared }: Storage, size: number): AttestryError {
-  const message = `The log had ${size} entries, but there is no log in ${isShared ? "this database" : folder.folder}. If it is in ${isShared ? "another" : "a"} database, name that with --database or ATTESTRY_DATABASE. If it was lost, restore it (docs/restore.md).`;
+  const message = `The log had ${size} entries, but there is no log in ${isShared ? "this database" : folder.folder}. If it is in ${isShared ? "another" : "a"} database, name that with --database or ATTESTRY_DATABASE. If it was lost, restore it (docs/operate/restore.md#restore).`;
   return new AttestryError("FATAL_CORRUPT", message);
 }
 
 function otherKeysError(cause: AttestryError): AttestryError {
-  const message = `${cause.message} If the log's keys were replaced after a theft, or by an earlier version, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/keys.md).`;
+  const message = `${cause.message} If the log's keys were replaced after a theft, or by an earlier version, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/operate/keys.md#after-a-theft).`;
   return new AttestryError(cause.code, message, { cause });
 }
 

@@ -112,7 +112,10 @@ async function assembleNotary(
     continuity.stopRegistration("The notary was started with --serve-only.", serveOnlyHint);
   const retirementReason = readRetirementReason(folder.folder);
   if (retirementReason !== undefined)
-    continuity.stopRegistration(retirementReason, "It serves proofs, and registers nothing (docs/restore.md).");
+    continuity.stopRegistration(
+      retirementReason,
+      "It serves proofs, and registers nothing (docs/operate/move.md#to-another-machine-or-database).",
+    );
   const signingDeps = { signer: signer.receiptSigner, keyChanges: signer.keyChanges, mismatches, logger };
   const { serveOnly, peerTimes: times } = options;
   const canRegister = (): boolean => continuity.refusal === undefined;
@@ -210,6 +213,8 @@ async function assembleNotary(
     currentSize: getLogSize,
     newestCosignedHead: () => witnesses.client?.cosignedHead,
     readAnchoredHeads: anchoring.findAnchoredHeads,
+    dataFolder: folder.folder,
+    readInheritedAnchors: anchoring.findInheritedAnchors,
     findFurtherCosigned: witnesses.findFurtherCosigned,
     getWitnessKeys: () => witnesses.trust.witnesses,
     logger,
@@ -240,6 +245,7 @@ async function assembleNotary(
   const getTrust = async (): Promise<Trust> => ({
     ...buildOwnTrust(signer, await freshness.readNotaryThumbprints(), { ...options, runBy }),
     ...witnesses.trust,
+    predecessors: await freshness.listPredecessors(),
   });
   const admission = createAdmission({
     issuers,
@@ -387,7 +393,7 @@ async function assembleNotary(
 
 const serveOnlyHint =
   "The notary serves what it has, and registers nothing. To resume, restore the newest copy and start without --serve-only; if that " +
-  "copy is lost for good, go on with a successor log (docs/restore.md).";
+  "copy is lost for good, go on with a successor log (docs/operate/restore.md#a-successor).";
 
 /** The trust that the notary verifies with: its own keys. */
 function buildOwnTrust(

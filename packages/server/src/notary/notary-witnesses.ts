@@ -6,6 +6,7 @@ import { groupOf, satisfies } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { ContinuityCheck } from "../log/continuity.ts";
 import type { FurtherCosignedHeads } from "../log/entry-prover.ts";
+import { createFirstCosignedFinder } from "../log/first-cosigned.ts";
 import type { HeadSigner } from "../log/head-signer.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import type { NotaryOptions, PartnerWitnesses, Sighting, WitnessOption } from "./notary.ts";
@@ -50,7 +51,7 @@ export interface CurrentWitnesses {
   /** Asks a witness once, and stores nothing. @throws as `requestCosignature` */
   probe(witness: WitnessOption, head: CurrentHead, signal: AbortSignal): Promise<void>;
   /** As `EntryProverOptions.findFurtherCosigned`. */
-  findFurtherCosigned(note: Uint8Array): FurtherCosignedHeads;
+  findFurtherCosigned(index: number, note: Uint8Array): Promise<FurtherCosignedHeads>;
   close(): Promise<void>;
 }
 
@@ -118,7 +119,8 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
             getHead: () => (client === undefined ? getHead() : client.cosignedHead),
           });
     const close = async (): Promise<void> => void (await Promise.all([client?.close(), paced?.close()]));
-    return { configured, partners, all, trust, comparer, client, paced, close };
+    const findFirstWithQuorum = createFirstCosignedFinder(store, (signatures) => satisfies(signatures, groupOf(trust)));
+    return { configured, partners, all, trust, comparer, client, paced, findFirstWithQuorum, close };
   }
 
   let current = connect(options.witnesses ?? [], { current: [], formerKeys: [] });
@@ -180,15 +182,15 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
     async probe(witness, head, signal) {
       await requestCosignature(toTarget(witness), head, 0, { consistencyPath, keyChanges, signal });
     },
-    findFurtherCosigned(note) {
-      const { client, paced, trust } = current;
+    async findFurtherCosigned(index, note) {
+      const { client, paced, trust, findFirstWithQuorum } = current;
       if (client === undefined && paced === undefined) return { quorumHead: undefined, storedSizes: [] };
       const { signatures } = parseNote(note);
       const absent = paced?.status.filter(({ name }) => !signatures.some((line) => line.name === name)) ?? [];
-      return {
-        quorumHead: satisfies(signatures, groupOf(trust)) ? undefined : client?.cosignedHead,
-        storedSizes: absent.map(({ lastSize }) => lastSize),
-      };
+      const storedSizes = absent.map(({ lastSize }) => lastSize);
+      if (satisfies(signatures, groupOf(trust))) return { quorumHead: undefined, storedSizes };
+      const first = await findFirstWithQuorum(index);
+      return { quorumHead: client?.cosignedHead, storedSizes: first ? [first.size, ...storedSizes] : storedSizes };
     },
     close() {
       isClosed = true;

@@ -30,6 +30,7 @@ import {
   thumbprintUri,
   type Verdict,
   type VerifierKey,
+  withInheritedReceipts,
 } from "@attestry/core";
 import { type JudgeContext, judgeContent, type Standing, type Withdrawal } from "@attestry/core/client/judge";
 
@@ -140,12 +141,13 @@ export async function readCertificateFacts({
   }
   const { origin, index, treeSize } = report.entry;
   const entryLeafHash = leafHash(statement.entry);
+  const allReceipts = withInheritedReceipts(proof.receipts);
   const [certificate, cosignatures, anchors, timeStamps] = await Promise.all([
     readCertificate(proof),
-    readCosignatures(receipt, trust),
-    Promise.all(proof.receipts.flatMap(({ evidence }) => (evidence.anchors ?? []).map(readAnchorFact))),
+    readCosignatures([receipt, ...allReceipts.slice(proof.receipts.length)], trust),
+    Promise.all(allReceipts.flatMap(({ evidence }) => (evidence.anchors ?? []).map(readAnchorFact))),
     Promise.all(
-      proof.receipts.flatMap((ownerReceipt) =>
+      allReceipts.flatMap((ownerReceipt) =>
         (ownerReceipt.evidence.timeStamps ?? []).map((token) => readTimeStampFact(token, ownerReceipt, entryLeafHash)),
       ),
     ),
@@ -184,12 +186,12 @@ async function readCertificate({ evidence }: ProofFile): Promise<IssuerCertifica
 }
 
 /** The earliest cosignature of each known witness. A witness may have two, since it may sign with two keys. */
-async function readCosignatures({ evidence }: Receipt, trust: Trust): Promise<Cosignature[]> {
-  if (evidence.checkpoint === undefined) return [];
-  const note = parseNote(evidence.checkpoint);
-  const signingWitnesses = trust.witnesses.filter((key) => isSignedBy(note, key));
-  if (signingWitnesses.length === 0) return [];
-  const { cosignatures } = await checkNote(note, signingWitnesses);
+async function readCosignatures(receipts: readonly Receipt[], trust: Trust): Promise<Cosignature[]> {
+  const cosignatures: Cosignature[] = [];
+  for (const note of receipts.flatMap(({ evidence }) => (evidence.checkpoint ? parseNote(evidence.checkpoint) : []))) {
+    const signingWitnesses = trust.witnesses.filter((key) => isSignedBy(note, key));
+    if (signingWitnesses.length > 0) cosignatures.push(...(await checkNote(note, signingWitnesses)).cosignatures);
+  }
   const cosignatureByName = new Map(
     cosignatures
       .toSorted((a, b) => b.timestamp - a.timestamp)

@@ -115,6 +115,8 @@ function buildNotices(
       boxes.push(onRecordNoticeOf(language, true));
     else if (standing.state === "in_force")
       boxes.push({ tone: "good", heading: messages.inForce.heading, text: messages.inForce.text(formatTime(now)) });
+    else if (standing.state === "unknown" && standing.cause === "stored")
+      boxes.push({ tone: "plain", ...messages.stored });
     else if (standing.state === "unknown")
       boxes.push({ tone: "warn", ...messages[unknownMessageOf(standing.cause, facts)] });
     else if (standing.state === "disputed") boxes.push({ tone: "warn", ...messages.disputed });

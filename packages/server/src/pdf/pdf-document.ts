@@ -18,12 +18,13 @@ export const colour = {
   navy: "#162e51",
   navyLine: "#3a5f95",
   blue: "#005ea2",
+  plain: { edge: "#565c65", background: "#f0f0f0", text: "#1b1b1b" },
   good: { edge: "#008817", background: "#ecf3ec", text: "#19311e" },
   warn: { edge: "#936f38", background: "#faf3d1", text: "#422d19" },
   bad: { edge: "#b50909", background: "#f4e3db", text: "#6f3331" },
 } as const;
 
-export type Tone = "good" | "warn" | "bad";
+export type Tone = "good" | "warn" | "bad" | "plain";
 
 export const pageSize = { width: 612, height: 792, left: 54, right: 54, top: 50, bottom: 62 } as const;
 /** Width between the margins, in points. */

@@ -55,7 +55,9 @@ export async function setRecoveryScene(
   const holders = [{ name: "A. Moreau", share: [1, 1] as const }];
   await registers.importRecords("land", { records: ["T-1", "T-2"].map((number) => ({ number, holders })) });
   return {
-    ...{ ana, eva, hire },
+    ana,
+    eva,
+    hire,
     submit: (statement, sign) => recoveries.submit({ register: "land", ...statement }, sign),
     state: async () => (await recoveries.list()).find(({ register }) => register === "land") ?? assert.fail(),
     async resetBoth() {
@@ -84,8 +86,14 @@ export async function inherit(
   const heir = createPerson();
   const from = { party: (await registers.record("land", "T-1")).holders[0]?.party ?? "" };
   const step = encodeStep({
-    ...{ register: "land", rules: (await registers.rules("land")).hash, record: "T-1", version: 1 },
-    ...{ name: "inherit", applicant: heir.party, instruments: ["1".repeat(64)], at: { number: 0, time: 0 } },
+    register: "land",
+    rules: (await registers.rules("land")).hash,
+    record: "T-1",
+    version: 1,
+    name: "inherit",
+    applicant: heir.party,
+    instruments: ["1".repeat(64)],
+    at: { number: 0, time: 0 },
     change: [{ verb: "move", from, to: { party: heir.party }, share: [1, 1] }],
   });
   const lodged = await registers.apply("land", step, []);

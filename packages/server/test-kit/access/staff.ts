@@ -35,7 +35,10 @@ export function newMember(url: string, page: string = url.replace("127.0.0.1", "
   };
   const approve: Member["approve"] = (hash, said) => approveByPhone(phone, page, hash, said);
   return {
-    ...{ browser, approve, session, party: partyOf(phone.publicKey) },
+    browser,
+    approve,
+    session,
+    party: partyOf(phone.publicKey),
     fetch: send,
     staff: createStaffClient({ url, fetch: send }),
     sign: async (hash) => [writeApproval(approve(hash))],

@@ -18,6 +18,7 @@ export const furtherStories: Readonly<Record<string, "all" | readonly string[]>>
     "only administrators enroll",
     "the OpenAPI document",
   ],
+  "features/api-clients/routes/store-routes.test.ts": "all",
   "features/evidence/disclosure/disclosure.full.test.ts": ["a recipient needs the link", "a link that is handed over"],
   "features/evidence/redaction/redaction-routes.full.test.ts": ["a person's copy"],
   "features/feeds/recorder-feed.full.test.ts": "all",

@@ -30,10 +30,13 @@ const parts: readonly ((office: GrowingOffice) => Work | Promise<Work>)[] = [
   preparePairingWork,
 ];
 
-export async function prepareAllWork(office: GrowingOffice): Promise<Work> {
+export async function prepareAllWork(office: GrowingOffice): Promise<Required<Work>> {
   const works = await Array.fromAsync(parts, (prepare) => prepare(office));
   return {
     filling: Object.fromEntries(works.flatMap(({ filling }) => Object.entries(filling))),
     others: Object.fromEntries(works.flatMap(({ others }) => Object.entries(others))),
+    async fillBeforeRoutes() {
+      for (const work of works) await work.fillBeforeRoutes?.();
+    },
   };
 }

@@ -23,6 +23,8 @@ export interface Work {
   /** Each of these adds one item to some collections, and is repeated until they have the wanted size. */
   readonly filling: Tasks;
   readonly others: Tasks;
+  /** Adds items at once. It runs at each size, after the tasks are measured and before the other routes are. */
+  readonly fillBeforeRoutes?: () => Promise<void>;
 }
 
 export interface GrowingOffice {
@@ -75,7 +77,12 @@ export async function startGrowingOffice(t: TestContext): Promise<GrowingOffice>
   const counter = officeAt(server.url, server.token);
   let lastNumber = 0;
   return {
-    ...{ t, server, contact, smtp, signOn, feedsFolder },
+    t,
+    server,
+    contact,
+    smtp,
+    signOn,
+    feedsFolder,
     vault: createVaultClient(contact),
     counter,
     land: await fillOffices(server),

@@ -6,6 +6,9 @@ import { countReads, type ReadCounts } from "./count-reads.ts";
 import type { GrowingOffice } from "./growing-office.ts";
 import type { Targets } from "./targets.ts";
 
+/** A page must be full at both sizes of the office. */
+export const pageSize = 4;
+
 export interface Probe {
   /** The route, and the query parameter if it has one; or the name of a task. */
   readonly name: string;
@@ -21,8 +24,7 @@ export function probesOf({ server }: GrowingOffice, { valuesFor }: Targets, rout
     const name = [route.name, ...url.searchParams.keys()].join("?");
     for (const { name: required } of route.parameters.filter((one) => one.in === "query" && Object(one).required))
       if (!url.searchParams.has(required)) url.searchParams.set(required, values[required]?.[0] ?? "1");
-    // A page must be full at both sizes.
-    if (pageParameter !== undefined) url.searchParams.set(pageParameter, "4");
+    if (pageParameter !== undefined) url.searchParams.set(pageParameter, String(pageSize));
     const headers = { authorization: `Bearer ${server.token}`, ...(body && { "content-type": "application/json" }) };
     return { name, run: async () => (await exchange(url.href, { method, headers }, body)).status < 400 };
   });

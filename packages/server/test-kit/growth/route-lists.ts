@@ -20,25 +20,6 @@ export const listsEverything: readonly string[] = [
   "GET /v1/registers/{register}/day-book",
 ];
 
-/** They stop at a fixed number of items, which the test's smaller size does not reach. */
-export const boundedReads: readonly string[] = [
-  // One page.
-  "GET /v1/cases",
-  "GET /v1/feeds/{feed}/alarms",
-  "GET /v1/feeds/{feed}/nights",
-  "GET /v1/feeds/{feed}/refusals",
-  "GET /v1/registers/{register}/applications",
-  // One page; `news-queries.test.ts` counts its query.
-  "GET /v1/registers/{register}/news",
-  "GET /v1/registers/{register}/feed.atom",
-  // It gives up after 1,000 cases that do not match, and returns a cursor.
-  "GET /v1/cases?text",
-  // It gives up after 2,000 objects that do not match, and returns a cursor.
-  "GET /v1/objects?text",
-  // It looks whether the register has enough steps to store its search index.
-  "POST /v1/registers/{register}/records/{number}/shielding",
-];
-
 /**
  * New rules or officials can change the outcome of any pending application, so these tasks decide each one again. How
  * many are still pending depends on the tasks that ran before.

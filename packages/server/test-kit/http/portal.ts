@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
+import { writePageList } from "../../../portal/page-list.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
 import { temporaryFolder } from "../notary.ts";
 
@@ -10,6 +11,7 @@ export function smallPortal(t: TestContext): Pick<ServerOptions, "portal" | "age
   mkdirSync(join(portal, "assets"));
   for (const name of ["index.html", "verify-package.html", "assets/manual.json", "assets/font.woff2"])
     writeFileSync(join(portal, name), "<head></head>");
+  writePageList(portal);
   const bytes = Buffer.from(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg==",
     "base64",

@@ -5,7 +5,7 @@ import type { FastifyInstance, RouteOptions } from "fastify";
 
 export interface HiddenRoute {
   readonly method: string;
-  /** As Fastify has it: `/entry/:index`, `/registers/*`. */
+  /** As Fastify has it: `/entries/:index`, `/registers/*`. */
   readonly url: string;
   /** The JSON schema of its body, if it takes one. */
   readonly body?: unknown;

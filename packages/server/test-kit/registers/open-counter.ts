@@ -47,7 +47,13 @@ export async function openCounter(t: TestContext, settings: Partial<ServerOption
   const counter = registers.createCounter(vault);
   opening.defer(counter.close);
   return {
-    ...{ counter, registers, vault, access, feeds, letters, notary: base.notary },
+    counter,
+    registers,
+    vault,
+    access,
+    feeds,
+    letters,
+    notary: base.notary,
     async fieldsOf(number) {
       const { fields } = await registers.getRecord(register, number, registrarViewer);
       return Object.fromEntries(fields.map(({ name, value }) => [name, value]));

@@ -83,8 +83,16 @@ export async function startMockS3(
   t.after(() => server.close().closeAllConnections());
   const { port } = server.address() as AddressInfo;
   const s3: MockS3 = {
-    ...{ hasVersions: settings.locks ?? false, locks: false, pageSize: 1000, region: "us-east-1", ahead: 0 },
-    ...{ lockDays: 30, lockMode: "COMPLIANCE", accessKeyId: "notary", intercept: undefined, ...settings },
+    hasVersions: settings.locks ?? false,
+    locks: false,
+    pageSize: 1000,
+    region: "us-east-1",
+    ahead: 0,
+    lockDays: 30,
+    lockMode: "COMPLIANCE",
+    accessKeyId: "notary",
+    intercept: undefined,
+    ...settings,
     url: "s3://records",
     port,
     env: { AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`, AWS_ACCESS_KEY_ID: "notary", AWS_SECRET_ACCESS_KEY: "hush" },

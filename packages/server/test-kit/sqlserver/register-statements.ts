@@ -87,7 +87,15 @@ const bytes = new Uint8Array(32).fill(7);
 const twoWords = [bytes, new Uint8Array(32).fill(8)];
 
 const state: RecordState = {
-  ...{ register, number: record, version: 2, since: 2, base: 2, state: "open", links: [], reliances: [], entries: [] },
+  register,
+  number: record,
+  version: 2,
+  since: 2,
+  base: 2,
+  state: "open",
+  links: [],
+  reliances: [],
+  entries: [],
   holders: [{ party: hash, share: [1, 1] }],
   parcels: [{ number: "P" }],
   fields: [{ name: "place", digest: hash }],
@@ -97,19 +105,36 @@ const child: RecordState = { ...state, holders: [], parcels: [], fields: [{ name
 
 /** A row with every column that any statement selects. */
 const row = (look_up: Uint8Array): Record<string, unknown> => ({
-  ...{ register, record, number, time, look_up, last: 1, count: 1, id: 1, fence: 1, holder: "", follow: "f", entry: 1 },
-  ...{
-    state: JSON.stringify(state),
-    after: "[]",
-    supplied: "[]",
-    notes: "",
-    statement: bytes,
-    approvals: "[]",
-    applications: "[]",
-    signed: "{}",
-    text: "{}",
-  },
-  ...{ digest: bytes, sealed: bytes, wrapped: bytes, bytes, step: bytes, due: 1, key: "k", reason: "", application: 1 },
+  register,
+  record,
+  number,
+  time,
+  look_up,
+  last: 1,
+  count: 1,
+  id: 1,
+  fence: 1,
+  holder: "",
+  follow: "f",
+  entry: 1,
+  state: JSON.stringify(state),
+  after: "[]",
+  supplied: "[]",
+  notes: "",
+  statement: bytes,
+  approvals: "[]",
+  applications: "[]",
+  signed: "{}",
+  text: "{}",
+  digest: bytes,
+  sealed: bytes,
+  wrapped: bytes,
+  bytes,
+  step: bytes,
+  due: 1,
+  key: "k",
+  reason: "",
+  application: 1,
 });
 
 export async function registerStatements(made: Map<string, NamedStatement>): Promise<void> {
@@ -130,16 +155,14 @@ export async function registerStatements(made: Map<string, NamedStatement>): Pro
 /** @param isFound whether every read finds rows, so that no call may fail */
 export async function callAll(store: RegisterStore, isFound: boolean): Promise<void> {
   const step = encodeStep({
-    ...{
-      register,
-      record,
-      rules: hash,
-      version: 1,
-      name: "merge",
-      instruments: [],
-      applicant: hash,
-      at: { number, time },
-    },
+    register,
+    record,
+    rules: hash,
+    version: 1,
+    name: "merge",
+    instruments: [],
+    applicant: hash,
+    at: { number, time },
     change: [{ verb: "close", record: "2", version: 1 }],
   });
   const application: StoredApplication = {

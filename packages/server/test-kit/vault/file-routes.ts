@@ -60,6 +60,7 @@ export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
     ...["PUT /v1/objects/:hash", "POST /v1/uploads", "POST /v1/uploads/:id/commit", "POST /v1/uploads/:id/label"],
     ...["DELETE", "GET", "HEAD", "PATCH"].map((method) => `${method} /v1/uploads/:id`),
     ...["POST applications/:application/documents", "POST records/:number/rescans", "POST scans"].map(inRegister),
+    "POST /v1/uploads/:id/store",
     "POST /v1/feeds/:feed/exports",
   ],
   "reads no file": [

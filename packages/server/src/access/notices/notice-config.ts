@@ -1,6 +1,6 @@
 /**
  * `notices` in the settings, or `DIR/notices.json`: the mail server, and where the people on duty are reached
- * (docs/notices.md).
+ * (docs/operate/notices.md).
  */
 
 import { dirname, resolve } from "node:path";
@@ -100,7 +100,8 @@ export const noticeFileSchema: Schema<NoticeFile> = exactObject({
  * @throws USAGE, USAGE_FILE
  */
 export function readNoticeSettings(path: string): NoticeConfig {
-  const { mail, ...others } = readSettingsSection(path, noticeFileSchema, "See docs/notices.md.") ?? {};
+  const { mail, ...others } =
+    readSettingsSection(path, noticeFileSchema, "See docs/operate/notices.md#send-notices-by-email-or-webhook.") ?? {};
   return mail === undefined ? others : { ...others, mail: toMailConfig(mail, dirname(path)) };
 }
 

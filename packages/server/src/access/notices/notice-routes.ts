@@ -25,7 +25,7 @@ const testResultSchema = Type.Object({
 
 export async function noticeRoutes(app: FastifyInstance, { notices }: NoticeRouteContext): Promise<void> {
   if (notices === undefined) return;
-  app.post<{ Querystring: { to?: string } }>("/v1/notices/test", {
+  app.post("/v1/notices/test", {
     config: { permission: "access:manage" },
     schema: {
       summary: "Send a test notice to the people on duty",

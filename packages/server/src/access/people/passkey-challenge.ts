@@ -2,10 +2,12 @@
  * Proof that a browser has a passkey (Web Authentication Level 3, §7.2). The challenge is not stored: the notary signs
  * it, so any notary of the log can check the response. It works in one browser, for ten minutes.
  */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { signInHash } from "@attestry/core/internal/staff-client";
 import { checkApprovals, type RegisterParty, readApproval, type WrittenApproval } from "@attestry/core/register";
-import { type TProperties, Type } from "typebox";
+import type { TArray, TString } from "typebox";
+import { Type } from "typebox";
 import type { NotaryIssuer } from "../notary-issuer.ts";
 import { hashSecret } from "../secrets.ts";
 
@@ -17,19 +19,23 @@ export interface ChallengeResponse {
   readonly signatures: readonly WrittenApproval[];
 }
 
+const stringSchema = (maxLength: number): TString => Type.String({ maxLength });
+const signatureSchema = Type.Object(
+  {
+    key: stringSchema(256),
+    signature: stringSchema(256),
+    authenticator: stringSchema(2048),
+    client: stringSchema(5500),
+  },
+  { additionalProperties: false },
+);
+
 /** The schema properties of a `ChallengeResponse` with at most `maxItems` signatures. */
-export function challengeResponseProperties(maxItems: number): TProperties {
-  const stringSchema = (maxLength: number) => Type.String({ maxLength });
-  const signature = Type.Object(
-    {
-      key: stringSchema(256),
-      signature: stringSchema(256),
-      authenticator: stringSchema(2048),
-      client: stringSchema(5500),
-    },
-    { additionalProperties: false },
-  );
-  return { challenge: stringSchema(200), signatures: Type.Array(signature, { minItems: 1, maxItems }) };
+export function challengeResponseProperties(maxItems: number): {
+  challenge: TString;
+  signatures: TArray<typeof signatureSchema>;
+} {
+  return { challenge: stringSchema(200), signatures: Type.Array(signatureSchema, { minItems: 1, maxItems }) };
 }
 
 export interface PasskeyChallenges {

@@ -1,4 +1,4 @@
-/** The staff: invitations, roles, lost passkeys, and leaving (docs/staff.md). */
+/** The staff: invitations, roles, lost passkeys, and leaving (docs/set-up/staff.md). */
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -64,16 +64,31 @@ export interface StaffDirectory extends ProviderUsers {
   invite(actor: Principal, name: string | undefined, roles: readonly string[], days?: number): Promise<StaffInvite>;
   /** @param name counts only if the invitation has none @throws POLICY_SIGN_IN, CONFLICT_EXISTS */
   accept(secret: string, party: RegisterParty, name: string): Promise<Person>;
-  /** @throws POLICY_LOCK_OUT */
-  setRoles(actor: Principal, id: string, roles: readonly string[]): Promise<Person>;
+  /**
+   * @param settleGivenOut ends or hands over their tokens and links. It runs before the change, so that a kept token
+   *   never stops, and again after it.
+   * @throws POLICY_LOCK_OUT
+   */
+  setRoles(
+    actor: Principal,
+    id: string,
+    roles: readonly string[],
+    settleGivenOut?: () => Promise<void>,
+  ): Promise<Person>;
   /** Ends the passkey, and invites the person to make another. @throws POLICY_LOCK_OUT */
   resetPasskey(actor: Principal, id: string, days?: number): Promise<StaffInvite>;
   /**
    * Ends passkey, sessions, roles, enrolled keys and invitations. Safe to repeat.
    * @param endGivenOut ends their tokens and disclosure links
+   * @param checkMayLeave throws to refuse. It runs before anything ends, and again together with the change.
    * @throws POLICY_LOCK_OUT
    */
-  offboard(actor: Principal, id: string, endGivenOut: (person: Person) => Promise<void>): Promise<Person>;
+  offboard(
+    actor: Principal,
+    id: string,
+    endGivenOut: () => Promise<void>,
+    checkMayLeave?: (person: Person) => Promise<void>,
+  ): Promise<Person>;
 }
 
 export interface StaffDirectoryDeps {
@@ -207,12 +222,18 @@ export function createStaffDirectory({
         return { ...person, name, party, invitation: undefined };
       }),
 
-    setRoles: (actor, id, roles) =>
-      changePerson(actor, "staff-roles-changed", (people) => {
+    async setRoles(actor, id, roles, settleGivenOut) {
+      const computeChange = (people: readonly Person[]): Person => {
         const person = requirePasskeyUser(requireActive(people, id));
         if (!roles.includes("administrator")) checkNotLastAdministrator(people, person);
         return { ...person, roles };
-      }),
+      };
+      computeChange(await listLogged()); // a change that is refused must end nothing
+      await settleGivenOut?.();
+      const person = await changePerson(actor, "staff-roles-changed", computeChange);
+      await settleGivenOut?.();
+      return person;
+    },
 
     resetPasskey: (actor, id, days = defaultInviteDays) =>
       changeWithInvite(actor, "staff-passkey-reset", days, (people) => {
@@ -221,20 +242,21 @@ export function createStaffDirectory({
         return withoutPasskey(person);
       }),
 
-    async offboard(actor, id, endGivenOut) {
+    async offboard(actor, id, endGivenOut, checkMayLeave) {
       async function endTokensAndKeys(person: Person): Promise<void> {
-        await endGivenOut(person);
+        await endGivenOut();
         await revokeKeys(actor, person);
       }
-      const computeChange = (people: readonly Person[]): Person => {
+      const computeChange = async (people: readonly Person[]): Promise<Person> => {
         const person = requireActive(people, id);
         checkNotLastAdministrator(people, person);
+        await checkMayLeave?.(person);
         return { ...withoutPasskey(person), roles: [], invitation: undefined, leftAt: now() };
       };
       const existing = await read(id);
       // Tokens and keys are ended first, so that nobody is listed as gone while their tokens or keys still work. They
       // are ended again afterwards, in case a new one was made meanwhile.
-      if (existing?.leftAt === undefined) await endTokensAndKeys(computeChange(await listLogged()));
+      if (existing?.leftAt === undefined) await endTokensAndKeys(await computeChange(await listLogged()));
       const person = existing?.leftAt === undefined ? await changePerson(actor, "staff-left", computeChange) : existing;
       await endTokensAndKeys(person);
       return person;

@@ -1,23 +1,19 @@
 /** JSON schemas of tokens, actions and sessions. */
+
 import { tokenId } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { columnWidths } from "../../platform/db/sql/dialect.ts";
+import { oneOf, withDefault } from "../../platform/http/common-schemas.ts";
 import { defineResource } from "../../platform/http/resource.ts";
-import { type Permission, permissions, type Role, roles } from "../roles.ts";
+import { permissions, roles } from "../roles.ts";
 
 const strict = { additionalProperties: false } as const;
 const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-const role = Type.Union(roles.map((name) => Type.Literal(name)));
-const permission = Type.Union(permissions.map((name) => Type.Literal(name)));
+const role = oneOf(roles);
+const permission = oneOf(permissions);
 
-export interface TokenBody {
-  readonly name: string;
-  readonly roles: readonly Role[];
-  readonly expiresAt?: string;
-  readonly certificate?: string;
-}
-export const tokenBody: TSchema = Type.Object(
+export const tokenBody = Type.Object(
   {
     name: Type.String({ minLength: 1, maxLength: 64 }),
     roles: Type.Array(role, { minItems: 1, maxItems: roles.length }),
@@ -32,10 +28,7 @@ export const tokenBody: TSchema = Type.Object(
   strict,
 );
 
-export interface TokenParams {
-  readonly id: string;
-}
-export const tokenParams: TSchema = Type.Object({ id: Type.String({ ...tokenId }) }, strict);
+export const tokenParams = Type.Object({ id: Type.String({ ...tokenId }) }, strict);
 
 const tokenProperties = {
   id: Type.String(),
@@ -56,30 +49,26 @@ const tokenProperties = {
     Type.Array(role, { description: "Those of `roles` that do not count now, since its owner has lost the right" }),
   ),
 };
-export const tokenSchema: TSchema = defineResource(
+export const tokenSchema = defineResource(
   "AccessToken",
   "A token or an enrolled client certificate, without its secret",
   tokenProperties,
 );
-export const newTokenSchema: TSchema = Type.Object({
+export const newTokenSchema = Type.Object({
   ...tokenProperties,
   token: Type.Optional(Type.String({ description: "The secret; not shown again" })),
 });
-export const tokenList: TSchema = Type.Object({ tokens: Type.Array(tokenSchema) });
+export const tokenList = Type.Object({ tokens: Type.Array(tokenSchema) });
 
-export interface ActionQuery {
-  readonly limit: number;
-  readonly before?: number;
-}
-export const actionQuery: TSchema = Type.Object(
+export const actionQuery = Type.Object(
   {
-    limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 500, default: 100 })),
+    limit: withDefault(Type.Integer({ minimum: 1, maximum: 500 }), 100),
     before: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })),
   },
   strict,
 );
 
-export const actionList: TSchema = Type.Object({
+export const actionList = Type.Object({
   actions: Type.Array(
     defineResource("AdministrativeAction", "An administrator's action, as the log has it", {
       sequence: uint,
@@ -100,15 +89,12 @@ export const actionList: TSchema = Type.Object({
   ),
 });
 
-export interface SessionParams {
-  readonly id: string;
-}
-export const sessionParams: TSchema = Type.Object(
+export const sessionParams = Type.Object(
   { id: Type.String({ pattern: "^[0-9a-f]{64}$", description: "A session's id, as in the list of sessions" }) },
   strict,
 );
 
-export const sessionList: TSchema = Type.Object({
+export const sessionList = Type.Object({
   sessions: Type.Array(
     defineResource("PortalSession", "A user who is signed in at the portal", {
       id: Type.String({ description: "Identifies the session; not a credential" }),
@@ -124,26 +110,11 @@ export const sessionList: TSchema = Type.Object({
   ),
 });
 
-export interface LinkJson {
-  readonly path: string;
-}
-export const linkSchema: TSchema = Type.Object({
+export const linkSchema = Type.Object({
   path: Type.String({ description: "Opens the portal as the local administrator; valid once, for ten minutes" }),
 });
 
-export interface SessionJson {
-  readonly signedIn: boolean;
-  readonly name?: string;
-  readonly roles: readonly Role[];
-  readonly permissions: readonly Permission[];
-  readonly csrf?: string;
-  readonly endsAt?: string;
-  readonly party?: string;
-  readonly registers?: readonly { readonly register: string; readonly permissions: readonly Permission[] }[];
-  readonly passkeyPage?: string;
-  readonly providers: readonly { readonly id: string; readonly label: string; readonly path: string }[];
-}
-export const sessionSchema: TSchema = Type.Object({
+export const sessionSchema = Type.Object({
   signedIn: Type.Boolean(),
   name: Type.Optional(Type.String()),
   roles: Type.Array(role),

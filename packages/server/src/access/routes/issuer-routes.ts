@@ -8,16 +8,7 @@ import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import { principalOf } from "../access-hook.ts";
 import type { Enrollment, ListedIssuer } from "../enrollment.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";
-import {
-  type IssuerBody,
-  type IssuerParams,
-  issuerBody,
-  issuerList,
-  issuerParams,
-  issuerSchema,
-  type RevokeIssuerBody,
-  revokeIssuerBody,
-} from "./issuer-schemas.ts";
+import { issuerBody, issuerList, issuerParams, issuerSchema, revokeIssuerBody } from "./issuer-schemas.ts";
 
 export async function issuerRoutes(app: FastifyInstance, { notary, access }: AccessRouteContext): Promise<void> {
   const { issuers } = notary;
@@ -32,7 +23,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
     handler: async () => ({ issuers: (await enrollment.list()).map(toJson) }),
   });
 
-  app.post<{ Body: IssuerBody }>("/v1/issuers", {
+  app.post("/v1/issuers", {
     bodyLimit: 64 * 1024,
     config: { permission: "issuer:manage" },
     schema: {
@@ -51,7 +42,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
     },
   });
 
-  app.post<{ Body: RevokeIssuerBody; Params: IssuerParams }>("/v1/issuers/:id/revoke", {
+  app.post("/v1/issuers/:id/revoke", {
     bodyLimit: 64 * 1024,
     config: { permission: "issuer:manage" },
     schema: {

@@ -1,19 +1,16 @@
 /** JSON schemas of the routes that enroll, list and revoke issuers. */
 import { issuerId } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { issuerNameSchema, noExtraProperties, textSchema, timeSchema } from "../../platform/http/common-schemas.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 
-export type IssuerBody =
-  | { readonly issuer?: string; readonly key: string; readonly holder?: string }
-  | { readonly issuer?: string; readonly certificateRoot: string };
 const holder = Type.String({
   minLength: 1,
   maxLength: 200,
   description:
     "The name of the member of staff whose key it is: it ends when they leave. Not public. Default: `issuer`",
 });
-export const issuerBody: TSchema = Type.Union(
+export const issuerBody = Type.Union(
   [
     Type.Object(
       {
@@ -34,25 +31,15 @@ export const issuerBody: TSchema = Type.Union(
   { description: "Either `key` or `certificateRoot`; `issuer` if it has a name" },
 );
 
-export interface IssuerParams {
-  readonly id: string;
-}
-export const issuerParams: TSchema = Type.Object({ id: Type.String({ ...issuerId }) }, noExtraProperties);
+export const issuerParams = Type.Object({ id: Type.String({ ...issuerId }) }, noExtraProperties);
 
-export interface RevokeIssuerBody {
-  readonly reason: string;
-  readonly since?: string;
-}
 const since = Type.String({
   maxLength: 40,
   description: "ISO 8601: when the key may have been lost. Earlier registrations remain valid. Default: now",
 });
-export const revokeIssuerBody: TSchema = Type.Object(
-  { reason: textSchema, since: Type.Optional(since) },
-  noExtraProperties,
-);
+export const revokeIssuerBody = Type.Object({ reason: textSchema, since: Type.Optional(since) }, noExtraProperties);
 
-export const issuerSchema: TSchema = defineResource("EnrolledIssuer", "A key or root that may sign statements", {
+export const issuerSchema = defineResource("EnrolledIssuer", "A key or root that may sign statements", {
   id: Type.String(),
   issuer: Type.Optional(
     Type.String({ description: "Absent for a root whose certificates may use any of their names" }),
@@ -64,4 +51,4 @@ export const issuerSchema: TSchema = defineResource("EnrolledIssuer", "A key or 
   revokedAt: Type.Optional(timeSchema),
   reason: Type.Optional(Type.String()),
 });
-export const issuerList: TSchema = Type.Object({ issuers: Type.Array(issuerSchema) });
+export const issuerList = Type.Object({ issuers: Type.Array(issuerSchema) });

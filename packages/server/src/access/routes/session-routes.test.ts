@@ -23,7 +23,7 @@ const cookieName = "attestry-session";
 
 async function signIn(server: TestServer, browser: Browser = createBrowser()): Promise<Browser> {
   const response = await browser.fetch(server.makePortalLink());
-  assert.deepEqual([response.status, response.headers.get("location")], [303, "/"]);
+  assert.deepEqual([response.status, response.headers.get("location")], [303, "/staff"]);
   return browser;
 }
 

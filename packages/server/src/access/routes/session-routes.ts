@@ -2,9 +2,13 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { Static } from "typebox";
+import { Type } from "typebox";
+import { uncheckedSchema } from "../../platform/http/common-schemas.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { sendProblem, toProblem } from "../../platform/http/problem.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
+import type { ReplyOf } from "../../platform/http/route-types.ts";
 import { logSecurityEvent } from "../../platform/http/security-hook.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AccessControl } from "../access-control.ts";
@@ -17,12 +21,13 @@ import { permissions, permissionsOf, permittedCaseNumbers, withRegisterRoles } f
 import { generateSecret, hashSecret } from "../secrets.ts";
 import type { SignInResult } from "../sign-in.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";
-import { type SessionJson, sessionSchema } from "./access-schemas.ts";
+import { sessionSchema } from "./access-schemas.ts";
 import { signInLimits } from "./sign-in-limits.ts";
 
-interface ProviderParams {
-  readonly provider: string;
-}
+const providerParams = Type.Object({ provider: Type.String() });
+type ProviderParams = Static<typeof providerParams>;
+const localQuery = Type.Object({ code: uncheckedSchema });
+const loginQuery = Type.Object({ to: uncheckedSchema, moved: uncheckedSchema, again: uncheckedSchema });
 
 export async function sessionRoutes(app: FastifyInstance, context: AccessRouteContext): Promise<void> {
   const { access } = context;
@@ -55,45 +60,44 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
 
 function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
   const { signIn, signInCookie } = access;
-  const options = { schema: { hide: true }, exposeHeadRoute: false }; // link previews (HEAD) must not use up the one-time code
+  const options = { exposeHeadRoute: false }; // link previews (HEAD) must not use up the one-time code
   const localOptions = {
     ...options,
+    schema: { hide: true, querystring: localQuery },
     config: { limit: signInLimits.signIn, whileClosed: "served", isSignIn: true },
   } as const;
   const providerOptions = {
     ...options,
+    schema: { hide: true, params: providerParams },
     config: { limit: signInLimits.signIn, whileClosed: "served-once-access-confirmed", isSignIn: true },
   } as const;
+  const loginOptions = { ...providerOptions, schema: { ...providerOptions.schema, querystring: loginQuery } };
 
-  pages.get<{ Querystring: { code?: string } }>("/auth/local", localOptions, async (request, reply) => {
+  pages.get("/auth/local", localOptions, async (request, reply) => {
     const { code } = request.query;
     return completeSignIn(request, reply, await signIn.redeemLocalCode(typeof code === "string" ? code : ""), access);
   });
 
-  pages.get<{ Params: ProviderParams; Querystring: { to?: string; moved?: string; again?: string } }>(
-    "/auth/:provider/login",
-    providerOptions,
-    async (request, reply) => {
-      // one secret for all sign-ins of a browser, so that two tabs do not interfere
-      const browserSecret = signInCookie.read(request) ?? generateSecret();
-      const redirectUri = callbackUrlOf(request, access).href;
-      const returnTo = toLocalPath(request.query.to);
-      const isRenewal = request.query.again !== undefined;
-      const url = await signIn.start(request.params.provider, { browserSecret, redirectUri, returnTo, isRenewal });
-      // A browser's cookies belong to one host, so the whole sign-in is redirected to the address that the provider
-      // knows. It is redirected only once, because a proxy may hide the host, and the redirect would then loop.
-      const registeredOrigin =
-        request.query.moved === undefined ? await findRegisteredOrigin(request, url, access) : undefined;
-      if (registeredOrigin !== undefined) {
-        const query = new URLSearchParams({ to: returnTo, moved: "1", ...(isRenewal && { again: "1" }) });
-        return reply.redirect(`${registeredOrigin}/auth/${request.params.provider}/login?${query}`, 303);
-      }
-      signInCookie.set(request, reply, browserSecret);
-      return reply.redirect(url, 303);
-    },
-  );
+  pages.get("/auth/:provider/login", loginOptions, async (request, reply) => {
+    // one secret for all sign-ins of a browser, so that two tabs do not interfere
+    const browserSecret = signInCookie.read(request) ?? generateSecret();
+    const redirectUri = callbackUrlOf(request, access).href;
+    const returnTo = toLocalPath(request.query.to);
+    const isRenewal = request.query.again !== undefined;
+    const url = await signIn.start(request.params.provider, { browserSecret, redirectUri, returnTo, isRenewal });
+    // A browser's cookies belong to one host, so the whole sign-in is redirected to the address that the provider
+    // knows. It is redirected only once, because a proxy may hide the host, and the redirect would then loop.
+    const registeredOrigin =
+      request.query.moved === undefined ? await findRegisteredOrigin(request, url, access) : undefined;
+    if (registeredOrigin !== undefined) {
+      const query = new URLSearchParams({ to: returnTo, moved: "1", ...(isRenewal && { again: "1" }) });
+      return reply.redirect(`${registeredOrigin}/auth/${request.params.provider}/login?${query}`, 303);
+    }
+    signInCookie.set(request, reply, browserSecret);
+    return reply.redirect(url, 303);
+  });
 
-  pages.get<{ Params: ProviderParams }>("/auth/:provider/callback", providerOptions, async (request, reply) => {
+  pages.get("/auth/:provider/callback", providerOptions, async (request, reply) => {
     const callbackUrl = callbackUrlOf(request, access);
     callbackUrl.search = new URL(request.url, callbackUrl).search;
     const finishing = signIn.finish(request.params.provider, callbackUrl, signInCookie.read(request));
@@ -169,7 +173,7 @@ async function describeSession(
   request: FastifyRequest,
   reply: FastifyReply,
   access: AccessControl,
-): Promise<SessionJson> {
+): Promise<ReplyOf<typeof sessionSchema>> {
   // A public route normally treats credentials that could not be checked as absent. This route reports the error
   // instead, or the portal would ask users to sign in again for no reason.
   const principal =

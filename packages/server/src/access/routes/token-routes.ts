@@ -1,10 +1,10 @@
 /** Tokens, client certificates and the record of administrative actions, for administrators and auditors. */
 
 import { AttestryError } from "@attestry/core";
-import type { AccessToken, PortalSession } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../../platform/http/no-store.ts";
+import type { ReplyOf } from "../../platform/http/route-types.ts";
 import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AccessControl } from "../access-control.ts";
 import { principalOf } from "../access-hook.ts";
@@ -14,17 +14,12 @@ import { hashSecret } from "../secrets.ts";
 import { describeOwnership } from "../token-ownership.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";
 import {
-  type ActionQuery,
   actionList,
   actionQuery,
-  type LinkJson,
   linkSchema,
   newTokenSchema,
-  type SessionParams,
   sessionList,
   sessionParams,
-  type TokenBody,
-  type TokenParams,
   tokenBody,
   tokenList,
   tokenParams,
@@ -40,6 +35,7 @@ interface SigningKeys {
   ensureKey(actor: Principal, name: string): Promise<void>;
 }
 
+type TokenJson = ReplyOf<typeof tokenSchema>;
 type TokenRouteContext = AccessRouteContext & { readonly apiClients?: { readonly keys: SigningKeys } | undefined };
 
 export async function tokenRoutes(app: FastifyInstance, { access, apiClients }: TokenRouteContext): Promise<void> {
@@ -52,7 +48,7 @@ export async function tokenRoutes(app: FastifyInstance, { access, apiClients }: 
 
 function addTokenRoutes(app: FastifyInstance, access: AccessControl, signingKeys: SigningKeys | undefined): void {
   const { credentials } = access;
-  const describe = async (credential: Credential): Promise<AccessToken> => ({
+  const describe = async (credential: Credential): Promise<TokenJson> => ({
     ...toTokenJson(credential),
     ...(await describeOwnership(access, credential)),
   });
@@ -66,7 +62,7 @@ function addTokenRoutes(app: FastifyInstance, access: AccessControl, signingKeys
     handler: async () => ({ tokens: await Array.fromAsync(await credentials.list(), describe) }),
   });
 
-  app.post<{ Body: TokenBody }>("/v1/tokens", {
+  app.post("/v1/tokens", {
     config,
     schema: {
       summary: "Create a token, or enroll a client certificate",
@@ -74,7 +70,7 @@ function addTokenRoutes(app: FastifyInstance, access: AccessControl, signingKeys
       body: tokenBody,
       response: { 200: newTokenSchema },
     },
-    async handler(request): Promise<AccessToken & { token?: string }> {
+    async handler(request): Promise<ReplyOf<typeof newTokenSchema>> {
       const { name, roles, expiresAt, certificate } = request.body;
       const keys = roles.includes("issuer") ? signingKeys : undefined;
       await keys?.checkName(name);
@@ -89,7 +85,7 @@ function addTokenRoutes(app: FastifyInstance, access: AccessControl, signingKeys
     },
   });
 
-  app.post<{ Params: TokenParams }>("/v1/tokens/:id/revoke", {
+  app.post("/v1/tokens/:id/revoke", {
     config,
     schema: {
       summary: "Revoke a token or certificate",
@@ -100,7 +96,7 @@ function addTokenRoutes(app: FastifyInstance, access: AccessControl, signingKeys
     handler: async (request) => describe(await credentials.revoke(principalOf(request), request.params.id)),
   });
 
-  app.post<{ Params: TokenParams }>("/v1/tokens/:id/take-over", {
+  app.post("/v1/tokens/:id/take-over", {
     config,
     schema: {
       summary: "Become the owner of a token or certificate",
@@ -126,7 +122,7 @@ function addSessionRoutes(app: FastifyInstance, { sessions, sessionCookie, signI
     },
   });
 
-  app.post<{ Params: SessionParams }>("/v1/sessions/:id/end", {
+  app.post("/v1/sessions/:id/end", {
     config,
     schema: {
       summary: "End a portal session",
@@ -147,11 +143,11 @@ function addSessionRoutes(app: FastifyInstance, { sessions, sessionCookie, signI
       description: "Requires the data folder's token. The link opens a session with the same rights.",
       response: { 200: linkSchema },
     },
-    async handler(request): Promise<LinkJson> {
+    async handler(request) {
       if (principalOf(request).kind !== "local")
         throw new AttestryError(
           "POLICY_FORBIDDEN",
-          "Only the data folder's token can create a link. Invite other people: see docs/staff.md.",
+          "Only the data folder's token can create a link. Invite other people: see docs/set-up/staff.md#add-a-user.",
         );
       const { code, stored } = signIn.createLocalCode();
       await stored;
@@ -161,7 +157,7 @@ function addSessionRoutes(app: FastifyInstance, { sessions, sessionCookie, signI
 }
 
 function addActionRoutes(app: FastifyInstance, { actions }: AccessControl): void {
-  app.get<{ Querystring: ActionQuery }>("/v1/actions", {
+  app.get("/v1/actions", {
     config: { permission: "action:read" },
     schema: {
       summary: "List administrative actions, newest first",
@@ -182,17 +178,7 @@ function parseTime(text: string): number {
   throw new AttestryError("MALFORMED_REQUEST", "expiresAt must be a time like 2027-01-01T00:00:00Z.");
 }
 
-function toTokenJson({
-  id,
-  kind,
-  key,
-  name,
-  roles,
-  addedAt,
-  expiresAt,
-  lastUsedAt,
-  revokedAt,
-}: Credential): AccessToken {
+function toTokenJson({ id, kind, key, name, roles, addedAt, expiresAt, lastUsedAt, revokedAt }: Credential): TokenJson {
   return {
     id,
     kind,
@@ -209,7 +195,7 @@ function toTokenJson({
 function toSessionJson(
   { key, name, roles, provider, startedAt, seenAt }: StoredSession,
   currentSessionKey: string | undefined,
-): PortalSession {
+): ReplyOf<typeof sessionList>["sessions"][number] {
   const providerField = provider === undefined ? {} : { provider };
   return {
     id: key,

@@ -17,11 +17,8 @@ export interface TokenGrant {
   readonly owner: NamedPrincipal | undefined;
   /** The log's entry from which that owner counts. */
   readonly ownedSinceEntry: number;
-  /**
-   * Whether an administrator has taken the token over as a separate act, and did not merely keep it when its maker
-   * left.
-   */
-  readonly isTakenOver: boolean;
+  /** Those who have taken it over, in order. The last is its owner. */
+  readonly laterOwners: readonly NamedPrincipal[];
 }
 
 export type TokenGrants = ReadonlyMap<string, TokenGrant>;
@@ -42,10 +39,9 @@ export function readTokenGrants(actions: readonly RecordedAction[]): TokenGrants
     const earlier = grants.get(id);
     if (action === "token-added") {
       const owner = details["owned"] === true || who === localName ? actor : undefined;
-      grants.set(id, { maker: actor, owner, ownedSinceEntry, isTakenOver: false });
+      grants.set(id, { maker: actor, owner, ownedSinceEntry, laterOwners: [] });
     } else if (earlier !== undefined) {
-      const isTakenOver = earlier.isTakenOver || details["kept"] !== true;
-      grants.set(id, { ...earlier, owner: actor, ownedSinceEntry, isTakenOver });
+      grants.set(id, { ...earlier, owner: actor, ownedSinceEntry, laterOwners: [...earlier.laterOwners, actor] });
     }
   }
   cache.set(actions, { length: actions.length, grants });

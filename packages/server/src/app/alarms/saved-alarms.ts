@@ -83,7 +83,7 @@ export function hintOfAlarm({ kind }: Alarm): string {
 }
 
 const ledgerHint =
-  "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/restore.md).";
+  "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/operate/restore.md#a-successor).";
 
 const repairHint =
-  "Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/repair.md).";
+  "Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/operate/audit.md#repair-a-notary).";

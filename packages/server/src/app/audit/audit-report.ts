@@ -1,7 +1,7 @@
 /** The report of an audit that the notary ran, as stored in the data folder and returned over HTTP. */
 import { readFileSync } from "node:fs";
 import type { AuditLimit } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { Check } from "typebox/schema";
 import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
 import type { AuditFinding } from "../../log/audit/finding.ts";
@@ -72,7 +72,7 @@ const differenceSchema = defineResource("AuditDifference", "A field as the log h
   stored: valueSchema,
 });
 
-export const auditReportSchema: TSchema = defineResource(
+export const auditReportSchema = defineResource(
   "AuditReport",
   "An audit has passed only if it has no findings and no problem; an unfinished one has no scope",
   {

@@ -14,6 +14,7 @@ import type { RecordedAction } from "../../access/action-event.ts";
 import type { ActionLog } from "../../access/action-log.ts";
 import { createLocalPrincipal, type Principal } from "../../access/roles.ts";
 import { leaderDuty, type Peers } from "../../notary/peers/peers.ts";
+import { openNote } from "../../notary/peers/state-store.ts";
 import { lowerPriority } from "../../platform/system/priority.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { type AuditReport, readAuditReport, repairedNoteName } from "./audit-report.ts";
@@ -76,13 +77,13 @@ const maxWaitMs = 3_600_000;
  * edit the database could stop all audits, by keeping every notary from leading.
  */
 const leaderGraceSeconds = 3600;
-const lastAuditNoteName = "last audit";
 
 /** Milliseconds of an audit's work that a crash may lose. */
 const saveIntervalMs = 10_000;
 
 export function createAuditing(deps: AuditingDeps): Auditing {
   const { task, reportPath, actions, unfinishedAudits, now, logger, intervalSeconds, peers, onEnded } = deps;
+  const reportNote = openNote<AuditReport>(peers?.notes, "last audit");
   let lastReport = readAuditReport(reportPath);
   let running: AuditState["running"];
   let child: ChildProcess | undefined;
@@ -107,7 +108,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
   /** Adopts the newest audit report that any notary of the database has stored. */
   async function syncLastReport({ notes }: Peers): Promise<void> {
     const repairedAt = (await notes.read<number>(repairedNoteName)) ?? 0;
-    const sharedReport = await notes.read<AuditReport>(lastAuditNoteName);
+    const sharedReport = await reportNote.read();
     const endTimeOf = (report: AuditReport | undefined): number => (report ? Date.parse(report.endedAt) / 1000 : 0);
     const isRepaired = (report: AuditReport): boolean =>
       (report.findings > 0 || !!report.problem) && endTimeOf(report) < repairedAt;
@@ -120,7 +121,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
       lastReport = undefined;
       onEnded?.(undefined);
       await rm(reportPath, { force: true });
-    } else if (endTimeOf(lastReport) > endTimeOf(sharedReport)) await notes.write(lastAuditNoteName, lastReport);
+    } else if (lastReport && endTimeOf(lastReport) > endTimeOf(sharedReport)) await reportNote.write(lastReport);
   }
 
   const findRunningAudit = (): AuditState["running"] =>
@@ -244,7 +245,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
       await replacePrivateFile(reportPath, content);
       await unfinishedAudits.remove();
       // harmless: optional; retried with each heartbeat
-      await peers?.notes.write(lastAuditNoteName, report).catch(() => {});
+      await reportNote.write(report).catch(() => {});
       const facts = { findings, problem: problem?.code ?? null, report: encodeHex(sha256(encodeUtf8(content))) };
       await actions.record(principal, "audit-ended", facts);
     } catch (error) {

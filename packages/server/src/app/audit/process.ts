@@ -5,6 +5,7 @@
  */
 import { errorCatalogue, isAttestryError } from "@attestry/core";
 import type { AuditFinding } from "../../log/audit/finding.ts";
+import { routeRequests } from "../../platform/proxy/process-proxy.ts";
 import { type AuditDataOptions, auditData } from "./audit-data.ts";
 import { type AuditPart, type AuditReport, maxListedFindings } from "./audit-report.ts";
 import { toReportFields } from "./report-fields.ts";
@@ -77,6 +78,7 @@ function toProblem(error: unknown): AuditMessage {
 }
 
 process.once("disconnect", () => process.exit(1)); // the notary has ended
+routeRequests();
 process.once("message", (task: AuditTask) => {
   void runAudit(task)
     .catch(toProblem)

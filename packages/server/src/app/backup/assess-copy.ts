@@ -1,11 +1,12 @@
 /**
- * Decides whether a running copy can go on under its log's name (docs/restore.md).
+ * Decides whether a running copy can go on under its log's name (docs/operate/restore.md).
  *
  * Nothing proves that a restored copy is whole. A witness, a partner or a ledger can prove a loss, and nothing else:
  * the notary acknowledges an entry even if no witness has cosigned it in time, and anchors it later still.
  */
 import type { RestoreDecision } from "@attestry/core/client";
 import type { Notary, NotaryOptions } from "../../notary/notary.ts";
+import { isUndecided } from "../../notary/restricted-mode/pending-restores.ts";
 import { readRetirementReason, restoredRetirementPrefix } from "../../platform/folder/restore-markers.ts";
 import { mayResignHeads } from "./resign-heads.ts";
 
@@ -28,9 +29,7 @@ export async function assessCopy(notary: Notary, settings: CopySettings): Promis
   const restores = notary.restrictedMode.restores.list();
   const isInDoubt = (): boolean =>
     notary.missingHead !== undefined || notary.status.blockingError?.code === "UNAVAILABLE_LOG";
-  const isFresh =
-    notary.pause.needsNewName() ||
-    restores.some(({ decision, isAccessConfirmed }) => decision !== "successor" && !isAccessConfirmed);
+  const isFresh = notary.pause.needsNewName() || restores.some(isUndecided);
   if (!isFresh && notary.missingHead === undefined && !(restrictedMode?.reason === "behind" && isInDoubt()))
     return undefined;
   const sightings = await notary.askOthers();

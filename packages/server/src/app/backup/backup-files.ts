@@ -13,6 +13,7 @@ import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
 import { writerStateFileName } from "../../platform/folder/writer-state.ts";
 import { addressLockFileName, addressNoteFileName } from "../../platform/own-notary/address-note.ts";
+import { proxyFileName } from "../../platform/proxy/proxy-variables.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
 import { backupSharesFileName } from "./missing-share.ts";
@@ -34,6 +35,7 @@ const excludedPaths = new Set([
   "reserve",
   "audit.progress",
   "clock.json",
+  proxyFileName,
   "lost+found",
   "map.db",
   "digests.cache",

@@ -1,4 +1,4 @@
-/** Adds a snapshot of a notary, running or not, to its backup (docs/restore.md). */
+/** Adds a snapshot of a notary, running or not, to its backup (docs/operate/backup.md). */
 
 import { rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

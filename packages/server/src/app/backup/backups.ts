@@ -38,6 +38,8 @@ export interface BackupPlan
 export interface BackupsState extends BackupState {
   /** Whether the settings name a location. */
   readonly isSetUp: boolean;
+  /** Set while this copy may not write to the backup. */
+  readonly isIsolated?: boolean;
   readonly running?: BackupTask["job"];
   /** The last backup without a problem, whoever made it. */
   readonly last?: string;
@@ -279,6 +281,7 @@ export function createBackups({
     const next = nextBackupTime();
     return {
       isSetUp: isSetUp(),
+      ...(isIsolated() && { isIsolated: true }),
       ...readBackupState(data),
       ...(unsavedFailure && { failure: unsavedFailure }),
       ...(running && { running }),

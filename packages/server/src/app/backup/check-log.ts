@@ -25,6 +25,6 @@ export async function checkLogExtendsBackup(
     .readOwnCheckpoint(encodeUtf8(lastCheckpoint))
     .catch(fallbackIf(isAttestryError, undefined));
   if (checkpoint !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, lastCheckpoint);
-  const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/restore.md.`;
+  const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/operate/restore.md#when-lost-entries-turn-up.`;
   throw new AttestryError("VERIFY_CONSISTENCY", message);
 }

@@ -4,6 +4,7 @@
  */
 
 import { once } from "node:events";
+import { routeRequests } from "../../platform/proxy/process-proxy.ts";
 import { backUp } from "./backup.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { describeFailure } from "./describe-failure.ts";
@@ -41,6 +42,7 @@ async function runTask({ job, options }: BackupTask): Promise<BackupTaskResult> 
 }
 
 process.once("disconnect", () => process.exit(1)); // the notary has ended
+routeRequests();
 process.once("message", (task: BackupTask) => {
   void runTask(task)
     .catch((error: Error): BackupTaskResult => ({ problem: describeFailure(error, task.options) }))

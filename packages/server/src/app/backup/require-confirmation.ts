@@ -1,4 +1,4 @@
-/** Closes a copy that may lack withdrawals, until an administrator has confirmed it (docs/restore.md). */
+/** Closes a copy that may lack withdrawals, until an administrator has confirmed it (docs/operate/restore.md). */
 
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -8,8 +8,8 @@ import { accessSchema } from "../../access/access-schema.ts";
 import { openLogKeys } from "../../log/head-signer.ts";
 import { createSharedNotes } from "../../notary/peers/join-peers.ts";
 import { peersSchema } from "../../notary/peers/peers-schema.ts";
-import { writeWriterNote } from "../../notary/restricted-mode/isolation.ts";
-import { writeRestoreNote } from "../../notary/restricted-mode/pending-restores.ts";
+import { openWriterNote } from "../../notary/restricted-mode/isolation.ts";
+import { openRestoreNotes } from "../../notary/restricted-mode/pending-restores.ts";
 import { openTables } from "../../platform/db/open-tables.ts";
 import { hasRunningNotary } from "../../platform/db/shared/older-notaries.ts";
 import { openSharedDatabase, openStorage } from "../../platform/db/storage.ts";
@@ -57,8 +57,8 @@ export async function requireConfirmation(
   const { es256: signer } = await openLogKeys(folder.keys, { passphrase, create: false });
   const peers = resources.adopt(await openTables(storage, peersSchema), (resource) => resource.close());
   const notes = createSharedNotes(peers, { signer, keyChanges: [] });
-  await writeRestoreNote(notes, restore);
-  await writeWriterNote(notes, readWriterState(data));
+  await openRestoreNotes(notes).write(restore.id, restore);
+  await openWriterNote(notes).write(readWriterState(data));
 }
 
 /** Does not migrate the file, so that an earlier version can still run the copy. */

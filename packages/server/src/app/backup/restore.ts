@@ -1,4 +1,4 @@
-/** Makes a new data folder, and perhaps a database, from a backup (docs/restore.md). */
+/** Makes a new data folder, and perhaps a database, from a backup (docs/operate/restore.md). */
 
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";

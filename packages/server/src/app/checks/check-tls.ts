@@ -1,9 +1,12 @@
 /** The certificate that clients meet at the public address: the notary's own, or that of its proxy. */
 import { X509Certificate } from "node:crypto";
+import { Agent } from "node:https";
 import { findNameProblem, type Tls } from "../../platform/http/tls.ts";
+import { ProxyError } from "../../platform/proxy/fetch-through-proxy.ts";
+import { getProxyRouter } from "../../platform/proxy/process-proxy.ts";
 import { checkTlsExpiry } from "./expiry.ts";
 import type { CheckItem, CheckResult, CheckResults } from "./finding.ts";
-import { probe } from "./probe.ts";
+import { type ProbeAnswer, probe } from "./probe.ts";
 
 export interface TlsSubject {
   /** Seconds of Unix time. */
@@ -23,13 +26,27 @@ function checkCertificate(certificate: X509Certificate, url: string | undefined,
   return problem === undefined ? checkTlsExpiry(certificate, now) : { code: "tls-misnamed", problem };
 }
 
+/** The direct way comes first, since a proxy for outgoing requests may show a certificate of its own. */
+async function probeOwnAddress(url: string): Promise<ProbeAnswer> {
+  try {
+    return await probe(url, probeTimeoutMs, { rejectUnauthorized: false });
+  } catch (error) {
+    const proxy = await getProxyRouter()?.findProxy(new URL(url));
+    if (proxy === undefined) throw error;
+    const agent = new Agent({ proxyEnv: { HTTPS_PROXY: proxy }, timeout: probeTimeoutMs });
+    return probe(url, probeTimeoutMs, { rejectUnauthorized: false, agent }).catch(({ statusCode }) => {
+      throw new ProxyError(proxy, statusCode);
+    });
+  }
+}
+
 export async function checkTls({ tls, publicUrl, proxyUrl, now }: TlsSubject): Promise<CheckResults> {
   const own = tls && checkCertificate(new X509Certificate(tls.cert), proxyUrl ? undefined : publicUrl, now);
   if (own !== undefined && own.code !== "tls-valid") return own;
   if (!proxyUrl?.startsWith("https:")) return own ?? [];
   // The certificate is fetched without being verified: its names and dates matter most when clients refuse it, and its
   // issuer may be one that only the clients trust.
-  const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
+  const { certificate } = await probeOwnAddress(`${proxyUrl}/healthz`);
   return certificate === undefined ? [] : checkCertificate(certificate, proxyUrl, now);
 }
 

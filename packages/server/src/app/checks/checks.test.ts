@@ -26,8 +26,14 @@ test("the certificates that are served and the client secrets are on the list, w
   });
   writeFileSync(join(data, "secret"), "s", { mode: 0o600 });
   const providers = [{ clientSecretExpires: "2020-01-01" }, { clientSecretExpires: "never" }, {}].map((end, index) => ({
-    ...{ id: `p${index}`, label: "County", issuer: "http://127.0.0.1:1", clientId: "c", clientSecretFile: "secret" },
-    ...{ roleClaim: "groups", roles: { it: ["reader"] }, ...end },
+    id: `p${index}`,
+    label: "County",
+    issuer: "http://127.0.0.1:1",
+    clientId: "c",
+    clientSecretFile: "secret",
+    roleClaim: "groups",
+    roles: { it: ["reader"] },
+    ...end,
   }));
   writeFileSync(join(data, "portal.json"), JSON.stringify({ providers }));
   const tls = { ...toTls(await certify(-80, 10)), clientCa: pem((await certify(-80, -1)).der) };

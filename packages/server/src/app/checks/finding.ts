@@ -8,6 +8,7 @@ import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
 import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
 import { type PartnerCode, partnerCodes } from "./codes/partner-codes.ts";
+import { type ProxyCode, proxyCodes } from "./codes/proxy-codes.ts";
 import { type RegisterLedgerCode, registerLedgerCodes } from "./codes/register-ledger-codes.ts";
 import { type ServiceCode, serviceCodes } from "./codes/service-codes.ts";
 import { type StorageCode, storageCodes } from "./codes/storage-codes.ts";
@@ -19,6 +20,7 @@ export type FindingCode =
   | FeedCode
   | OfficeCode
   | PartnerCode
+  | ProxyCode
   | RegisterLedgerCode
   | ServiceCode
   | StorageCode
@@ -30,6 +32,7 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...officeCodes,
   ...serviceCodes,
   ...partnerCodes,
+  ...proxyCodes,
   ...registerLedgerCodes,
   ...feedCodes,
   ...watcherCodes,

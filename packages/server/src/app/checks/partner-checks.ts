@@ -15,11 +15,18 @@ export const partnerChecks: Checks<PartnerSubject> = {
 };
 
 function toFinding(
-  { organization: about = "", condition, problem, endedBy, since }: Pairing,
+  { organization: about = "", condition, problem, endedBy, since, missingEntries }: Pairing,
   now: number,
 ): CheckResult[] {
   if (condition !== undefined)
-    return [{ code: `partner-${condition}`, about, ...(problem !== undefined && { problem }) }];
+    return [
+      {
+        code: `partner-${condition}`,
+        about,
+        ...(endedBy && missingEntries && { count: missingEntries }),
+        ...(problem !== undefined && { problem }),
+      },
+    ];
   const isRecentEnd = endedBy === "them" && now - Date.parse(since) / 1000 < endNoticeSeconds;
   return isRecentEnd ? [{ code: "partner-ended", about }] : [];
 }

@@ -16,8 +16,8 @@ export async function probe(url: string, timeoutMs: number, options: https.Reque
   const client = url.startsWith("https:") ? https : http;
   const { proxyEnv } = (client.globalAgent as https.Agent).options;
   const request = client.request(url, {
-    ...options,
     agent: new client.Agent({ proxyEnv }),
+    ...options,
     signal: AbortSignal.timeout(timeoutMs),
   });
   request.on("error", () => {}); // errors after the answer are ignored too

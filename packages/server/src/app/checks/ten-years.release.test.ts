@@ -42,14 +42,23 @@ async function openOffice(t: TestContext) {
   const disk = { ...fs.statfsSync(data), bsize: 1e6, blocks: 10_000, bavail: 5000 };
   t.mock.method(fs, "statfsSync", () => disk);
   const options = {
-    ...{ data, registers: ["land"], agency: { name: "Kent County" }, timeZone: "America/Detroit", trustProxy: true },
+    data,
+    registers: ["land"],
+    agency: { name: "Kent County" },
+    timeZone: "America/Detroit",
+    trustProxy: true,
     publicUrl: `https://localhost:${(proxy.address() as AddressInfo).port}`,
     noticeTimes: { gatherDelayMs: 1, minIntervalMs: 20, retryDelayMs: 20 },
     clock: () => Date.now(),
   };
   let readCount = 0;
   const office = {
-    ...{ smtp, data, disk, openedAt: now(), certificateEnd: 0, isBackingUp: true },
+    smtp,
+    data,
+    disk,
+    openedAt: now(),
+    certificateEnd: 0,
+    isBackingUp: true,
     server: await startTestServer(t, options),
     async restart(meanwhile?: () => Promise<unknown>): Promise<void> {
       await office.server.close();

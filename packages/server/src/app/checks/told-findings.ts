@@ -2,7 +2,7 @@
 import { v } from "@attestry/core/internal/schema";
 import type { Logger } from "pino";
 import type { SealedNotes } from "../../notary/peers/sealed-notes.ts";
-import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
+import { loadStateStore, openNote } from "../../notary/peers/state-store.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type ToldFinding, toldFindingSchema } from "./plan-notices.ts";
 
@@ -12,39 +12,37 @@ export interface ToldFindings {
   write(findings: readonly ToldFinding[]): Promise<void>;
 }
 
-interface Saved {
-  /** Milliseconds of Unix time; it grows with each change. */
-  readonly version: number;
-  readonly findings: readonly ToldFinding[];
-}
-
+/** `version` is in milliseconds of Unix time, and grows with each change. */
 const schema = v.object({ version: v.number(), findings: v.array(toldFindingSchema) });
-const noteName = "told findings";
 const databaseTimeoutMs = 5000;
 
 export function loadToldFindings(
   path: string,
-  notes: Pick<SealedNotes, "read" | "write"> | undefined,
+  notes: SealedNotes | undefined,
   logger: Pick<Logger, "error" | "warn">,
 ): ToldFindings {
-  let saved: Saved = readSavedJson<Saved>(path, schema) ?? { version: 0, findings: [] };
-  const save = createJsonSaver(path, () => saved, logger);
-  const askDatabase = <T>(request: Promise<T> | undefined): Promise<T | undefined> | undefined =>
-    request &&
-    withTimeout(databaseTimeoutMs, request).catch((err: unknown) => {
-      logger.warn({ err }, "the other notaries may repeat a notice");
-      return undefined;
-    });
+  const note = openNote<v.InferOutput<typeof schema>>(notes, "told findings");
+  const store = loadStateStore({
+    path,
+    schema,
+    note: {
+      read: () => withTimeout(databaseTimeoutMs, note.read()),
+      write: (saved) => withTimeout(databaseTimeoutMs, note.write(saved)),
+    },
+    merge: (own, shared) => (shared.version > own.version ? shared : own),
+    logger,
+  });
+  const warn = (err: unknown): void => logger.warn({ err }, "the other notaries may repeat a notice");
   return {
     async read() {
-      const shared = await askDatabase(notes?.read<Saved>(noteName));
-      if (shared !== undefined && shared.version > saved.version) saved = shared;
-      return saved.findings;
+      await store.read().catch(warn);
+      return store.peek()?.findings ?? [];
     },
     async write(findings) {
-      if (JSON.stringify(findings) === JSON.stringify(saved.findings)) return;
-      saved = { version: Math.max(Date.now(), saved.version + 1), findings };
-      await Promise.all([save(), askDatabase(notes?.write(noteName, saved))]);
+      const last = store.peek() ?? { version: 0, findings: [] };
+      if (JSON.stringify(findings) === JSON.stringify(last.findings)) return;
+      const version = Math.max(Date.now(), last.version + 1);
+      await store.write({ version, findings: [...findings] }).catch(warn);
     },
   };
 }

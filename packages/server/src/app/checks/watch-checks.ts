@@ -72,6 +72,7 @@ const machineChecks = new Set([
   "rotation",
   "security",
   "date",
+  "predecessors",
 ]);
 /** The leader makes the backups, so the others need not see the backups' disk. */
 const leaderChecks = new Set(["backup-disk"]);

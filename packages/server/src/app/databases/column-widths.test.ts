@@ -43,7 +43,7 @@ test("the widths are those of SQL Server's tables, and every key fits its index"
       columns.reduce((sum, column) => sum + bytesOf(`${table}.${column}`), 0) > maxBytes,
   );
   assert.ok(keys.length > 50);
-  // An anchor's row is no event. docs/databases.md states its limit.
+  // An anchor's row is no event. docs/set-up/databases.md states its limit.
   assert.deepEqual(
     tooWide.map(({ table }) => table),
     ["anchor"],
@@ -88,7 +88,9 @@ test("a sealed row is checked too", async (t) => {
 test("a register's item is checked when it is drafted, but may keep a wider value that it has", async () => {
   const item = { kind: "subscription", register: "land", id: "1" } as const;
   const following = (...records: string[]) => ({
-    ...{ id: "1", url: "", time: 1 },
+    id: "1",
+    url: "",
+    time: 1,
     followed: records.map((record) => ({ record, afterNumber: 0 })),
   });
   const wide = "🏠".repeat(65);

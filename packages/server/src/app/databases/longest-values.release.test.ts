@@ -83,8 +83,20 @@ async function startFilledNotary(t: TestContext, database: string) {
   const receiver = await serve(t, async (request, response) => void response.end(await text(request)));
 
   const common = {
-    ...{ register: "land", number: title, record: title, application, share: [1, 1], url: receiver, entry, scan },
-    ...{ roles: ["reader"], days: 1, id: exhibit.id, ref: exhibit.id, exhibits: [exhibit.id], recordClass: "general" },
+    register: "land",
+    number: title,
+    record: title,
+    application,
+    share: [1, 1],
+    url: receiver,
+    entry,
+    scan,
+    roles: ["reader"],
+    days: 1,
+    id: exhibit.id,
+    ref: exhibit.id,
+    exhibits: [exhibit.id],
+    recordClass: "general",
   };
   const counter = { register: "instruments", number: instrument.number, values: { kind: "mortgage" }, role: "grantor" };
   const byRoute: readonly (readonly [RegExp, () => object])[] = [

@@ -37,7 +37,12 @@ async function setScene(t: TestContext) {
   const sessionAt = async ({ url }: At) =>
     (await (await fetch(`${url}/v1/session`, { headers: { cookie } })).json()) as { signedIn: boolean; csrf: string };
   return {
-    ...{ data, database, sql, first, cookie, sessionAt },
+    data,
+    database,
+    sql,
+    first,
+    cookie,
+    sessionAt,
     async startJoined() {
       const joined = temporaryFolder(t);
       await applyJoinFile({ ...joining, data: joined });

@@ -1,4 +1,4 @@
-/** `attestry grant` gives the roles of docs/databases.md the privileges that are needed, and no more. */
+/** `attestry grant` gives the roles of docs/set-up/databases.md the privileges that are needed, and no more. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -36,7 +36,7 @@ import { openAccessStore } from "../upgrade/legacy-files.ts";
 
 const postgres = postgresForTests();
 const skip = postgres.skip ?? false;
-const page = readFileSync(join(import.meta.dirname, "../../../../../docs/databases.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../../../docs/set-up/databases.md"), "utf8");
 
 const storageOn = (database: Database): Storage => createStorage(dataFolder("no-data-folder"), database);
 
@@ -45,7 +45,7 @@ function documented(name: string): string {
   const marked = page.match(
     new RegExp(`<!-- ${name}: run by \\S*roles\\.full\\.test\\.ts -->\n\`\`\`sql\n(.*?)\`\`\``, "s"),
   );
-  assert.ok(marked?.[1], `docs/databases.md has no statements marked "${name}"`);
+  assert.ok(marked?.[1], `docs/set-up/databases.md has no statements marked "${name}"`);
   return marked[1];
 }
 

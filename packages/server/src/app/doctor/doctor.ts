@@ -118,7 +118,10 @@ async function diagnoseRunningNotary(
   ];
   const status = await client.status().catch((error: Error) => error);
   if (isAttestryError(status) && status.data["certificate"] !== undefined)
-    return withFailure(status.message, "Renew or replace the TLS certificate at that address (docs/operate.md).");
+    return withFailure(
+      status.message,
+      "Renew or replace the TLS certificate at that address (docs/operate/operate.md#renew-the-tls-certificate).",
+    );
   if (status instanceof Error) return withFailure(status.message);
   if (own !== undefined && own.origin !== status.origin)
     return withFailure(`${url} serves another log: ${status.origin}.`);

@@ -62,7 +62,7 @@ export const probes: Readonly<Record<string, (target: ProbeTarget) => Promise<Pr
       "content-type": "application/offset+octet-stream",
       "tus-resumable": "1.0.0",
     };
-    const hint = "Configure it as the examples do (docs/deploy.md).";
+    const hint = "Configure it as the examples do (docs/set-up/deploy.md#behind-a-proxy).";
     const response = await probe(`${url}/v1/uploads/doctor`, timeoutMs, { method: "PATCH", headers }).catch(
       (error: Error) => {
         if (error.name !== "AbortError") throw error;

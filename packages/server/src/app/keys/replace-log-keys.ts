@@ -83,7 +83,7 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   const { database } = storage;
   if (isPlanned && existsSync(folder.missingCheckpoint)) {
     const message =
-      "Somebody has seen entries that this copy of the log lacks. Restore the newest copy first (docs/restore.md).";
+      "Somebody has seen entries that this copy of the log lacks. Restore the newest copy first (docs/operate/restore.md#restore).";
     throw new AttestryError("UNAVAILABLE_LOG", message);
   }
   const oldKeyPem = await readPrivateFile(join(folder.keys, keyFileNames.es256));
@@ -127,7 +127,7 @@ async function appendKeyChange(
   const oldKeys = await openLogKeys(keys, { passphrase: options.passphrase, create: false });
   const { keyChanges = [] } = oldKeys;
   if (keyChanges.length >= maxKeyChanges) {
-    const message = `The log's keys were replaced ${maxKeyChanges} times, which is the most. Start a successor log (docs/restore.md).`;
+    const message = `The log's keys were replaced ${maxKeyChanges} times, which is the most. Start a successor log (docs/operate/restore.md#a-successor).`;
     throw new AttestryError("POLICY_TOO_LARGE", message);
   }
   const newKeys = await prepareKeys(keys, options.passphrase);

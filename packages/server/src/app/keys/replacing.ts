@@ -1,5 +1,5 @@
 /**
- * `@attestry/server/replace-keys`: an operator's functions for replacing the keys of a stopped notary (docs/keys.md).
+ * `@attestry/server/replace-keys`: an operator's functions for replacing the keys of a stopped notary (docs/operate/keys.md).
  */
 
 export { changePassphrase } from "./change-passphrase.ts";

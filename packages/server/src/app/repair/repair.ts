@@ -1,6 +1,6 @@
 /**
  * Repairs a stopped notary: first the log, then everything that follows from it; an audit reports the remaining
- * problems (docs/repair.md).
+ * problems (docs/operate/audit.md).
  */
 
 import { existsSync, rmSync } from "node:fs";

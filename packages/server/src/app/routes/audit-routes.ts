@@ -1,7 +1,7 @@
 /** The audit of the notary's own data, for administrators and auditors: starts it, and reports the last result, also as a paper. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import type { Principal } from "../../access/roles.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
@@ -15,7 +15,7 @@ import type { RouteContext } from "./route-context.ts";
 const config = { permission: "audit:run" } as const;
 const uint = Type.Integer({ minimum: 0 });
 
-const auditStateSchema: TSchema = defineResource("AuditState", "The running audit, the last one, and the next", {
+const auditStateSchema = defineResource("AuditState", "The running audit, the last one, and the next", {
   running: Type.Optional(
     Type.Object({
       startedAt: Type.String(),
@@ -41,7 +41,7 @@ export async function auditRoutes(app: FastifyInstance, context: RouteContext): 
     return { ...state, last: await (withValues ? showReportWithValues : showReport)(state.last, principal, registers) };
   }
 
-  app.get<{ Querystring: { values?: boolean } }>("/v1/audit", {
+  app.get("/v1/audit", {
     config,
     schema: {
       summary: "Audit status and the last audit's findings",
@@ -67,7 +67,7 @@ export async function auditRoutes(app: FastifyInstance, context: RouteContext): 
     handler: async (request) => showState(await auditing.start(principalOf(request)), principalOf(request)),
   });
 
-  app.post<{ Body: { language?: "en" | "es" } }>("/v1/audit/report", {
+  app.post("/v1/audit/report", {
     config,
     schema: {
       produces: ["application/pdf"],

@@ -1,31 +1,32 @@
 /** The notary's own backups, for administrators: their state, a backup now, and a trial of a restore. */
+
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import type { TOptional, TString } from "typebox";
+import { Type } from "typebox";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;
-const optionalText = (description: string): TSchema => Type.Optional(Type.String({ description }));
+const optionalText = (description: string): TOptional<TString> => Type.Optional(Type.String({ description }));
 
-const stateSchema: TSchema = defineResource(
-  "BackupState",
-  "The notary's own backups, and its last trial of a restore",
-  {
-    isSetUp: Type.Boolean({ description: "Whether the settings name a place for backups" }),
-    running: optionalText("backup or trial"),
-    last: optionalText("When the last backup without a problem was made"),
-    next: optionalText("When the next one is due; absent without a schedule"),
-    failure: Type.Optional(Type.Object({ time: Type.String(), message: Type.String() })),
-    trial: Type.Optional(
-      Type.Object({
-        time: Type.String(),
-        snapshot: Type.Optional(Type.Integer()),
-        problem: optionalText("Absent when the snapshot was restored and passed an audit"),
-      }),
-    ),
-  },
-);
+const stateSchema = defineResource("BackupState", "The notary's own backups, and its last trial of a restore", {
+  isSetUp: Type.Boolean({ description: "Whether the settings name a place for backups" }),
+  isIsolated: Type.Optional(
+    Type.Boolean({ description: "Set while this copy makes no backup and sends no mail, as in a rehearsal" }),
+  ),
+  running: optionalText("backup or trial"),
+  last: optionalText("When the last backup without a problem was made"),
+  next: optionalText("When the next one is due; absent without a schedule"),
+  failure: Type.Optional(Type.Object({ time: Type.String(), message: Type.String() })),
+  trial: Type.Optional(
+    Type.Object({
+      time: Type.String(),
+      snapshot: Type.Optional(Type.Integer()),
+      problem: optionalText("Absent when the snapshot was restored and passed an audit"),
+    }),
+  ),
+});
 
 export async function backupRoutes(app: FastifyInstance, { backups }: RouteContext): Promise<void> {
   if (backups === undefined) return;

@@ -2,9 +2,10 @@
 import { AttestryError } from "@attestry/core";
 import type { Checklist } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import { readTrustDraft, recordPublication, trustFilePath } from "../../access/published-trust.ts";
+import { oneOf } from "../../platform/http/common-schemas.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { type CheckItem, definitionByCode } from "../checks/finding.ts";
@@ -12,7 +13,6 @@ import type { RouteContext } from "./route-context.ts";
 import { omissionSchema } from "./trust-routes.ts";
 
 const config = { permission: "access:manage" } as const;
-const oneOf = (names: readonly string[]): TSchema => Type.Union(names.map((name) => Type.Literal(name)));
 
 /** What an office needs before it goes live. The trust file names the witnesses, so it comes after them. */
 const checklistChecks = [
@@ -95,7 +95,7 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
     handler: buildChecklist,
   });
 
-  app.post<{ Body: { readonly on: boolean } }>("/v1/checklist/time-stamps", {
+  app.post("/v1/checklist/time-stamps", {
     config,
     schema: {
       summary: "Turn the public time stamp authorities on or off",
@@ -111,7 +111,7 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
     },
   });
 
-  app.post<{ Body: { readonly fingerprint: string; readonly address?: string } }>("/v1/checklist/trust-file", {
+  app.post("/v1/checklist/trust-file", {
     config,
     schema: {
       summary: "Record that the trust file's fingerprint has been announced",

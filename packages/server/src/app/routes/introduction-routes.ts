@@ -21,16 +21,12 @@ const strict = { additionalProperties: false };
 const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of the secret" }) });
 const ciphertextSchema = Type.String({ pattern: "^[\\w-]{1,2400}$", description: "The encrypted answer, base64url" });
 
-interface IntroductionParams {
-  readonly id: string;
-}
-
 export async function introductionRoutes(app: FastifyInstance, { access }: RouteContext): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
   const replies = createSharedValues("introduction", access);
 
-  app.post<{ Params: IntroductionParams; Body: { readonly sealed: string } }>("/v1/introductions/:id", {
+  app.post("/v1/introductions/:id", {
     config: { limit: registerLimits.introduce },
     schema: {
       summary: "Answer an invitation to be named in a form",
@@ -49,7 +45,7 @@ export async function introductionRoutes(app: FastifyInstance, { access }: Route
     },
   });
 
-  app.get<{ Params: IntroductionParams }>("/v1/introductions/:id", {
+  app.get("/v1/introductions/:id", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "The answer to an invitation, if it has come",

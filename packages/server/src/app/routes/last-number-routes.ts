@@ -1,8 +1,7 @@
-/** Each register's last number, which an administrator gives after a restore (docs/lost-numbers.md). */
+/** Each register's last number, which an administrator gives after a restore (docs/operate/restore.md). */
 import { AttestryError } from "@attestry/core";
-import type { LastNumber } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
@@ -10,7 +9,7 @@ import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;
 
-const questionsSchema: TSchema = Type.Object({
+const questionsSchema = Type.Object({
   questions: Type.Array(
     defineResource("LastNumberQuestion", "A run of numbers whose end a restore has lost", {
       register: Type.String(),
@@ -23,7 +22,7 @@ const questionsSchema: TSchema = Type.Object({
   ),
 });
 
-const answerSchema: TSchema = defineResource(
+const answerSchema = defineResource(
   "LastNumber",
   "The last number that a register gave out before it was restored",
   {
@@ -48,7 +47,7 @@ export async function lastNumberRoutes(
     handler: listQuestions,
   });
 
-  app.post<{ Body: LastNumber }>("/v1/restore/numbers", {
+  app.post("/v1/restore/numbers", {
     config,
     schema: {
       summary: "Give a register's last number",

@@ -3,7 +3,7 @@
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
-import { type Static, Type } from "typebox";
+import { Type } from "typebox";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import type { RouteContext } from "./route-context.ts";
 
@@ -59,7 +59,7 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
     handler: async () => ({ kinds: await networks.kinds(), nodes: await networks.status() }),
   });
 
-  app.post<{ Body: Static<typeof requestSchema> }>("/v1/network/plan", {
+  app.post("/v1/network/plan", {
     config,
     schema: {
       summary: "Estimate a new network's fault tolerance",
@@ -69,7 +69,7 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
     handler: (request) => mapUsageErrors(networks.advise(request.body)),
   });
 
-  app.post<{ Body: Static<typeof requestSchema> }>("/v1/network/files", {
+  app.post("/v1/network/files", {
     config,
     schema: {
       summary: "Create a network: its plan, all members' keys, and deployment files",

@@ -6,6 +6,7 @@
 
 import swagger from "@fastify/swagger";
 import type { FastifyInstance, FastifySchema, RouteOptions } from "fastify";
+import type { TSchema } from "typebox";
 import { can, type Permission, roles } from "../../access/roles.ts";
 import type { RoutePlugin } from "../../features/feature.ts";
 import { problemSchema } from "../../platform/http/common-schemas.ts";
@@ -142,7 +143,7 @@ type Paths = Record<string, Record<string, Operation>>;
 function describeBodies(paths: Paths): Record<string, JsonSchema> {
   const namedSchemas = createNamedSchemas();
   const jsonProblemContent = {
-    "application/problem+json": { schema: namedSchemas.add({ ...problemSchema }, "Problem") },
+    "application/problem+json": { schema: namedSchemas.add({ ...(problemSchema as TSchema) }, "Problem") },
   };
   const cborProblemContent = {
     "application/concise-problem-details+cbor": { schema: { type: "string", format: "binary" } },

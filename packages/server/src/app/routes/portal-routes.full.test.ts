@@ -7,6 +7,7 @@ import { request } from "node:http";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { brotliCompressSync, gunzipSync, gzipSync } from "node:zlib";
+import { writePageList } from "../../../../portal/page-list.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 
 const page = '<!doctype html><script type="module" src="/assets/main-abcdefgh.js"></script>';
@@ -24,6 +25,7 @@ function builtPortal(t: TestContext): string {
   writeFileSync(join(folder, "assets/main-abcdefgh.js"), script);
   writeFileSync(join(folder, "assets/main-abcdefgh.js.br"), brotliCompressSync(script));
   writeFileSync(join(folder, "assets/main-abcdefgh.js.gz"), gzipSync(script));
+  writePageList(folder);
   return folder;
 }
 
@@ -62,7 +64,12 @@ test("every page's address returns the one document, with a policy against inlin
     "/status",
     "/notarize",
     "/vault",
-    "/vault/7",
+    "/vault/cases",
+    "/privacy",
+    "/registers/land/records/12%2F7",
+    "/staff/feeds",
+    "/staff/feeds/land",
+    "/staff/feeds/land/set-up",
     "/guards",
     "/admin",
     "/staff",
@@ -130,6 +137,9 @@ test("only the portal's own files are served", async (t) => {
     "/assets/../.stamp",
     "/%2e%2e/package.json",
     "/entry/x/y",
+    "/pages.json",
+    "/staff/nothing",
+    "/vault/7",
   ])
     assert.equal((await get(server, path)).status, 404, path);
   assert.equal((await get(server, "/manual/a%20picture.svg")).body.toString(), "<svg/>");

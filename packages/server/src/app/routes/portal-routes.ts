@@ -2,10 +2,13 @@
  * The portal: the files that `npm run portal` builds, served from memory under a strict Content-Security-Policy (CSP
  * Level 3, Trusted Types). Every page's address returns the same document, which then shows that page.
  */
+
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
+import { v } from "@attestry/core/internal/schema";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { Type } from "typebox";
 import { type RouteLimit, rate } from "../../platform/http/route-limit.ts";
 import type { Agency } from "../agency.ts";
 import type { OfficeInfo } from "../office.ts";
@@ -17,32 +20,11 @@ export const portalLimit: RouteLimit = {
   requestRate: rate(1000, 10_000),
 };
 
-/** Addresses of pages; `packages/portal/src/page-routes.ts` resolves them. */
-const pagePaths = [
-  "/",
-  "/entry/:index",
-  "/search",
-  "/apply",
-  "/registers",
-  "/registers/*",
-  "/notarize",
-  "/vault",
-  "/vault/*",
-  "/receive",
-  "/guards",
-  "/admin",
-  "/admin/*",
-  "/staff",
-  "/staff/approvals",
-  "/staff/invitation",
-  "/staff/work",
-  "/status",
-  "/help",
-  "/accessibility",
-  "/privacy",
-  "/manual",
-  "/manual/*",
-];
+/** The portal's own list of its pages, which `packages/portal/page-list.ts` writes. `patterns` are regular expressions. */
+const pageListFile = "pages.json";
+const pageListSchema = v.object({ routes: v.array(v.string()), patterns: v.array(v.string()) });
+/** Every built portal has these, and they are not served under their names. */
+const ownFiles = ["index.html", pageListFile];
 
 const sealPath = "/seal";
 const htmlContentType = "text/html; charset=utf-8";
@@ -104,7 +86,7 @@ interface Asset {
 
 /** Whether a folder has a built portal. */
 export function hasPortal(folder: string | undefined): folder is string {
-  return folder !== undefined && existsSync(join(folder, "index.html"));
+  return folder !== undefined && ownFiles.every((name) => existsSync(join(folder, name)));
 }
 
 /**
@@ -128,23 +110,26 @@ export function addPortal(
   // The files are read at the first request: reading them all at the start, with a route for each, would add a tenth to
   // the start-up time.
   let files: ReadonlyMap<string, Asset> | undefined;
-  const serve = (routePath: string, fallback?: () => Asset): void => {
+  const params = Type.Object({ "*": Type.Optional(Type.String()) });
+  const serve = (routePath: string, fallback?: (path: string) => Asset | undefined): void => {
     // The name of a script would tell which page was opened.
     const isUnlogged = routePath === "/receive" || routePath === "/assets/*";
-    app.get<{ Params: { "*"?: string } }>(
-      routePath,
-      { config: { ...config, isUnlogged }, schema },
-      (request, reply) => {
-        files ??= new Map(readAssets(folder));
-        const asset = files.get(routePath.replace("*", () => request.params["*"] ?? "")) ?? fallback?.();
-        if (asset === undefined) reply.callNotFound();
-        else sendAsset(request, reply, asset);
-      },
-    );
+    app.get(routePath, { config: { ...config, isUnlogged }, schema: { ...schema, params } }, (request, reply) => {
+      files ??= new Map(readAssets(folder));
+      const asset =
+        files.get(routePath.replace("*", () => request.params["*"] ?? "")) ??
+        fallback?.(request.url.replace(/\?.*/s, ""));
+      if (asset === undefined) reply.callNotFound();
+      else sendAsset(request, reply, asset);
+    });
   };
-  for (const routePath of pagePaths)
-    serve(routePath, () => createAsset(htmlContentType, Buffer.from(renderDocument())));
-  for (const routePath of listFilePaths(folder)) if (!pagePaths.includes(routePath)) serve(routePath);
+  const { routes, patterns } = v.parse(pageListSchema, JSON.parse(readFileSync(join(folder, pageListFile), "utf8")));
+  const pagePatterns = patterns.map((pattern) => new RegExp(pattern));
+  const findPage = (path: string): Asset | undefined =>
+    pagePatterns.some((pattern) => pattern.test(path))
+      ? createAsset(htmlContentType, Buffer.from(renderDocument()))
+      : undefined;
+  for (const routePath of new Set([...routes, ...listFilePaths(folder)])) serve(routePath, findPage);
   if (sealAsset !== undefined) serve(sealPath, () => sealAsset);
   app.addHook("onSend", (request, reply, payload, done) => {
     if (reply.statusCode !== 404 || !isNavigation(request)) return done(null, payload);
@@ -180,10 +165,10 @@ function etagOf(variant: Variant): string {
 /** Hidden files are not served, and compressed ones only as variants. */
 const isServed = (name: string): boolean => !/^\.|\.(br|gz)$/.test(name);
 
-/** An address for each file at the top of the folder, except the document, and a wildcard for each folder in it. */
+/** An address for each file at the top of the folder, except `ownFiles`, and a wildcard for each folder in it. */
 function listFilePaths(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => isServed(name) && name !== "index.html")
+    .filter(({ name }) => isServed(name) && !ownFiles.includes(name))
     .map((entry) => (entry.isDirectory() ? `/${entry.name}/*` : `/${entry.name}`));
 }
 

@@ -1,19 +1,15 @@
-/** The review and the confirmation after a restore, for administrators (docs/restore.md). */
+/** The review and the confirmation after a restore, for administrators (docs/operate/restore.md). */
 
 import { AttestryError } from "@attestry/core";
 import type { RestoreReview } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import type { AccessControl } from "../../access/access-control.ts";
 import { principalOf } from "../../access/access-hook.ts";
 import type { DisclosureService } from "../../features/evidence/disclosure/disclosure-service.ts";
 import { requireComplete } from "../../log/map/incomplete.ts";
-import {
-  type ConfirmationScope,
-  createRepeatedFact,
-  earliestBackupTime,
-} from "../../notary/restricted-mode/pending-restores.ts";
+import { createRepeatedFact, earliestBackupTime } from "../../notary/restricted-mode/pending-restores.ts";
 import { isClosedToGrants } from "../../notary/restricted-mode/restricted-mode.ts";
 import { toGapJson } from "../../notary/routes/status-routes.ts";
 import { gapSchema, takeoverSchema } from "../../notary/routes/status-schemas.ts";
@@ -27,21 +23,17 @@ const config = { permission: "access:manage" } as const;
 /** How long a review waits for the backup's location, which may hang. */
 const lookTimeoutMs = 10_000;
 
-const grantSchema: TSchema = defineResource(
-  "RestoredGrant",
-  "Somebody or something that a confirmation lets in again",
-  {
-    kind: Type.Enum(["person", "token", "issuer", "link"], {
-      description: "A person may be only invited. Tokens include certificates and devices. A link is a disclosure's.",
-    }),
-    id: Type.String(),
-    name: Type.String({ description: "For a link, its recipient" }),
-    roles: Type.Array(Type.String()),
-    since: Type.String({ description: "ISO 8601" }),
-  },
-);
+const grantSchema = defineResource("RestoredGrant", "Somebody or something that a confirmation lets in again", {
+  kind: Type.Enum(["person", "token", "issuer", "link"], {
+    description: "A person may be only invited. Tokens include certificates and devices. A link is a disclosure's.",
+  }),
+  id: Type.String(),
+  name: Type.String({ description: "For a link, its recipient" }),
+  roles: Type.Array(Type.String()),
+  since: Type.String({ description: "ISO 8601" }),
+});
 
-const decisionSchema: TSchema = defineResource("RestoreDecision", "Whether the log can go on under its name", {
+const decisionSchema = defineResource("RestoreDecision", "Whether the log can go on under its name", {
   finding: Type.Enum(["whole", "unknown", "missing"], {
     description: "A successor must begin. Only a notary of version 0.5 answers whole, and keeps its name.",
   }),
@@ -62,7 +54,7 @@ const decisionSchema: TSchema = defineResource("RestoreDecision", "Whether the l
   problem: Type.Optional(Type.String({ description: "Why the last attempt to begin one failed" })),
 });
 
-const reviewSchema: TSchema = defineResource("RestoreReview", "What an administrator must confirm after a restore", {
+const reviewSchema = defineResource("RestoreReview", "What an administrator must confirm after a restore", {
   closed: Type.Optional(Type.Enum(["behind", "restored", "acts-to-repeat"], { description: "As in the status" })),
   backupTime: Type.Optional(Type.String({ description: "What was done after this time must be repeated" })),
   confirmedBackupTime: Type.Optional(Type.String({ description: "The `backupTime` of the last confirmed restore" })),
@@ -176,7 +168,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
     },
   });
 
-  app.post<{ Body: { readonly scope: ConfirmationScope } }>("/v1/restore/confirmation", {
+  app.post("/v1/restore/confirmation", {
     config,
     schema: {
       summary: "Reopen a restored notary",

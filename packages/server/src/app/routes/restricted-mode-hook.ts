@@ -4,6 +4,7 @@
  */
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { can } from "../../access/roles.ts";
+import { hasKeyProof } from "../../features/registers/routes/request-viewer.ts";
 import type { LogPause } from "../../notary/restricted-mode/log-pause.ts";
 import type { RestrictedMode, RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
 
@@ -17,13 +18,15 @@ export function addRestrictedModeHook(
     const { url, config } = request.routeOptions;
     if (url === undefined) return; // no route has this address
     const isAlwaysServed = config.whileClosed === "served";
-    if (isAlwaysServed && request.headers["x-attestry-pass"] === undefined) return;
+    if (isAlwaysServed && !hasKeyProof(request)) return;
     if (config.whileClosed === "served-unless-restored" && watch.restores.list().length === 0) return;
     const restrictedMode = await watch.check();
     if (restrictedMode?.reason === "restored" && isScriptsAct(request)) await pause.keepOldLog();
     if (restrictedMode === undefined || isAdmitted(request, restrictedMode)) return;
     if (!isAlwaysServed) throw restrictedMode.error;
-    delete request.headers["x-attestry-pass"]; // the key may have lost its office or its right since
+    // The key may have lost its office or its right since.
+    delete request.headers["x-attestry-pass"];
+    request.principal &&= { ...request.principal, sessionParty: undefined };
   });
 }
 

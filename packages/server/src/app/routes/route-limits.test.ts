@@ -151,7 +151,7 @@ test("the manual has the limits of the code, and all that /docs cannot state", a
         " ",
       ),
   );
-  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/limits.md"), "utf8");
+  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/reference/limits.md"), "utf8");
   const stated = page.split("\n").filter((line) => line.startsWith("| ") && !line.startsWith("| what |"));
   assert.deepEqual(stated.sort(), rows.sort());
   const { dailyListedBytesPerNetwork, dailyDocumentBytesPerNetwork, maxWebhooks } = defaultStrangerLimits;

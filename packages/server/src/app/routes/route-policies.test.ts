@@ -78,6 +78,14 @@ test("every route has the policy that the committed table states", async (t) => 
   const witness = { verifierKeys: [] } as unknown as Witness;
   const [witnessApp, witnessRoutes] = await withRoutes(() => createWitnessApp({ witness }));
   t.after(() => witnessApp.close());
+  await t.test("a schema of parameters names those of the address", () => {
+    for (const route of [...routes, ...witnessRoutes]) {
+      const { properties } = (route.schema?.params ?? {}) as { properties?: object };
+      if (properties === undefined) continue;
+      const declared = Object.keys(properties).filter((name) => name !== "*");
+      assert.deepEqual(new Set(declared), new Set(route.url.match(/(?<=:)\w+/g)), nameOf(route));
+    }
+  });
   const fullRows = new Set(routes.map((route) => formatRoutes([route])));
   const replacingRoutes = bareRoutes.filter((route) => !fullRows.has(formatRoutes([route])));
 

@@ -1,6 +1,6 @@
 /** The published trust file, and what `attestry trust new` needs beside the status. */
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import {
   checkDraftIsWhole,
   readSourcesWithAddress,
@@ -12,7 +12,7 @@ import { defineResource } from "../../platform/http/resource.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { RouteContext } from "./route-context.ts";
 
-export const omissionSchema: TSchema = defineResource("TrustOmission", "A ledger that a trust file leaves out", {
+export const omissionSchema = defineResource("TrustOmission", "A ledger that a trust file leaves out", {
   name: Type.String(),
   reason: Type.Enum(["own-chain", "block-hash-only", "unavailable", "not-described"]),
 });

@@ -74,7 +74,12 @@ async function giveOut({ url, token }: { readonly url: string; readonly token: s
     await make("Two"),
   ];
   return {
-    ...{ olga, counsel, disclosed, script, program, olgaId: person.id },
+    olga,
+    counsel,
+    disclosed,
+    script,
+    program,
+    olgaId: person.id,
     entry: (await (await notarize(url, program, "1")).json()).entry,
     courtPackage: (await sender.export({ key: randomUUID(), exhibits: [exhibit], purpose: "Trial" })).id,
     invitations: await twice(async (name) => (await olga.staff.invite(`Clerk ${name}`, ["administrator"])).link),

@@ -4,12 +4,13 @@
  */
 import { createHmac } from "node:crypto";
 import { AttestryError, encodeBase64Url, keyThumbprint, type Signer } from "@attestry/core";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { imitatesName } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
 import type { AccessControl } from "../../access/access-control.ts";
 import type { AccessRow } from "../../access/access-schema.ts";
 import { startPrincipal } from "../../access/action-event.ts";
-import type { Principal } from "../../access/roles.ts";
+import { createLocalPrincipal, type Principal } from "../../access/roles.ts";
 import { generateSecret } from "../../access/secrets.ts";
 import { agencyNameError, type Issuers } from "../../log/issuers/issuers.ts";
 import { createDerivedStore } from "../../log/state/derived-collection.ts";
@@ -32,6 +33,8 @@ export interface ApiClientKeys {
   ensureKey(principal: Principal, name: string): Promise<void>;
   /** @throws POLICY_FORBIDDEN for anybody but a program; POLICY_ISSUER_REVOKED; UNAVAILABLE_MISMATCH */
   getApiClient(principal: Principal): Promise<ApiClient>;
+  /** The key for files that are stored without a signer. It is enrolled at its first use. No token can have its name. */
+  getStoredFileSigner(): Promise<ApiClient>;
   /** Whether this is the key that the notary holds for that name. */
   holdsKey(name: string, thumbprint: Uint8Array): Promise<boolean>;
   /** Replaces the keys that an earlier key of the notary had derived: whoever has that key can derive them too. */
@@ -45,6 +48,8 @@ export interface ApiClientKeysDeps {
 }
 
 type ApiClientRow = AccessRow<"programs">;
+
+const storingPrincipal = createLocalPrincipal("notary (stored files)", ["administrator"]);
 
 export function createApiClientKeys({ access, issuers, agencyName }: ApiClientKeysDeps): ApiClientKeys {
   const { actions, enrollment, notaryIssuer } = access;
@@ -80,6 +85,27 @@ export function createApiClientKeys({ access, issuers, agencyName }: ApiClientKe
   /** A name's first key needs no stored salt, so that an enrollment that was interrupted is recognized. */
   const firstKeySpec = (name: string): Omit<ApiClientRow, "key"> => ({ name, salt: "first" });
 
+  const ensureKey: ApiClientKeys["ensureKey"] = (principal, name) =>
+    lock.run(async () => {
+      await issuers.catchUp();
+      const row = await rows.read({ name });
+      if (row !== undefined && isInForce(row.key)) return;
+      const isFirst =
+        row === undefined && issuers.find(deriveApiClient(firstKeySpec(name)).keyId)?.revoked === undefined;
+      await assignKey(principal, isFirst ? firstKeySpec(name) : { name, salt: generateSecret() });
+    });
+
+  async function findInForce(name: string): Promise<ApiClient | undefined> {
+    const cached = apiClientCache.get(name);
+    if (cached !== undefined && isInForce(cached.keyId)) return cached;
+    await issuers.catchUp();
+    const row = await rows.read({ name });
+    const program = row && deriveApiClient(row);
+    if (program === undefined || !isInForce(program.keyId)) return undefined;
+    apiClientCache.set(name, program);
+    return program;
+  }
+
   return {
     async checkName(name) {
       if (agencyName !== undefined && imitatesName(name, agencyName)) throw agencyNameError(name);
@@ -90,29 +116,23 @@ export function createApiClientKeys({ access, issuers, agencyName }: ApiClientKe
       throw new AttestryError("CONFLICT_EXISTS", message);
     },
 
-    ensureKey: (principal, name) =>
-      lock.run(async () => {
-        await issuers.catchUp();
-        const row = await rows.read({ name });
-        if (row !== undefined && isInForce(row.key)) return;
-        const isFirst =
-          row === undefined && issuers.find(deriveApiClient(firstKeySpec(name)).keyId)?.revoked === undefined;
-        await assignKey(principal, isFirst ? firstKeySpec(name) : { name, salt: generateSecret() });
-      }),
+    ensureKey,
+
+    async getStoredFileSigner() {
+      if ((await findInForce(storedFileIssuer)) === undefined) await ensureKey(storingPrincipal, storedFileIssuer);
+      const signer = await findInForce(storedFileIssuer);
+      if (signer === undefined) throw new AttestryError("POLICY_ISSUER_REVOKED");
+      return signer;
+    },
 
     async getApiClient({ name, kind }) {
       if (kind !== "token" && kind !== "certificate")
         throw new AttestryError("POLICY_FORBIDDEN", onlyApiClientsMessage);
-      const cached = apiClientCache.get(name);
-      if (cached !== undefined && isInForce(cached.keyId)) return cached;
-      await issuers.catchUp();
-      const row = await rows.read({ name });
-      const program = row && deriveApiClient(row);
-      if (program === undefined || !isInForce(program.keyId)) {
+      const program = await findInForce(name);
+      if (program === undefined) {
         const message = `The key of "${name}" was revoked, or never made. An administrator revokes its token and adds one of the same name, which gets a new key.`;
         throw new AttestryError("POLICY_ISSUER_REVOKED", message);
       }
-      apiClientCache.set(name, program);
       return program;
     },
 

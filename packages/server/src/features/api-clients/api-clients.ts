@@ -31,6 +31,7 @@ export function createApiClients(deps: ApiClientsDeps): ApiClients {
     keys: {
       ...keys,
       getApiClient: (principal) => starting?.then(() => keys.getApiClient(principal)) ?? keys.getApiClient(principal),
+      getStoredFileSigner: () => starting?.then(keys.getStoredFileSigner) ?? keys.getStoredFileSigner(),
     },
     signing: createApiClientSigning(notary, now),
     guardRequestKey: createRequestKeyGuard(access, now),

@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { type Static, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import { ownerKeyOf } from "../../access/principal.ts";
 import { noExtraProperties } from "../../platform/http/common-schemas.ts";
@@ -49,7 +49,7 @@ async function exportRoutes(app: FastifyInstance, context: RegisterRouteContext)
   forbidCaching(app);
   const issuer = access.notaryIssuer;
 
-  app.post<{ Body: Static<typeof exportBody> }>("/v1/export", {
+  app.post("/v1/export", {
     config: { permission: "object:export", isLongWork: true },
     schema: {
       operationId: "exportAll",

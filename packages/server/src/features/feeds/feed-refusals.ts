@@ -2,6 +2,7 @@
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { FeedOpenRefusal, FeedRefusalPage } from "@attestry/core/client";
 import type { Principal } from "../../access/roles.ts";
+import { definePageSize } from "../../platform/system/page-limits.ts";
 import type { AlarmContext } from "./feed-alarms.ts";
 import { filterAwaiting } from "./night/late-files.ts";
 import {
@@ -21,7 +22,7 @@ export interface Dismissal {
   readonly version?: string | undefined;
 }
 
-const listLength = 100;
+const listLength = definePageSize(100);
 
 /** Whole exports, folders and archives come first, and then the newest rows. @param before the last id of the page before */
 export async function listRefusals(
@@ -36,7 +37,7 @@ export async function listRefusals(
     .filter(({ isDismissed }) => !isDismissed)
     .sort((a, b) => isRow(a) - isRow(b) || Date.parse(b.since) - Date.parse(a.since));
   const start = before === undefined ? 0 : open.findIndex(({ id }) => id === before) + 1 || open.length;
-  const page = open.slice(start, start + listLength);
+  const page = open.slice(start, start + listLength());
   const numbers = page.flatMap(({ number }) => number ?? []);
   const insights = await target.readInsights(principal, numbers);
   const hidden = new Set(numbers.filter((_, index) => insights[index] === "none"));

@@ -21,6 +21,7 @@ import { createSharedValues } from "../../access/shared-values.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Lease } from "../../notary/peers/lease.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { definePageSize } from "../../platform/system/page-limits.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { Vault } from "../vault/vault.ts";
@@ -107,13 +108,13 @@ const reviewIntervalMs = 3_600_000;
 /** Less than a client's time limit. */
 const answerTimeoutMs = 20_000;
 const waitingTtlSeconds = 86_400;
-const listLength = 100;
+const listLength = definePageSize(100);
 
 const alarmWords = { changed: "changed", file: "with another file, or none", vanished: "vanished" } as const;
 
 function pageOf<T extends { readonly id: string }>(oldestFirst: readonly T[], before: string | undefined): T[] {
   const end = before === undefined ? oldestFirst.length : oldestFirst.findIndex(({ id }) => id === before);
-  return oldestFirst.slice(0, Math.max(end, 0)).slice(-listLength).reverse();
+  return oldestFirst.slice(0, Math.max(end, 0)).slice(-listLength()).reverse();
 }
 
 function findOrThrow<T>(items: readonly T[], isWanted: (item: T) => boolean, description: string): T {

@@ -15,6 +15,12 @@ test("a refused row stays open until it is taken or dismissed, and no deleted ro
     { number: "1", day: "never" },
     { number: "2", day: "never" },
   ]);
+  const { lines } = await admin.getNight(register, (await admin.get(register)).lastNight?.id ?? "");
+  assert.deepEqual(
+    lines?.map(({ number }) => number),
+    [undefined, undefined],
+    "the night's report names no record to an administrator",
+  );
   await send([{ number: "3" }]);
   assert.deepEqual(await listOpen(), ["1 date", "2 date"]);
   assert.deepEqual(await readConditions(), ["refused"]);

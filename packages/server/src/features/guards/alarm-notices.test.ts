@@ -6,7 +6,9 @@ import type { NewAlarm } from "./guard-actions.ts";
 
 const county = { name: "county", issuer: "urn:county" };
 const found = (...tables: string[]): NewAlarm => ({
-  ...{ cause: "found ab", entryIndex: 7, scanNumber: 2 },
+  cause: "found ab",
+  entryIndex: 7,
+  scanNumber: 2,
   findings: tables.map((table) => ({ ...changedOwner, table })),
 });
 

@@ -12,8 +12,15 @@ const report = encodeScanReport(found);
 
 function check({ guard = "county", statement = {} as Partial<Statement>, sent = report }) {
   const scan = encodeScan({
-    ...{ guard, number: 1, kind: "scan", previous: null, time: "2020-01-01T00:00:00.000Z" },
-    ...{ settings: anyHash, tables: [], stream: null, report: hashDocument(report) },
+    guard,
+    number: 1,
+    kind: "scan",
+    previous: null,
+    time: "2020-01-01T00:00:00.000Z",
+    settings: anyHash,
+    tables: [],
+    stream: null,
+    report: hashDocument(report),
   });
   const logged = { contentType: scanContentType, subject: guardSubject(guard), digest: decodeHex(hashDocument(scan)) };
   const entry = async (index: number) => ({ index, statement: { ...logged, ...statement } }) as FoundEntry;

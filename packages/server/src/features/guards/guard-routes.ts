@@ -1,5 +1,3 @@
-/** Guards: their reports, their list, the acknowledgement of their alarms, and their retirement. */
-import type { GuardReport } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
@@ -102,7 +100,7 @@ export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteCo
     handler: async () => ({ guards: await guards.list() }),
   });
 
-  app.post<{ Body: { readonly reports: readonly GuardReport[] } }>("/v1/guards/reports", {
+  app.post("/v1/guards/reports", {
     config: { limit: guardLimits.report, whileClosed: "served-once-access-confirmed" },
     schema: {
       summary: "Report what a guard's registered scans found",
@@ -114,7 +112,7 @@ export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteCo
     handler: async ({ body }) => ({ entry: await guards.receive(body.reports) }),
   });
 
-  app.post<{ Body: { readonly alarms: readonly number[]; readonly reason: string } }>("/v1/guards/acknowledgements", {
+  app.post("/v1/guards/acknowledgements", {
     config: { permission: "guard:acknowledge" },
     schema: {
       summary: "Acknowledge alarms of one guard, with a reason that is logged",
@@ -133,20 +131,17 @@ export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteCo
     },
   });
 
-  app.post<{ Body: { readonly name: string; readonly issuer: string; readonly reason: string } }>(
-    "/v1/guards/retirements",
-    {
-      config: { permission: "guard:acknowledge" },
-      schema: {
-        summary: "Retire a guard, with a reason that is logged",
-        description: "No further scan is expected. If one comes, the guard is watched again.",
-        body: Type.Object(
-          { name: Type.String(), issuer: Type.String(), reason: Type.String({ maxLength: 512 }) },
-          strict,
-        ),
-        response: { 200: guardSchema },
-      },
-      handler: (request) => guards.retire(principalOf(request), request.body, request.body.reason),
+  app.post("/v1/guards/retirements", {
+    config: { permission: "guard:acknowledge" },
+    schema: {
+      summary: "Retire a guard, with a reason that is logged",
+      description: "No further scan is expected. If one comes, the guard is watched again.",
+      body: Type.Object(
+        { name: Type.String(), issuer: Type.String(), reason: Type.String({ maxLength: 512 }) },
+        strict,
+      ),
+      response: { 200: guardSchema },
     },
-  );
+    handler: (request) => guards.retire(principalOf(request), request.body, request.body.reason),
+  });
 }

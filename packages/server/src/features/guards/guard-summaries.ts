@@ -14,6 +14,7 @@ import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { FoundEntry } from "../../log/find-entries.ts";
 import type { SealedNotes } from "../../notary/peers/sealed-notes.ts";
+import { openKeyedNotes } from "../../notary/peers/state-store.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import { toFindingJson } from "./guard-actions.ts";
@@ -107,13 +108,12 @@ export interface GuardSummaries {
   /** Loads the summaries that other notaries of the database have updated. */
   refresh(): Promise<void>;
   /** Resolves once the other notaries can read the summary of that guard. */
-  publish(id: string): Promise<void>;
+  publish(id: string, summary: GuardSummary): Promise<void>;
   /** Never rejects. */
   save(): Promise<void>;
 }
 
 const sealKind = "guard summaries 1";
-const notePrefix = "guard ";
 const summariesFileSchema = v.object({ text: v.string(), seal: v.string() });
 
 export async function loadGuardSummaries(
@@ -130,15 +130,14 @@ export async function loadGuardSummaries(
     if (loggedEntry !== undefined && encodeHex(loggedEntry.statement.digest) === summary.hash)
       byGuardId.set(id, summary);
   }
-  const noteNameOf = (id: string): string => notePrefix + hash("sha256", id);
-  const publish = async (id: string): Promise<void> => notes?.write(noteNameOf(id), [id, byGuardId.get(id)]);
+  const shared = openKeyedNotes<[string, GuardSummary]>(notes, "guard ");
+  const publish = (id: string, summary: GuardSummary): Promise<void> => shared.write(hash("sha256", id), [id, summary]);
   async function refresh(): Promise<void> {
-    if (notes === undefined) return;
-    const sharedNotes = await notes.list<[string, GuardSummary]>(notePrefix);
+    const sharedNotes = await shared.list();
     if (sharedNotes.size > 0) await issuer.notaryState.log.refresh();
-    for (const note of sharedNotes.values()) if (note !== undefined) await acceptIfNewer(note);
-    for (const [id, { entry }] of byGuardId)
-      if (entry > (sharedNotes.get(noteNameOf(id))?.[1].entry ?? -1)) await publish(id);
+    for (const note of sharedNotes.values()) await acceptIfNewer(note);
+    for (const [id, summary] of byGuardId)
+      if (summary.entry > (sharedNotes.get(hash("sha256", id))?.[1].entry ?? -1)) await publish(id, summary);
   }
   if (saved !== undefined && (await issuer.isSealed([sealKind, saved.text], saved.seal)))
     for (const pair of JSON.parse(saved.text) as [string, GuardSummary][]) await acceptIfNewer(pair);

@@ -1,5 +1,5 @@
 /**
- * The notary's side of guards (docs/guard.md): it receives their reports, notifies the people on duty of alarms,
+ * The notary's side of guards (docs/set-up/guard.md): it receives their reports, notifies the people on duty of alarms,
  * detects a guard that has fallen silent, and records acknowledgements and retirements.
  */
 
@@ -170,7 +170,7 @@ export async function loadGuards(deps: GuardsDeps): Promise<Guards> {
     for (const group of splitFindings(report.alarms)) await raiseAlarms(guard, ...group.map(alarmOf));
     const nextSummary = addReport(previousSummary, checkedReport);
     summaries.byGuardId.set(guardIdOf(guard), nextSummary);
-    await summaries.publish(guardIdOf(guard));
+    await summaries.publish(guardIdOf(guard), nextSummary);
     return nextSummary;
   }
 

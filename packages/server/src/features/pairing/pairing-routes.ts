@@ -1,15 +1,18 @@
 /** The routes by which administrators pair their offices, and those that the other office's notary calls. */
+
 import type { PairingList } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import type { Principal } from "../../access/roles.ts";
+import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { hashText, parseOffer, witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { sendWitnessPage, type WitnessPageQuery } from "../../notary/witness/witness-page.ts";
+import { sendWitnessPage, witnessPageQuery } from "../../notary/witness/witness-page.ts";
 import { witnessLimits, witnessRoutes } from "../../notary/witness/witness-routes.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { commonLimits, KiB, type LimitTable, rate } from "../../platform/http/route-limit.ts";
+import { comparisons } from "./former-partner-watch.ts";
 import type { PairingSteps } from "./pairing-steps.ts";
 import { pairingStates } from "./pairing-store.ts";
 import type { Pairings } from "./pairings.ts";
@@ -42,12 +45,19 @@ const pairingSchema = defineResource("Pairing", "Another office that vouches for
   code: Type.Optional(Type.String({ description: "Until it is confirmed: the code to compare" })),
   endedBy: Type.Optional(Type.Enum(["us", "them", "renewal"])),
   condition: Type.Optional(
-    Type.Enum(partnerConditions, { description: "What this office has found (docs/witness.md)" }),
+    Type.Enum(partnerConditions, {
+      description: "What this office has found (docs/trust/witness.md#when-something-is-wrong)",
+    }),
   ),
   problem: Type.Optional(Type.String({ description: "An error's own message" })),
   missingEntries: Type.Optional(
     Type.Integer({
       description: "At least this many entries that this office has cosigned are not in the other's log",
+    }),
+  ),
+  comparison: Type.Optional(
+    Type.Enum(comparisons, {
+      description: "How a former partner's log last compared with what this office has cosigned",
     }),
   ),
   witnessCondition: Type.Optional(Type.Enum(["silent", "refuses"], { description: "Set if it has stopped cosigning" })),
@@ -59,11 +69,6 @@ const listSchema = defineResource("PairingList", "The office's pairings and open
 });
 const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{32}$", description: "The pairing's id" }) });
 const exact = { additionalProperties: false } as const;
-
-interface StepRequest<Body = unknown> {
-  Params: { id: string };
-  Body: Body;
-}
 
 export async function pairingRoutes(app: FastifyInstance, { pairings }: PairingRouteContext): Promise<void> {
   if (pairings === undefined) return;
@@ -80,7 +85,7 @@ export async function pairingRoutes(app: FastifyInstance, { pairings }: PairingR
     schema: { summary: "The offices that this one is paired with", response },
     handler: pairings.list,
   });
-  app.post<{ Body: { asksToCosign: boolean; invitation?: string } }>("/v1/pairings", {
+  app.post("/v1/pairings", {
     config,
     schema: {
       summary: "Make an invitation, or accept one",
@@ -94,7 +99,7 @@ export async function pairingRoutes(app: FastifyInstance, { pairings }: PairingR
       );
     },
   });
-  app.post<StepRequest<{ code: string; missingEntries?: number }>>("/v1/pairings/:id/confirm", {
+  app.post("/v1/pairings/:id/confirm", {
     config,
     schema: {
       summary: "Confirm that both offices show this code",
@@ -115,12 +120,12 @@ export async function pairingRoutes(app: FastifyInstance, { pairings }: PairingR
         steps.confirm(actor, request.params.id, request.body.code, request.body.missingEntries),
       ),
   });
-  app.post<StepRequest>("/v1/pairings/:id/end", {
+  app.post("/v1/pairings/:id/end", {
     config,
     schema: { summary: "End a pairing, or cancel an invitation", params, response },
     handler: (request) => runStep(request, (steps, actor) => steps.end(actor, request.params.id)),
   });
-  app.post<StepRequest>("/v1/pairings/:id/withdraw", {
+  app.post("/v1/pairings/:id/withdraw", {
     config,
     schema: { summary: "Stop trusting a former partner's cosignatures", params, response },
     handler: (request) => runStep(request, (steps, actor) => steps.withdraw(actor, request.params.id)),
@@ -144,27 +149,27 @@ export async function partnerRoutes(app: FastifyInstance, { pairings }: PairingR
     configs: { write: { limit: pairingLimits.witness }, read: { limit: commonLimits.general, whileClosed: "served" } },
   });
   for (const url of [witnessPrefix, `${witnessPrefix}/`])
-    app.get<{ Querystring: WitnessPageQuery }>(url, {
+    app.get(url, {
       config: { limit: commonLimits.general, whileClosed: "served" },
-      schema: { hide: true },
+      schema: { hide: true, querystring: witnessPageQuery },
       async handler({ query }, reply) {
         return sendWitnessPage(reply, await pairings.witness.readView(hashText(String(query.log))), query);
       },
     });
   const config = { limit: pairingLimits.partner };
   const offerSchema = Type.Record(Type.String(), Type.Unknown(), { description: "An offer (docs/format/pairing.md)" });
-  app.post<StepRequest>(`${witnessPrefix}/pairings/:id/offer`, {
+  app.post(`${witnessPrefix}/pairings/:id/offer`, {
     config,
     schema: {
       summary: "For the invited notary: exchange offers",
       params,
       body: offerSchema,
-      response: { 200: offerSchema },
+      response: { 200: Type.Unsafe<Offer>(offerSchema) },
     },
     handler: ({ params: { id }, body }) =>
       pairings.change((steps) => steps.answerOffer(id, parseOffer(JSON.stringify(body)))),
   });
-  app.post<StepRequest<{ secret: string }>>(`${witnessPrefix}/pairings/:id/end`, {
+  app.post(`${witnessPrefix}/pairings/:id/end`, {
     config,
     schema: {
       summary: "For a partner's notary: end the pairing",

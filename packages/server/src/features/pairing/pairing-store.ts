@@ -4,10 +4,11 @@ import type { AccessControl } from "../../access/access-control.ts";
 import type { AccessRow } from "../../access/access-schema.ts";
 import type { ActionFacts, ActionName } from "../../access/action-event.ts";
 import type { Principal } from "../../access/roles.ts";
-import { createDerivedStore } from "../../log/state/derived-collection.ts";
+import { createDerivedStore, writesOf } from "../../log/state/derived-collection.ts";
 import { hashText, type Offer, parseOffer, witnessNameOf } from "../../notary/witness/pairing/pairing-protocol.ts";
 import type { WitnessOptions } from "../../notary/witness/witness.ts";
 import { createEd25519SignerFromSeed, createMlDsaSignerFromSeed } from "../../platform/keys/derived-keys.ts";
+import { deriveFormerRecords, type FormerPartnerRecord } from "./former-partner-records.ts";
 import { pairingRows } from "./pairing-collections.ts";
 
 /**
@@ -48,7 +49,12 @@ export interface WitnessKeys extends Pick<WitnessOptions, "name" | "keys"> {
 }
 
 export interface PairingsState {
+  /** In the order of their invitations. */
   readonly pairings: readonly Pairing[];
+  /** In the order in which this office confirmed them. */
+  readonly confirmedIds: readonly string[];
+  /** By the pairing's id. */
+  readonly formerRecords: ReadonlyMap<string, FormerPartnerRecord>;
   /** False while the database lacks an action, which may have changed a pairing or the keys. */
   readonly isComplete: boolean;
   getKeys(): WitnessKeys;
@@ -59,6 +65,8 @@ export interface PairingStore {
   read(): Promise<PairingsState>;
   /** @throws CONFLICT_EXISTS if the stored pairing is no longer `previous`; as `ActionLog.perform` */
   put(actor: Principal, previous: Pairing | undefined, next: Pairing, details?: ActionFacts): Promise<void>;
+  /** Adds to a former partner's record. @throws as `ActionLog.record` */
+  recordFormer(actor: Principal, action: ActionName, pairing: PairingWithPartner, details?: ActionFacts): Promise<void>;
 }
 
 export const hasPartner = (pairing: Pairing): pairing is PairingWithPartner => pairing.partner !== undefined;
@@ -99,12 +107,27 @@ export function createPairingStore(
     const keyChange = events.findLast(({ action }) => keyChangingActions.includes(action));
     let keys: WitnessKeys | undefined;
     const getKeys = (): WitnessKeys => (keys ??= deriveKeys(keyChange ? encodeHex(sha256(keyChange.event)) : "first"));
-    cached = { version, state: { pairings, isComplete: lostEntries.length === 0, getKeys } };
+    const formerRecords = deriveFormerRecords(events);
+    const confirmations = events
+      .flatMap(writesOf)
+      .filter(({ table, row }) => table === pairingRows.table && row?.["was_confirmed"] === 1);
+    const confirmedIds = [...new Set(confirmations.map(({ key }) => String(key["id"])))];
+    cached = {
+      version,
+      state: { pairings, confirmedIds, formerRecords, isComplete: lostEntries.length === 0, getKeys },
+    };
     return cached.state;
   }
 
   return {
     read,
+    recordFormer: (actor, action, { id, partner }, details) =>
+      actions.record(
+        actor,
+        action,
+        { name: partner.organization, address: partner.url },
+        { ...details, formerPairing: id },
+      ),
     async put(actor, previous, next, details = {}) {
       const change = await rows.preparePut(toRow(next));
       // From here on, the log refuses the change if another notary has changed any pairing.

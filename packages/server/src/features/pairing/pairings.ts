@@ -1,4 +1,4 @@
-/** Offices that vouch for each other (docs/witness.md): the notary follows its pairings without a restart. */
+/** Offices that vouch for each other (docs/trust/witness.md): the notary follows its pairings without a restart. */
 import { isAttestryError } from "@attestry/core";
 import type { Pairing as PairingJson, PairingList } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
@@ -10,12 +10,14 @@ import type { Notary } from "../../notary/notary.ts";
 import { leaderDuty } from "../../notary/peers/peers.ts";
 import { witnessNameOf, witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
 import type { WitnessService } from "../../notary/witness/witness-routes.ts";
-import { createUntrustedFetch, type PrivateNetworks } from "../../platform/http/public-address.ts";
+import type { PrivateNetworks } from "../../platform/http/public-address.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findSuccession } from "./find-succession.ts";
+import { createFormerPartnerWatch } from "./former-partner-watch.ts";
 import { createOfficeWitness } from "./office-witness.ts";
 import { canAskMore, createPairingSteps, type PairingSteps } from "./pairing-steps.ts";
 import { createPairingStore, hasPartner, isInForce, type Pairing, type PairingsState } from "./pairing-store.ts";
+import { createPartnerFetch } from "./partner-fetch.ts";
 import { createPartnerWatch, type PartnerHealth, toWitnessOption } from "./partner-watch.ts";
 import { createWitnessMemory } from "./witness-memory.ts";
 
@@ -26,7 +28,7 @@ export interface Pairings {
   /** Gives the witness new keys. Each office that it cosigns for must then pair again. */
   replaceKeys(actor: Principal): Promise<void>;
   list(): Promise<PairingList>;
-  /** Reads the partners' logs, and repeats the news of an end. Never rejects. */
+  /** Reads the logs of partners and former partners, and repeats the news of an end. Never rejects. */
   visitPartners(): Promise<void>;
   close(): Promise<void>;
 }
@@ -39,8 +41,6 @@ export interface PairingsDeps {
   readonly logger: Logger;
 }
 
-/** A checkpoint with 16 post-quantum signatures is the largest answer. */
-const maxResponseBytes = 128 * 1024;
 /** The other administrator is usually still on the telephone, so a new pairing is tried often. */
 const probeTimes = { newSeconds: 600, newIntervalMs: 2000, intervalMs: 60_000 };
 
@@ -53,12 +53,25 @@ export async function loadPairings({
   logger,
 }: PairingsDeps): Promise<Pairings> {
   const { now } = access;
-  const fetch = notary.isolation.guardFetch(createUntrustedFetch(allowedNetworks, maxResponseBytes));
+  const fetch = notary.isolation.guardFetch(createPartnerFetch(allowedNetworks, "current"));
+  const fetchFormer = notary.isolation.guardFetch(createPartnerFetch(allowedNetworks, "former"));
   const store = createPairingStore(access, notary.origin);
   const memory = createWitnessMemory({ ...access, folder, logger });
-  const hasAlarm = (pairing: Pairing): boolean => watch.hasAlarm(pairing);
-  const { steps, messages } = createPairingSteps({ notary, access, store, memory, fetch, hasAlarm });
+  const { steps, messages } = createPairingSteps({
+    notary,
+    access,
+    store,
+    memory,
+    fetch,
+    fetchFormer,
+    async visitLog(origin) {
+      await Promise.all([watch.visitAll(origin), formerWatch.visitAll(new AbortController().signal, origin)]);
+    },
+    hasAlarm: (pairing, state): boolean =>
+      isInForce(pairing) ? watch.hasAlarm(pairing) : formerWatch.describe(pairing, state).condition !== undefined,
+  });
   const watch = createPartnerWatch({ notary, store, memory, messages, fetch, now });
+  const formerWatch = createFormerPartnerWatch({ notary, store, memory, fetch: fetchFormer });
   const syncLock = createLock();
   let appliedVersion = "";
 
@@ -90,7 +103,8 @@ export async function loadPairings({
 
   const never = Number.POSITIVE_INFINITY;
   const probeJob = runEvery("waiting for a partner's first cosignature", never, probe, { logger });
-  const visitJob = runEvery("reading the partners' logs", never, watch.visitAll, { logger });
+  const visitJob = runEvery("reading the partners' logs", never, () => watch.visitAll(), { logger });
+  const formerJob = runEvery("reading the former partners' logs", never, formerWatch.visitAll, { logger });
   const endJob = runEvery("telling a partner of an end", never, watch.sendEnds, { logger });
 
   /** For the administrator who is about to confirm the code. Confirming asks the partner again. */
@@ -105,16 +119,14 @@ export async function loadPairings({
     }
   }
 
-  async function checkHealth(pairing: Pairing, { getKeys }: PairingsState): Promise<PartnerHealth | undefined> {
-    if (!isInForce(pairing))
-      return pairing.rewrittenAt !== undefined && pairing.endedBy === "them" ? { condition: "rewritten" } : undefined;
-    return watch.checkHealth(pairing, getKeys());
-  }
-
   async function toJson(pairing: Pairing, state: PairingsState): Promise<PairingJson[]> {
     const { id, since, asksToCosign, partner, code, endedBy } = pairing;
     const invitation = messages.findInvitation(pairing, state);
-    if (pairing.state === "withdrawn" || (pairing.state === "invited" && invitation === undefined)) return [];
+    if (pairing.state === "invited" && invitation === undefined) return [];
+    const health = isInForce(pairing)
+      ? await watch.checkHealth(pairing, state.getKeys())
+      : formerWatch.describe(pairing, state);
+    if (pairing.state === "withdrawn" && health.condition === undefined) return [];
     const asWitness =
       isInForce(pairing) && notary.status.witnesses.find(({ url }) => url === pairing.partner.url + witnessPrefix);
     const witnessCondition =
@@ -130,7 +142,7 @@ export async function loadPairings({
         ...(pairing.state === "comparing" && code !== undefined && { code }),
         ...(endedBy && { endedBy }),
         ...(witnessCondition && { witnessCondition }),
-        ...(await checkHealth(pairing, state)),
+        ...health,
         ...(await describeSuccession(pairing, state)),
       },
     ];
@@ -155,9 +167,9 @@ export async function loadPairings({
       const pairings = (await Promise.all(state.pairings.map((pairing) => toJson(pairing, state)))).flat();
       return { pairings, hasAddress: access.getOwnUrl() !== undefined, canAskMore: canAskMore(state) };
     },
-    visitPartners: async () => void (await Promise.all([visitJob.run(), endJob.run()])),
+    visitPartners: async () => void (await Promise.all([visitJob.run(), formerJob.run(), endJob.run()])),
     async close() {
-      await Promise.all([probeJob.stop(), visitJob.stop(), endJob.stop()]);
+      await Promise.all([probeJob.stop(), visitJob.stop(), formerJob.stop(), endJob.stop()]);
       await memory.close();
     },
   };

@@ -5,12 +5,14 @@ import { resolveCurrentLogKeys } from "../../notary/witness/log-keys.ts";
 import { witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { visitPartner } from "../../notary/witness/pairing/visit-partner.ts";
 import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
+import { findLastCosigned } from "./last-cosigned.ts";
 import { type PairingMessages, pairingPrincipal } from "./pairing-steps.ts";
 import {
   hasPartner,
   isInForce,
   type Pairing,
   type PairingStore,
+  type PairingsState,
   type PairingWithPartner,
   type WitnessKeys,
 } from "./pairing-store.ts";
@@ -22,6 +24,7 @@ import type { WitnessMemory } from "./witness-memory.ts";
  * - `refuses`: it has seen another history of this office's log.
  * - `shorter`, `rewritten`: its log lacks entries, or has other entries, than this office has cosigned.
  * - `successor`: it has begun a log of another name, which this office cosigns only after pairing again.
+ * - `other-log`: a former partner's address serves a log with unknown keys, which lacks cosigned entries.
  * - `outdated`: this office has new keys, and cosigns only after pairing again.
  * - `memory-lost`: this office's record of the other's log is missing, edited or old, so it needs new keys.
  */
@@ -33,6 +36,7 @@ export const partnerConditions = [
   "shorter",
   "rewritten",
   "successor",
+  "other-log",
   "outdated",
   "memory-lost",
 ] as const;
@@ -47,8 +51,8 @@ export interface PartnerHealth {
 export interface PartnerWatch {
   /** Makes each confirmed pairing active whose partner cosigns. */
   probeConfirmed(signal: AbortSignal): Promise<void>;
-  /** Reads the log of each office that this one cosigns for. */
-  visitAll(): Promise<void>;
+  /** Reads the log of each office that this one cosigns for, or only the log of that name. */
+  visitAll(origin?: string): Promise<void>;
   /** Tells the partners of recent ends, unless this process has done that. */
   sendEnds(): Promise<void>;
   /** What this office has found as the partner's witness, and while it waits for the first cosignature. */
@@ -72,6 +76,9 @@ const requestTimeoutMs = 20_000;
 /** A partner whose log has grown asks at once, so one that has not asked for this long has stopped asking. */
 const maxUnaskedSeconds = 600;
 
+const isAlarm = (health?: PartnerHealth): boolean =>
+  health?.condition === "shorter" || health?.condition === "rewritten";
+
 export function toWitnessOption({ partner }: PairingWithPartner, fetch: WitnessFetch): WitnessOption {
   return { url: partner.url + witnessPrefix, verifierKeys: partner.witnessKeys, fetch };
 }
@@ -93,13 +100,17 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
     }
   }
 
-  async function visit(pairing: PairingWithPartner, witnessKeys: WitnessKeys): Promise<Uint8Array | undefined> {
+  async function visit(pairing: PairingWithPartner, state: PairingsState): Promise<Uint8Array | undefined> {
     const { url, origin, logKeys } = pairing.partner;
-    const log = await memory.read(origin, witnessKeys);
+    const log = await findLastCosigned(origin, state, memory);
     if (log === undefined) return undefined;
     const keys = resolveCurrentLogKeys(logKeys.map(parseVerifierKey), log.keyHistory);
     const cosigned = log.head ?? { size: 0, rootHash: emptyRoot };
     const result = await visitPartner({ url, origin, keys, cosigned }, fetch, AbortSignal.timeout(requestTimeoutMs));
+    if (result.code === "successor" && result.isRewritten) {
+      visitById.set(pairing.id, { condition: "rewritten" });
+      return new TextEncoder().encode(result.head.note);
+    }
     if (result.code === "silent") visitById.set(pairing.id, { condition: "silent", problem: result.problem });
     else if (result.code === "grown" && now() - log.cosignedAt > maxUnaskedSeconds)
       visitById.set(pairing.id, { condition: "silent", problem: "Its log grows, but it asks for no cosignature." });
@@ -126,17 +137,18 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
       }
     },
 
-    async visitAll() {
-      const { pairings, getKeys } = await store.read();
-      const visited = pairings
+    async visitAll(origin) {
+      const state = await store.read();
+      const visited = state.pairings
         .filter(isInForce)
+        .filter(({ partner }) => origin === undefined || partner.origin === origin)
         .filter(({ partner, rewrittenAt }) => partner.asksToCosign && rewrittenAt === undefined);
-      const notes = await Promise.all(visited.map((pairing) => visit(pairing, getKeys())));
+      const notes = await Promise.all(visited.map((pairing) => visit(pairing, state)));
       // Both signed checkpoints go into this office's own log, so the alarm and its evidence outlast any later change.
       for (const [index, pairing] of visited.entries()) {
         const served = notes[index];
         if (served === undefined || !isOpen()) continue;
-        const cosigned = (await memory.read(pairing.partner.origin, getKeys()))?.head?.note ?? null;
+        const cosigned = (await findLastCosigned(pairing.partner.origin, state, memory))?.head?.note ?? null;
         await store.put(pairingPrincipal, pairing, { ...pairing, rewrittenAt: now() }, { served, cosigned });
       }
     },
@@ -152,18 +164,18 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
       );
     },
 
-    hasAlarm({ id, rewrittenAt }) {
-      const condition = visitById.get(id)?.condition;
-      return rewrittenAt !== undefined || condition === "shorter" || condition === "rewritten";
-    },
+    hasAlarm: ({ id, rewrittenAt }) => rewrittenAt !== undefined || isAlarm(visitById.get(id)),
 
     async checkHealth({ id, state, partner, keysId, rewrittenAt }, keys) {
       if (rewrittenAt !== undefined) return { condition: "rewritten" };
+      const visited = visitById.get(id);
+      // An alarm comes first, since it forbids pairing again, which is the cure for the next two.
+      if (visited !== undefined && isAlarm(visited)) return visited;
       if (partner.asksToCosign && keysId !== keys.id) return { condition: "outdated" };
       if (partner.asksToCosign && (await memory.read(partner.origin, keys)) === undefined)
         return { condition: "memory-lost" };
       const probed = state === "confirmed" ? (probeById.get(id) ?? { condition: "waiting" }) : undefined;
-      return visitById.get(id) ?? probed ?? { condition: "working" };
+      return visited ?? probed ?? { condition: "working" };
     },
   };
 }

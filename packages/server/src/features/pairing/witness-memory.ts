@@ -15,12 +15,15 @@ import { updateRows } from "../../platform/db/sql/simple-queries.ts";
 import { witnessedLogRows } from "./pairing-collections.ts";
 import type { WitnessKeys } from "./pairing-store.ts";
 
-/** One log's row at the time of reading. */
-export interface LogMemory {
+export interface CosignedLog {
   readonly head: WitnessedHead | undefined;
   readonly keyHistory: KeyHistory | undefined;
   /** When the head was cosigned, or else when the row was made. Whole seconds of Unix time. */
   readonly cosignedAt: number;
+}
+
+/** One log's row at the time of reading. */
+export interface LogMemory extends CosignedLog {
   /** Both resolve to false, and change nothing, if the row has changed since it was read. */
   replaceHead(head: WitnessedHead): Promise<boolean>;
   replaceKeyHistory(history: KeyHistory): Promise<boolean>;
@@ -29,12 +32,14 @@ export interface LogMemory {
 export interface WitnessMemory {
   /** Undefined if the row is missing, edited or older than it was. */
   read(origin: string, keys: WitnessKeys): Promise<LogMemory | undefined>;
+  /** Also accepts a row that a replaced key of the notary has sealed. Nothing shows that it is the newest. */
+  readEarlier(origin: string): Promise<CosignedLog | undefined>;
   /**
-   * Makes sure that the log has a row. An existing one stays, so that pairing again never makes the witness forget.
+   * Makes sure that the log has a row that is not behind `head`, so that pairing again never makes the witness forget.
    * @param isKnown whether these keys may have cosigned the log before
    * @throws UNAVAILABLE_LOG if they may have, and the row is lost
    */
-  prepare(origin: string, keys: WitnessKeys, isKnown: boolean): Promise<void>;
+  prepare(origin: string, keys: WitnessKeys, isKnown: boolean, head?: WitnessedHead): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -48,8 +53,18 @@ type Row = AccessRow<"witnessed_logs">;
 export const createOutdatedMemoryError = (): AttestryError =>
   new AttestryError(
     "UNAVAILABLE_LOG",
-    "This office may have lost its record of what it cosigned, so it cosigns no more with these keys. Its administrator must pair it again (docs/witness.md).",
+    "This office may have lost its record of what it cosigned, so it cosigns no more with these keys. Its administrator must pair it again (docs/trust/witness.md#when-something-is-wrong).",
   );
+
+export const parseHead = (note: string): WitnessedHead => ({ ...parseCheckpoint(parseNote(note).text), note });
+
+function parseRow({ note, key_history: history, cosigned_at: cosignedAt }: Row, origin: string): CosignedLog {
+  return {
+    head: note === null ? undefined : parseHead(note),
+    keyHistory: history === null ? undefined : parseKeyHistory(history, origin),
+    cosignedAt,
+  };
+}
 
 export function createWitnessMemory({ sources, now, folder, logger }: WitnessMemoryDeps): WitnessMemory {
   const rows = createSealedStore(witnessedLogRows, sources);
@@ -87,11 +102,8 @@ export function createWitnessMemory({ sources, now, folder, logger }: WitnessMem
     const [row] = await rows.find({ id });
     if (row === undefined || row.version < leastVersion) return undefined;
     watermark.raise(id, row.version);
-    const { note, key_history: history } = row;
     return {
-      head: note === null ? undefined : { ...parseCheckpoint(parseNote(note).text), note },
-      keyHistory: history === null ? undefined : parseKeyHistory(history, origin),
-      cosignedAt: row.cosigned_at,
+      ...parseRow(row, origin),
       replaceHead: (head) => swap(row, { note: head.note, cosigned_at: now() }, watermark),
       replaceKeyHistory: (next) => swap(row, { key_history: JSON.stringify(next) }, watermark),
     };
@@ -99,12 +111,24 @@ export function createWitnessMemory({ sources, now, folder, logger }: WitnessMem
 
   return {
     read,
-    async prepare(origin, keys, isKnown) {
-      if ((await read(origin, keys)) !== undefined) return;
+    async readEarlier(origin) {
+      const withAllKeys = { ...sources, hasCurrentSeal: sources.hasValidSeal };
+      const [row] = await createSealedStore(witnessedLogRows, withAllKeys).find({ id: hashText(origin) });
+      return row && parseRow(row, origin);
+    },
+    async prepare(origin, keys, isKnown, head) {
+      const log = await read(origin, keys);
+      if (log !== undefined) {
+        const isBehind = head !== undefined && head.size > (log.head?.size ?? 0);
+        if (isBehind && !(await log.replaceHead(head))) throw createOutdatedMemoryError();
+        return;
+      }
       const id = hashText(origin);
       if (isKnown || (await openWatermark(keys)).getVersion(id) > 0) throw createOutdatedMemoryError();
-      await rows.remove({ id }); // an earlier key of the notary may have sealed it
-      await rows.add({ id, version: 1, note: null, key_history: null, cosigned_at: now() });
+      // An earlier key history is dropped: the new offer names the log's keys, and a replaced key's thief must not.
+      const row = { id, version: 1, note: head?.note ?? null, key_history: null, cosigned_at: now() };
+      await rows.update(row); // in one step, since an earlier row may have the only copy of the head
+      if ((await read(origin, keys)) === undefined) await rows.add(row);
     },
     close: () =>
       lock.run(async () => void (await Promise.all([...watermarkByKeysId.values()].map(({ close }) => close())))),

@@ -160,9 +160,15 @@ export function createRegisters(
   return {
     ...createOwnRecordService(context, notary),
     listNames: () => ruleBook.registers,
-    async checkPass(register, pass, account) {
-      const { page } = ruleBook.current(register).rules;
-      const parties = await checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page });
+    async identifyViewer(register, { pass, sessionParty }, account) {
+      const sessionParties = sessionParty !== undefined && ruleBook.registers.includes(register) ? [sessionParty] : [];
+      if (pass === undefined && sessionParties.length === 0) return account;
+      const passContext = {
+        origin: notary.origin,
+        now: Date.now() / 1000,
+        page: ruleBook.current(register).rules.page,
+      };
+      const parties = pass === undefined ? sessionParties : await checkPass(pass, passContext);
       await checkKeysMayAct(parties);
       return withRemovals(context, register, withParties(account, parties));
     },

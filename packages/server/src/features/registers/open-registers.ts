@@ -307,13 +307,13 @@ export async function openRegisters({
     isShared: store.isShared,
   };
   const registers = createRegisters(context, notary, alerts);
-  const { checkPass } = registers;
+  const { identifyViewer } = registers;
   let sharesNumbers: SharesNumbers = async () => false;
   return {
     ...registers,
     expunger,
     finishErasures: createErasureFinisher(context, store, state.logWriter),
-    papers: vault && access && createRegisterPapers(context, { vault, actions: access.actions, checkPass }),
+    papers: vault && access && createRegisterPapers(context, { vault, actions: access.actions, identifyViewer }),
     mailAlerts,
     numberGaps,
     createCounter: (vault) =>

@@ -55,7 +55,7 @@ import type { LedgerCondition } from "./ledger/ledger-health.ts";
 import type { WaitingRules } from "./ledger/ledger-waits.ts";
 import type { NumberGaps } from "./numbers/number-gaps.ts";
 import type { RegisterPapers } from "./papers/register-papers.ts";
-import type { Viewer } from "./records/audience/viewer.ts";
+import type { KeyProof, Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./records/extracts/issue-credential.ts";
 import type { IssuedExtract, IssueExtractOptions } from "./records/extracts/issue-extract.ts";
@@ -91,10 +91,11 @@ export type ApplicationResponder = (
  */
 export interface Registers extends OwnRecordService {
   /**
-   * The account's viewer, with the keys that a pass proves to be the caller's.
+   * The account's viewer, with the keys that are proved to be the caller's. A pass takes the place of the session's
+   * key, so that a citizen who subscribes to alerts at a clerk's desk does not get the clerk's alerts.
    * @throws POLICY_UNAUTHORISED
    */
-  checkPass(register: string, pass: string, account: Viewer): Promise<Viewer>;
+  identifyViewer(register: string, proof: KeyProof, account: Viewer): Promise<Viewer>;
   /** The first of these parties that holds an office in the register, or a right in one of its records. */
   findKnownParty(register: string, parties: readonly RegisterParty[]): Promise<RegisterParty | undefined>;
   readonly strangerLimits: StrangerLimits;

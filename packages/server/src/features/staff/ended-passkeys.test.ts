@@ -20,7 +20,11 @@ async function setScene(t: TestContext) {
   await office.staff.appoint("land", [joins("officer", ana), joins("officer", ben), joins("senior", eva)]);
   const registers = createRegisterClient({ url: office.server.url });
   return {
-    ...{ ...office, clock, ana, ben, eva },
+    ...office,
+    clock,
+    ana,
+    ben,
+    eva,
     async approve(member: Member) {
       const { id } = (await registers.proposals("land")).at(-1) ?? assert.fail();
       return registers.approveRules("land", id, member.approve(id));

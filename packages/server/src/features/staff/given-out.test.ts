@@ -84,7 +84,17 @@ test("what a person gave out", async (t) => {
     const { link } = await createStaffClient({ url, token: dan.token.token ?? "" }).invite("By token", []);
     assert.ok(await invitationWorks(link));
     assert.equal((await server.ask("POST", `/v1/staff/${dan.id}/leave`)).status, 200, "without a body");
-    assert.deepEqual([await dan.working(), await invitationWorks(link)], [[], false]);
+    assert.deepEqual(await dan.working(), ["token"]);
+    await access.revokeToken(dan.token.id);
+    assert.equal(await invitationWorks(link), false);
+  });
+
+  await t.test("a request without a body ends everything, but no link that an earlier request kept", async () => {
+    const [flo, gus] = [await hireGiver("Flo"), await hireGiver("Gus")];
+    await staff.remove(gus.id, [gus.linkId]);
+    for (const { id } of [flo, gus]) await server.ask("POST", `/v1/staff/${id}/leave`);
+    assert.deepEqual(await flo.working(), []);
+    assert.deepEqual(await gus.working(), ["link"]);
   });
 
   await t.test("an administrator who resets their own passkey can use the link", async () => {

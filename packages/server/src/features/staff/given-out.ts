@@ -1,16 +1,15 @@
 /** What a member of staff has given out and still works: tokens, disclosure links, invitations and enrollment codes. */
-import { AttestryError } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { AccessControl } from "../../access/access-control.ts";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { enrollmentCodeTtlSeconds } from "../../access/invitations.ts";
 import { findPersonTokens, isPersonOrTheirToken } from "../../access/people/find-person-tokens.ts";
-import { type Person, personIdOf } from "../../access/people/person.ts";
+import type { Person } from "../../access/people/person.ts";
 import type { PrincipalRef } from "../../access/principal.ts";
 import { isInvitationAction } from "../../access/principal-status.ts";
 import { can, type Principal } from "../../access/roles.ts";
 import { actorOf } from "../../access/state/action-actor.ts";
 import { isCredential, listOwnerChain, readTokenGrants } from "../../access/state/token-grants.ts";
+import { describeOwnership } from "../../access/token-ownership.ts";
 import type { Disclosures } from "../evidence/disclosure/disclosures.ts";
 
 export interface Grant extends PrincipalRef {
@@ -19,24 +18,17 @@ export interface Grant extends PrincipalRef {
   readonly name: string;
   /** Whole seconds of Unix time. */
   readonly madeAt: number;
+  /** Set if somebody else has taken over the token, or the token that made it. */
+  readonly isTakenOver?: true;
+  /** The roles that a token lacks because its owner does. */
+  readonly lostRoles?: readonly string[];
+  /** When a token stops because a token that owns it expires. */
+  readonly ownerExpiresAt?: number | undefined;
 }
 
 export interface GivenOut {
   /** Reads the log once, and returns a function that finds a person's grants in it. */
   loadLookup(viewer: Principal): Promise<(person: Person) => Promise<Grant[]>>;
-  /** Call it before anything ends. @throws CONFLICT_EXISTS for an id that is not of the person's tokens and links */
-  checkKept(actor: Principal, personId: string, keptIds: readonly string[]): Promise<void>;
-  /**
-   * Ends the person's tokens and disclosure links. Invitations end by themselves. The actor takes over each kept token
-   * that would otherwise stop: because the person is dismissed, or because the token that owns it ends. Safe to repeat.
-   */
-  endAllBut(actor: Principal, person: Person, choice: EndingChoice): Promise<void>;
-}
-
-interface EndingChoice {
-  readonly keptIds: readonly string[];
-  /** Whether the person leaves, or loses the role administrator. */
-  readonly isDismissed: boolean;
 }
 
 interface GrantWithMaker {
@@ -44,10 +36,8 @@ interface GrantWithMaker {
   readonly maker: PrincipalRef;
 }
 
-const isKeepable = ({ kind }: Grant): boolean => kind !== "invitation" && kind !== "enrollment-code";
-
 export function createGivenOut(access: AccessControl, disclosures: Disclosures | undefined): GivenOut {
-  const { credentials, people, principals, sources } = access;
+  const { credentials, principals, sources } = access;
 
   /** Those that have ended are included. */
   function listInvitations(actions: readonly RecordedAction[]): GrantWithMaker[] {
@@ -78,6 +68,14 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
     });
   }
 
+  async function findOwnerExpiry(token: PrincipalRef, actions: readonly RecordedAction[]): Promise<number | undefined> {
+    const owners = listOwnerChain(token, readTokenGrants(actions)).slice(1).filter(isCredential);
+    const times = (await Promise.all(owners.map(({ id }) => credentials.read(id)))).flatMap(
+      (owner) => owner?.expiresAt ?? [],
+    );
+    return times.length === 0 ? undefined : Math.min(...times);
+  }
+
   const loadLookup: GivenOut["loadLookup"] = async (viewer) => {
     const history = await sources.readHistory();
     const links = await listOpenLinks(history.actions, viewer);
@@ -85,12 +83,27 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
     return async (person) => {
       const tokens = findPersonTokens(person, history);
       const grants: Grant[] = [];
-      for (const { id } of tokens) {
+      for (const { id, isTakenOver } of tokens) {
         const token = await credentials.read(id);
-        if (token !== undefined && token.revokedAt === undefined)
-          grants.push({ kind: token.kind, id, name: token.name, madeAt: token.addedAt });
+        if (token === undefined || token.revokedAt !== undefined) continue;
+        const { kind, name, addedAt: madeAt } = token;
+        const { lostRoles } = await describeOwnership(access, token);
+        const ownerExpiresAt = await findOwnerExpiry(token, history.actions);
+        grants.push({
+          kind,
+          id,
+          name,
+          madeAt,
+          ownerExpiresAt,
+          ...(isTakenOver && { isTakenOver }),
+          ...(lostRoles && { lostRoles }),
+        });
       }
-      for (const { grant, maker } of links) if (isPersonOrTheirToken(maker, person, tokens)) grants.push(grant);
+      const ownTokens = tokens.filter(({ isTakenOver }) => !isTakenOver);
+      for (const { grant, maker } of links) {
+        if (isPersonOrTheirToken(maker, person, ownTokens)) grants.push(grant);
+        else if (isPersonOrTheirToken(maker, person, tokens)) grants.push({ ...grant, isTakenOver: true });
+      }
       // A token's invitations end with the token, not with the person.
       for (const { grant, maker } of invitations)
         if (isPersonOrTheirToken(maker, person, []) && !(await principals.hasEnded(grant))) grants.push(grant);
@@ -98,41 +111,5 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
     };
   };
 
-  const listKeepable = async (actor: Principal, person: Person): Promise<Grant[]> =>
-    (await (await loadLookup(actor))(person)).filter(isKeepable);
-
-  async function takeOverKept(actor: Principal, person: Person, { keptIds, isDismissed }: EndingChoice): Promise<void> {
-    const tokens = (await listKeepable(actor, person)).filter(isCredential);
-    const endingIds = tokens.map(({ id }) => id).filter((id) => !keptIds.includes(id));
-    const isEnding = (owner: PrincipalRef): boolean =>
-      isCredential(owner) ? endingIds.includes(owner.id) : isDismissed && personIdOf(owner) === person.id;
-    for (const token of tokens.filter(({ id }) => keptIds.includes(id))) {
-      const grants = readTokenGrants((await sources.readHistory()).actions);
-      const wouldStop = (principal: PrincipalRef): boolean => listOwnerChain(principal, grants).some(isEnding);
-      // An actor whose own rights end with this change cannot answer for a token.
-      if (wouldStop(token) && !wouldStop(actor)) await credentials.takeOver(actor, token.id, { isKept: true });
-    }
-  }
-
-  return {
-    loadLookup,
-    async checkKept(actor, personId, keptIds) {
-      const person = keptIds.length === 0 ? undefined : await people.read(personId);
-      if (person === undefined) return;
-      const grants = await listKeepable(actor, person);
-      const unknownId = keptIds.find((id) => !grants.some((grant) => grant.id === id));
-      if (unknownId === undefined) return;
-      const message = `${person.name} has no token or link "${unknownId}" that still works. Nothing was changed. List the staff again.`;
-      throw new AttestryError("CONFLICT_EXISTS", message);
-    },
-    async endAllBut(actor, person, choice) {
-      const grants = await listKeepable(actor, person);
-      if (choice.keptIds.length > 0) await takeOverKept(actor, person, choice);
-      for (const { kind, id } of grants) {
-        if (choice.keptIds.includes(id)) continue;
-        if (kind === "disclosure-link") await disclosures?.withdraw(actor, id);
-        else await credentials.revoke(actor, id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-      }
-    },
-  };
+  return { loadLookup };
 }

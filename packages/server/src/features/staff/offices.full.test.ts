@@ -27,7 +27,10 @@ async function setScene(t: TestContext) {
   assert.equal(first.proposal, undefined);
   const registers = createRegisterClient({ url: server.url });
   return {
-    ...{ ...office, ana, ben, eva },
+    ...office,
+    ana,
+    ben,
+    eva,
     async approveNewest(...members: readonly Member[]): Promise<void> {
       const proposals = await registers.proposals("land");
       const { id } = proposals.find(({ changes }) => /leaves/.test(changes.join())) ?? proposals[0] ?? assert.fail();
@@ -48,7 +51,7 @@ test("leaving proposes the removal, which an appointment that was pending does n
   const { server, staff, hire, ana, ben, eva, approveNewest, officers, states } = await setScene(t);
   await staff.appoint("land", [joins("officer", await hire("Carl"))]);
   await staff.remove(ben.id);
-  assert.deepEqual(await states(), ["Ana held", "Ben leaving", "Eva held, needed", "Carl joining"]);
+  assert.deepEqual(await states(), ["Ana held, needed", "Ben leaving", "Eva held, needed", "Carl joining"]);
   await assert.rejects(staff.appoint("land", [joins("clerk", ben)]), /Only staff with a passkey/);
   await approveNewest(ana, eva);
   assert.deepEqual(await officers(), ["Ana"]);
@@ -65,9 +68,9 @@ test("leaving proposes the removal, which an appointment that was pending does n
 test("a new passkey is proposed for the offices of the lost one", async (t) => {
   const { server, staff, ana, ben, eva, approveNewest, officers, states } = await setScene(t);
   const { link } = await staff.resetPasskey(ben.id);
-  assert.deepEqual(await states(), ["Ana held", "Ben stale", "Eva held, needed"]);
+  assert.deepEqual(await states(), ["Ana held, needed", "Ben stale", "Eva held, needed"]);
   const { party } = await acceptLink(server.url, link);
-  assert.deepEqual(await states(), ["Ana held", "Ben leaving", "Ben joining", "Eva held, needed"]);
+  assert.deepEqual(await states(), ["Ana held, needed", "Ben leaving", "Ben joining", "Eva held, needed"]);
   await approveNewest(ana, eva);
   assert.deepEqual(await officers(), ["Ana", "Ben"]);
   assert.partialDeepStrictEqual((await staff.list())[1]?.offices, [{ party, state: "held" }]);

@@ -1,6 +1,7 @@
 // What the staff's offices propose to the registers, and how they are listed. The registers are stand-ins.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { AttestryError } from "@attestry/core";
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import { appoint, type RegisterParty, shippedRules } from "@attestry/core/register";
 import type { AccessControl } from "../../access/access-control.ts";
@@ -31,6 +32,7 @@ function setUp(inForce: Readonly<Record<string, Officials>>, pending: readonly O
     list: async () => Object.keys(inForce).map((name) => ({ name })),
     getRules: (register: string) => ({ text: textOf(register) }),
     listProposals: async (register: string) => pending.map((officials) => ({ text: textOf(register, officials) })),
+    listRecoveries: async (): Promise<object[]> => [],
     async proposeOfficials(register: string, officials: Officials, announce: () => Promise<void>, names: unknown) {
       await announce();
       proposals.push({ register, officials, names });
@@ -38,12 +40,14 @@ function setUp(inForce: Readonly<Record<string, Officials>>, pending: readonly O
   };
   const access = {
     people: {
+      listFormerPasskeys: async () => [lost, lostEarlier],
       findByParty: async (party: RegisterParty) => (party in staffNames ? { name: staffNames[party] } : undefined),
     },
     actions: { record: async (...action: unknown[]) => void logged.push(action) },
   };
   return {
     offices: createStaffOfficeService(access as unknown as AccessControl, registers as unknown as Registers),
+    registers,
     proposals,
     logged,
   };
@@ -146,10 +150,14 @@ test("the list of a person's offices shows", async (t) => {
   const land = { officer: [ana, lost], senior: [eva] };
   const cases: Record<string, [person: Person, pending: Officials[], listed: string[]]> = {
     "none of other people's": [personWith(ben), [], []],
-    "an office once, though proposals repeat it": [personWith(ana), [{ surveyor: [ben] }], ["officer held"]],
+    "an office once, though proposals repeat it": [personWith(ana), [{ surveyor: [ben] }], ["officer held, needed"]],
     "that no change can be approved without them": [personWith(eva), [], ["senior held, needed"]],
     "an appointment that awaits approval": [personWith(ben), [{}, { senior: [eva, ben] }], ["senior joining"]],
-    "a removal that only one of the proposals has": [personWith(ana), [{}, { officer: [lost] }], ["officer leaving"]],
+    "a removal that only one of the proposals has": [
+      personWith(ana),
+      [{}, { officer: [lost] }],
+      ["officer leaving, needed"],
+    ],
     "the office of an ended passkey": [personWith(undefined, lost), [], ["officer stale"]],
     "the office of a replaced passkey": [personWith(ben, lostEarlier, lost), [], ["officer stale"]],
     "both passkeys during a hand-over": [
@@ -157,7 +165,11 @@ test("the list of a person's offices shows", async (t) => {
       [{ officer: [ana, ben] }],
       ["officer leaving", "officer joining"],
     ],
-    "each office of one passkey": [personWith(ana), [{ surveyor: [ana] }], ["officer held", "surveyor joining"]],
+    "each office of one passkey": [
+      personWith(ana),
+      [{ surveyor: [ana] }],
+      ["officer held, needed", "surveyor joining, needed"],
+    ],
   };
   for (const [name, [person, pending, listed]] of Object.entries(cases))
     await t.test(name, async () => {
@@ -182,4 +194,20 @@ test("somebody who is only proposed is not needed, even where nobody can approve
     { senior: [ben] },
   ]).offices.loadOfficeLookup();
   assert.partialDeepStrictEqual(officesOf(personWith(ben)), [{ state: "joining", isNeeded: false }]);
+});
+
+test("the wait for the last working passkey depends on the register's own recovery key, and on its ledger", async () => {
+  const officials = { officer: [lost], senior: [eva] };
+  const { offices, registers } = setUp({ land: officials });
+  const readRecovery = async () => (await offices.loadOfficeLookup())(personWith(eva))[0]?.recovery;
+  registers.listRecoveries = async () => [{ register: "land" }, { register: "births", key: {} }];
+  assert.equal(await readRecovery(), "announcement");
+  registers.listRecoveries = async () => [{ register: "land", key: {} }];
+  assert.equal(await readRecovery(), "key");
+  registers.listRecoveries = () => Promise.reject(new AttestryError("UNAVAILABLE_MISMATCH", "An action is missing."));
+  assert.equal(await readRecovery(), undefined);
+  await assert.rejects(offices.checkHasSuccessors(personWith(eva)), /may take 30 days/);
+  const ledger = { chainId: 1, contract: "1".repeat(40) };
+  registers.getRules = () => ({ text: appoint(shippedRules.get("land") ?? "", officials, undefined, ledger) });
+  assert.equal(await readRecovery(), "impossible");
 });

@@ -2,8 +2,8 @@
 
 import { AttestryError } from "@attestry/core";
 import type { RulesChange, StaffOffice } from "@attestry/core/client";
-import { isRequiredForAmendment } from "@attestry/core/internal/register";
-import type { OfficeChange } from "@attestry/core/internal/staff-client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { describeNeed, listOfficesNeedingSuccessor, type OfficeChange } from "@attestry/core/internal/staff-client";
 import { locksItself, parseRules, type RegisterParty, type Rules } from "@attestry/core/register";
 import type { AccessControl } from "../../access/access-control.ts";
 import type { Person } from "../../access/people/person.ts";
@@ -11,11 +11,14 @@ import type { Principal } from "../../access/roles.ts";
 import { anonymousViewer } from "../registers/records/audience/viewer.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { RecoveryRecorder } from "../registers/rules/recovery/office-recovery.ts";
+import { judgeNeed, type OfficeSituation } from "./needed-officers.ts";
 
 export interface StaffOfficeService {
   listRegisterNames(): Promise<string[]>;
   /** Reads the registers once, and returns a function that finds a person's offices in them. */
   loadOfficeLookup(): Promise<(person: Person) => StaffOffice[]>;
+  /** @throws POLICY_LOCK_OUT with the fault `successor-needed`, if a register needs the person's present passkey */
+  checkHasSuccessors(person: Person): Promise<void>;
   /** @throws NOT_FOUND, MALFORMED_REQUEST, POLICY_LOCK_OUT; as `Registers.proposeOfficials` */
   propose(principal: Principal, register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
   /**
@@ -47,6 +50,18 @@ export function createStaffOfficeService(
     return registers;
   };
   const rulesOf = (register: string): Rules => parseRules(requireRegisters().getRules(register).text);
+
+  async function listSituations(): Promise<OfficeSituation[]> {
+    if (registers === undefined) return [];
+    const endedPasskeys = await people.listFormerPasskeys();
+    // A missing action may hide a recovery key. The staff must still be listed then, with that wait unknown.
+    const recoveries = await registers.listRecoveries().catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+    return (await listRegisterNames()).map((name) => ({
+      rules: rulesOf(name),
+      endedPasskeys,
+      hasRecoveryKey: recoveries?.some(({ register, key }) => register === name && key !== undefined),
+    }));
+  }
 
   async function propose(
     principal: Principal,
@@ -90,11 +105,20 @@ export function createStaffOfficeService(
     },
 
     async loadOfficeLookup() {
-      const ruleVersions = await Array.fromAsync(await listRegisterNames(), async (register) => ({
-        rules: rulesOf(register),
-        proposedRules: (await requireRegisters().listProposals(register)).map(({ text }) => parseRules(text)),
-      }));
-      return (person) => ruleVersions.flatMap(({ rules, proposedRules }) => officesOf(person, rules, proposedRules));
+      const ruleVersions = await Array.fromAsync(await listSituations(), async (situation) => {
+        const proposals = await requireRegisters().listProposals(situation.rules.register);
+        return { situation, proposedRules: proposals.map(({ text }) => parseRules(text)) };
+      });
+      return (person) =>
+        ruleVersions.flatMap(({ situation, proposedRules }) => officesOf(person, situation, proposedRules));
+    },
+
+    async checkHasSuccessors(person) {
+      const offices = (await listSituations()).flatMap((situation) => officesOf(person, situation, []));
+      const needs = listOfficesNeedingSuccessor({ party: person.party, offices }).map(describeNeed);
+      if (needs.length === 0) return;
+      const message = `${person.name} stays. ${needs.join(" ")} Appoint a successor first, unless access must end now.`;
+      throw new AttestryError("POLICY_LOCK_OUT", message, { data: { fault: "successor-needed" } });
     },
 
     async proposeHandover(principal, { party, formerParties }) {
@@ -137,9 +161,10 @@ function seatsOf({ officials }: Rules, parties: readonly RegisterParty[]): Pick<
 
 function officesOf(
   { party: currentParty, formerParties }: Person,
-  rules: Rules,
+  situation: OfficeSituation,
   proposedRules: readonly Rules[],
 ): StaffOffice[] {
+  const { rules } = situation;
   const parties = currentParty === undefined ? formerParties : [...formerParties, currentParty];
   const seats = [rules, ...proposedRules].flatMap((version) => seatsOf(version, parties));
   const distinctSeats = new Map(seats.map((seat) => [`${seat.office} ${seat.party}`, seat]));
@@ -148,6 +173,6 @@ function officesOf(
     const heldState = party === currentParty ? "held" : "stale";
     let state: StaffOffice["state"] = "joining";
     if (holdsSeat(rules)) state = proposedRules.every(holdsSeat) ? heldState : "leaving";
-    return { register: rules.register, office, party, state, isNeeded: isRequiredForAmendment(rules, party) };
+    return { register: rules.register, office, party, state, ...judgeNeed(situation, party) };
   });
 }

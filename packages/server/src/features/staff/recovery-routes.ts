@@ -1,12 +1,12 @@
 /** The public side of recovering offices: what is announced, and the statements that holders sign. */
 
 import { AttestryError } from "@attestry/core";
-import { type RecoveryStatement, recoveryStatementKinds } from "@attestry/core/internal/recovery";
-import type { WrittenApproval } from "@attestry/core/register";
+import { recoveryStatementKinds } from "@attestry/core/internal/recovery";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import type { AccessControl } from "../../access/access-control.ts";
 import { createLocalPrincipal } from "../../access/roles.ts";
+import { oneOf } from "../../platform/http/common-schemas.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import { logSecurityEvent } from "../../platform/http/security-hook.ts";
@@ -16,7 +16,6 @@ import { approvalBody } from "../registers/routes/application-schemas.ts";
 import { registerLimits } from "../registers/routes/register-limits.ts";
 import { hashSchema, nameSchema, strict, timeSchema } from "../registers/routes/value-schemas.ts";
 
-const oneOf = (values: readonly string[]): TSchema => Type.Union(values.map((value) => Type.Literal(value)));
 const keySchema = Type.Object({ party: hashSchema, signedBy: Type.Array(Type.String()), signedAt: timeSchema });
 const announcementSchema = Type.Object({
   id: hashSchema,
@@ -61,29 +60,26 @@ export function addRecoveryRoutes(app: FastifyInstance, access: AccessControl, r
     handler: async () => ({ registers: (await registers?.listRecoveries()) ?? [] }),
   });
 
-  app.post<{ Body: RecoveryStatement & { readonly signatures: readonly WrittenApproval[] } }>(
-    "/v1/recoveries/statements",
-    {
-      config: { limit: registerLimits.object },
-      schema: {
-        summary: "Sign a recovery key or a mail address; approve, object to or acknowledge a recovery",
-        description: "docs/format/administration.md says what is signed, and who may sign it. Safe to repeat.",
-        body: statementBody,
-        response: { 200: recoverySchema },
-      },
-      async handler(request) {
-        if (registers === undefined) throw new AttestryError("NOT_FOUND", "This notary keeps no registers.");
-        const { signatures, ...statement } = request.body;
-        const { register, kind, about } = statement;
-        const action = actionByStatementKind[kind];
-        return registers.acceptRecoveryStatement(statement, signatures, async ({ party, name, signature }) => {
-          const signer =
-            kind === "approval" ? "the recovery key" : ((await access.people.findByParty(party))?.name ?? name);
-          const details = { about, signature: JSON.stringify(signature) };
-          await access.actions.record(signerPrincipal, action, { register, signer }, details);
-          logSecurityEvent(request, { event: action, register, signer, party });
-        });
-      },
+  app.post("/v1/recoveries/statements", {
+    config: { limit: registerLimits.object },
+    schema: {
+      summary: "Sign a recovery key or a mail address; approve, object to or acknowledge a recovery",
+      description: "docs/format/administration.md says what is signed, and who may sign it. Safe to repeat.",
+      body: statementBody,
+      response: { 200: recoverySchema },
     },
-  );
+    async handler(request) {
+      if (registers === undefined) throw new AttestryError("NOT_FOUND", "This notary keeps no registers.");
+      const { signatures, ...statement } = request.body;
+      const { register, kind, about } = statement;
+      const action = actionByStatementKind[kind];
+      return registers.acceptRecoveryStatement(statement, signatures, async ({ party, name, signature }) => {
+        const signer =
+          kind === "approval" ? "the recovery key" : ((await access.people.findByParty(party))?.name ?? name);
+        const details = { about, signature: JSON.stringify(signature) };
+        await access.actions.record(signerPrincipal, action, { register, signer }, details);
+        logSecurityEvent(request, { event: action, register, signer, party });
+      });
+    },
+  });
 }

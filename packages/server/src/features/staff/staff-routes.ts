@@ -2,8 +2,8 @@
 
 import { AttestryError } from "@attestry/core";
 import type { StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
-import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { Static } from "typebox";
 import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import type { Notices } from "../../access/notices/notices.ts";
@@ -22,6 +22,7 @@ import { createStaffOfficeService } from "./offices.ts";
 import { addPasskeyRoutes } from "./passkey-routes.ts";
 import { createRecoveryRecorder } from "./recovery-recorder.ts";
 import { addRecoveryRoutes } from "./recovery-routes.ts";
+import { prepareSettlement } from "./settle-given-out.ts";
 import {
   appointmentsBody,
   invitationSchema,
@@ -33,22 +34,6 @@ import {
   rolesBody,
 } from "./staff-schemas.ts";
 
-interface PersonParams {
-  readonly id: string;
-}
-interface InviteBody {
-  readonly name: string;
-  readonly roles: readonly string[];
-  readonly days?: number;
-}
-interface KeepBody {
-  readonly keep?: readonly string[];
-}
-interface AppointmentsBody {
-  readonly register: string;
-  readonly changes: readonly OfficeChange[];
-  readonly isRecovery?: boolean;
-}
 export type StaffRouteContext = RegisterRouteContext & {
   readonly disclosureService?: DisclosureService | undefined;
   readonly notices?: Notices | undefined;
@@ -68,7 +53,9 @@ export async function staffRoutes(
   const offices = createStaffOfficeService(access, registers);
   addPasskeyRoutes(app, access, offices);
   addRecoveryRoutes(app, access, registers);
-  const givenOut = createGivenOut(access, disclosureService?.disclosures);
+  const disclosures = disclosureService?.disclosures;
+  const givenOut = createGivenOut(access, disclosures);
+  const settlementDeps = { access, givenOut, disclosures };
 
   async function loadDescriber(request: FastifyRequest): Promise<(person: Person) => Promise<StaffMember>> {
     const officesOf = await offices.loadOfficeLookup();
@@ -83,19 +70,15 @@ export async function staffRoutes(
   const toStaffMember = async (request: FastifyRequest, person: Person): Promise<StaffMember> =>
     (await loadDescriber(request))(person);
 
-  /** Makes the change, and then ends what the request does not keep. */
-  async function changeAndEnd<Result extends { readonly person: Person }>(
-    request: FastifyRequest<{ Params: PersonParams; Body: KeepBody }>,
-    change: () => Promise<Result>,
-  ): Promise<Result> {
-    const { keep } = request.body;
-    if (keep === undefined) return change();
-    await givenOut.checkKept(principalOf(request), request.params.id, keep);
-    const wasAdministrator = (await people.read(request.params.id))?.roles.includes("administrator") === true;
-    const result = await change();
-    const isDismissed = wasAdministrator && !result.person.roles.includes("administrator");
-    await givenOut.endAllBut(principalOf(request), result.person, { keptIds: keep, isDismissed });
-    return result;
+  /** As `prepareSettlement`, for the request's person. Without `keptIds`, nothing ends. */
+  async function prepareToSettle(
+    request: FastifyRequest<{ Params: Static<typeof personParams> }>,
+    keptIds: readonly string[] | undefined,
+    nextRoles?: readonly string[],
+  ): Promise<(() => Promise<void>) | undefined> {
+    if (keptIds === undefined) return undefined;
+    const person = await people.read(request.params.id);
+    return person && prepareSettlement(settlementDeps, { actor: principalOf(request), person, nextRoles, keptIds });
   }
 
   async function inviteWithLink(request: FastifyRequest, invite: () => Promise<StaffInvite>): Promise<StaffInvitation> {
@@ -116,7 +99,7 @@ export async function staffRoutes(
     handler: async (request) => ({ people: await Array.fromAsync(await people.list(), await loadDescriber(request)) }),
   });
 
-  app.post<{ Body: InviteBody }>("/v1/staff", {
+  app.post("/v1/staff", {
     config,
     schema: {
       summary: "Invite a person to make a passkey",
@@ -131,7 +114,7 @@ export async function staffRoutes(
     },
   });
 
-  app.post<{ Params: PersonParams; Body: Pick<InviteBody, "roles"> & KeepBody }>("/v1/staff/:id/roles", {
+  app.post("/v1/staff/:id/roles", {
     config,
     schema: {
       summary: "Replace a person's roles",
@@ -142,14 +125,13 @@ export async function staffRoutes(
     },
     async handler(request) {
       const roles = parseRoles(request.body.roles, await offices.listRegisterNames());
-      const { person } = await changeAndEnd(request, async () => ({
-        person: await people.setRoles(principalOf(request), request.params.id, roles),
-      }));
+      const settle = await prepareToSettle(request, request.body.keep, roles);
+      const person = await people.setRoles(principalOf(request), request.params.id, roles, settle);
       return toStaffMember(request, person);
     },
   });
 
-  app.post<{ Params: PersonParams; Body: Pick<InviteBody, "days"> & KeepBody }>("/v1/staff/:id/reset", {
+  app.post("/v1/staff/:id/reset", {
     config,
     schema: {
       summary: "End a person's passkey, and invite them to make another",
@@ -159,12 +141,15 @@ export async function staffRoutes(
       response: invitationResponse,
     },
     handler: (request) =>
-      inviteWithLink(request, () =>
-        changeAndEnd(request, () => people.resetPasskey(principalOf(request), request.params.id, request.body.days)),
-      ),
+      inviteWithLink(request, async () => {
+        const settle = await prepareToSettle(request, request.body.keep);
+        const invite = await people.resetPasskey(principalOf(request), request.params.id, request.body.days);
+        await settle?.();
+        return invite;
+      }),
   });
 
-  app.post<{ Params: PersonParams; Body: KeepBody }>("/v1/staff/:id/leave", {
+  app.post("/v1/staff/:id/leave", {
     config,
     async preValidation(request) {
       request.body ??= {}; // the body is optional
@@ -172,19 +157,23 @@ export async function staffRoutes(
     schema: {
       summary: "Record that a person has left",
       description:
-        "Ends their sessions, roles, invitations, tokens, disclosure links and enrolled keys, and proposes their removal from each office. Safe to repeat.",
+        "Ends their sessions, roles, invitations, tokens, disclosure links and enrolled keys, and proposes their removal from each office. Safe to repeat: what was kept stays.",
       params: personParams,
       body: leaveBody,
       response: memberResponse,
     },
     async handler(request) {
       const principal = principalOf(request);
-      const { keep = [] } = request.body;
-      await givenOut.checkKept(principal, request.params.id, keep);
-      const person = await people.offboard(principal, request.params.id, async (leaver) => {
-        await givenOut.endAllBut(principal, leaver, { keptIds: keep, isDismissed: true });
-        if (providerOf(leaver) !== undefined) await access.sessions.endProviderSessions(principal, leaver.id);
-      });
+      const { id } = request.params;
+      const { keep = [], requiresSuccessor } = request.body;
+      const settle = await prepareToSettle(request, keep, []);
+      const leaver = await people.read(id);
+      const endGivenOut = async (): Promise<void> => {
+        await settle?.();
+        if (leaver && providerOf(leaver) !== undefined) await access.sessions.endProviderSessions(principal, id);
+      };
+      const checkMayLeave = requiresSuccessor ? offices.checkHasSuccessors : undefined;
+      const person = await people.offboard(principal, id, endGivenOut, checkMayLeave);
       // The answer lists such an office as stale.
       for (const err of await offices.proposeHandover(principal, person))
         request.log.warn({ err }, "a removal was not proposed");
@@ -196,7 +185,7 @@ export async function staffRoutes(
     },
   });
 
-  app.post<{ Params: PersonParams }>("/v1/staff/:id/readmit", {
+  app.post("/v1/staff/:id/readmit", {
     config,
     schema: {
       summary: "Let a user of single sign-on who had left sign in again",
@@ -207,7 +196,7 @@ export async function staffRoutes(
     handler: async (request) => toStaffMember(request, await people.readmit(principalOf(request), request.params.id)),
   });
 
-  app.post<{ Body: AppointmentsBody }>("/v1/staff/appointments", {
+  app.post("/v1/staff/appointments", {
     config: { permission: "register:appoint" },
     schema: {
       summary: "Propose that people come into offices, or leave them",
@@ -248,7 +237,11 @@ async function describeMember(
     offices,
     state,
     tokens: grants.filter(({ kind }) => kind === "token" || kind === "certificate").map((token) => token.name),
-    givenOut: grants.map((grant) => ({ ...grant, madeAt: toIsoTime(grant.madeAt) })),
+    givenOut: grants.map(({ ownerExpiresAt, ...grant }) => ({
+      ...grant,
+      madeAt: toIsoTime(grant.madeAt),
+      ...(ownerExpiresAt !== undefined && { ownerExpiresAt: toIsoTime(ownerExpiresAt) }),
+    })),
     keys: (await people.keysOf(person)).map((key) => key.issuer ?? key.id),
     ...(party !== undefined && { party }),
     ...(provider !== undefined && { provider }),

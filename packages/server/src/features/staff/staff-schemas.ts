@@ -1,13 +1,9 @@
 /** JSON schemas of the staff. */
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
+import { oneOf } from "../../platform/http/common-schemas.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { hashSchema, nameSchema as registerName, strict, timeSchema } from "../registers/routes/value-schemas.ts";
 
-const oneOf = (values: readonly string[], description: string): TSchema =>
-  Type.Union(
-    values.map((value) => Type.Literal(value)),
-    { description },
-  );
 const rolesSchema = Type.Array(Type.String({ maxLength: 80 }), {
   maxItems: 64,
   description: 'Such as "creator", "registrar:land" for one register, or "reader:2026-1187" for one case',
@@ -16,11 +12,11 @@ const daysSchema = Type.Optional(
   Type.Integer({ minimum: 1, maximum: 30, description: "How long the link works; default 7" }),
 );
 
-export const personParams: TSchema = Type.Object(
+export const personParams = Type.Object(
   { id: Type.String({ pattern: "^[0-9a-f]{16}$", description: "The id in the list of staff" }) },
   strict,
 );
-export const inviteBody: TSchema = Type.Object(
+export const inviteBody = Type.Object(
   { name: Type.String({ maxLength: 200 }), roles: rolesSchema, days: daysSchema },
   strict,
 );
@@ -28,29 +24,37 @@ const keepSchema = (defaultText: string) =>
   Type.Optional(
     Type.Array(Type.String({ maxLength: 64 }), {
       maxItems: 1000,
-      description: `Ids from \`givenOut\`. The person's other tokens and disclosure links end. If the person is no longer an administrator, the caller takes over the kept tokens. Default: ${defaultText}`,
+      description: `Ids from \`givenOut\`. The person's other tokens and disclosure links end. The caller takes over the kept tokens that need a new owner; if the caller's own rights do not outlast the change, it is refused. Default: ${defaultText}`,
     }),
   );
-export const leaveBody: TSchema = Type.Object({ keep: keepSchema("all end") });
-export const rolesBody: TSchema = Type.Object({ roles: rolesSchema, keep: keepSchema("none ends") }, strict);
-export const resetBody: TSchema = Type.Object({ days: daysSchema, keep: keepSchema("none ends") }, strict);
+export const leaveBody = Type.Object({
+  keep: keepSchema("all end"),
+  requiresSuccessor: Type.Optional(
+    Type.Boolean({
+      description:
+        "Refuses with POLICY_LOCK_OUT while the person's passkey `isNeeded` in an office. Set it unless access must end now. Default: false",
+    }),
+  ),
+});
+export const rolesBody = Type.Object({ roles: rolesSchema, keep: keepSchema("none ends") }, strict);
+export const resetBody = Type.Object({ days: daysSchema, keep: keepSchema("none ends") }, strict);
 
 const officeChangeSchema = Type.Object(
   {
     office: registerName,
     party: hashSchema,
-    how: oneOf(["joins", "leaves"], "Only a member of staff's passkey can join"),
+    how: oneOf(["joins", "leaves"], { description: "Only a member of staff's passkey can join" }),
   },
   strict,
 );
-export const appointmentsBody: TSchema = Type.Object(
+export const appointmentsBody = Type.Object(
   {
     register: registerName,
     changes: Type.Array(officeChangeSchema, { minItems: 1, maxItems: 256 }),
     isRecovery: Type.Optional(
       Type.Boolean({
         description:
-          "Replaces ended passkeys whose approval is needed (docs/office-recovery.md). Only with the data folder's token. Until a second party has approved, or the announcement has run, it is refused with a `fault` such as `announced`",
+          "Replaces ended passkeys whose approval is needed (docs/operate/office-recovery.md#replace-the-passkeys). Only with the data folder's token. Until a second party has approved, or the announcement has run, it is refused with a `fault` such as `announced`",
       }),
     ),
   },
@@ -64,33 +68,50 @@ const officeSchema = defineResource(
     register: Type.String(),
     office: Type.String(),
     party: hashSchema,
-    state: oneOf(
-      ["held", "joining", "leaving", "stale"],
-      "`joining` and `leaving` await approval. `stale`: a former passkey holds it, and no removal is proposed",
-    ),
-    isNeeded: Type.Boolean({
-      description: "Whether no change of the register's offices can be approved without this key",
+    state: oneOf(["held", "joining", "leaving", "stale"], {
+      description:
+        "`joining` and `leaving` await approval. `stale`: a former passkey holds it, and no removal is proposed",
     }),
+    isNeeded: Type.Boolean({
+      description:
+        "Whether no change of the register's offices can be approved without this key. Other holders count only if their passkeys work",
+    }),
+    recovery: Type.Optional(
+      oneOf(["holder", "key", "announcement", "impossible"], {
+        description:
+          "What replaces a needed passkey after it has ended: 7 days and the other holders, 7 days and the recovery key, 30 days of public notice, or nothing on a ledger. Absent if unknown",
+      }),
+    ),
   },
 );
 
 const grantSchema = Type.Object({
-  kind: oneOf(
-    ["token", "certificate", "disclosure-link", "invitation", "enrollment-code"],
-    "Invitations and enrollment codes end with the person's right to invite",
-  ),
+  kind: oneOf(["token", "certificate", "disclosure-link", "invitation", "enrollment-code"], {
+    description: "Invitations and enrollment codes end with the person's right to invite",
+  }),
   id: Type.String(),
   name: Type.String({ description: "Empty for a disclosure link, unless the caller may export evidence" }),
   madeAt: timeSchema,
+  isTakenOver: Type.Optional(
+    Type.Boolean({ description: "Somebody else answers for it now, so no change of this person ends it" }),
+  ),
+  ownerExpiresAt: Type.Optional(
+    Type.String({ format: "date-time", description: "When a token stops because a token that owns it expires" }),
+  ),
+  lostRoles: Type.Optional(
+    Type.Array(Type.String(), { description: "The roles that a token lacks until somebody takes it over" }),
+  ),
 });
 
-export const memberSchema: TSchema = defineResource(
+export const memberSchema = defineResource(
   "StaffMember",
   "A person who signs in with a passkey or through a provider",
   {
     id: Type.String(),
     name: Type.String(),
-    state: oneOf(["invited", "expired", "active", "left"], "`expired`: no passkey, and no link that works"),
+    state: oneOf(["invited", "expired", "active", "left"], {
+      description: "`expired`: no passkey, and no link that works",
+    }),
     roles: rolesSchema,
     party: Type.Optional(Type.String({ description: "The thumbprint of their passkey" })),
     provider: Type.Optional(
@@ -101,7 +122,7 @@ export const memberSchema: TSchema = defineResource(
     ),
     offices: Type.Array(officeSchema),
     tokens: Type.Array(Type.String(), { description: "The names of the tokens in `givenOut`" }),
-    givenOut: Type.Array(grantSchema, { description: "What they have given out, and still works" }),
+    givenOut: Type.Array(grantSchema, { description: "What they have given out, and has not ended" }),
     keys: Type.Array(Type.String(), {
       description: "The names of the enrolled keys that are withdrawn when they leave",
     }),
@@ -111,12 +132,8 @@ export const memberSchema: TSchema = defineResource(
   },
 );
 
-export const invitationSchema: TSchema = defineResource(
-  "StaffInvitation",
-  "A link that works once; it is not shown again",
-  {
-    link: Type.String(),
-    expiresAt: timeSchema,
-    person: memberSchema,
-  },
-);
+export const invitationSchema = defineResource("StaffInvitation", "A link that works once; it is not shown again", {
+  link: Type.String(),
+  expiresAt: timeSchema,
+  person: memberSchema,
+});

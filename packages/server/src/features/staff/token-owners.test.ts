@@ -76,9 +76,9 @@ test("tokens and their owners", async (t) => {
     const token = await addToken(cy.access, "by Cy", "reader");
     await dan.staff.remove(cy.id, [token.id]);
     assert.deepEqual(await rolesOf(token), ["reader"]);
-    await dan.staff.remove(dan.id, [token.id]);
+    await assert.rejects(dan.staff.remove(dan.id, [token.id]), { code: "POLICY_FORBIDDEN" });
+    await dan.staff.remove(dan.id);
     assert.equal(await rolesOf(token), "refused");
-    await deputy.access.revokeToken(token.id);
   });
 
   await t.test("a new passkey revives no token that has lost its rights", async () => {

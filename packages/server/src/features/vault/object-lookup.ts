@@ -34,7 +34,7 @@ export function createObjectLookup(reader: ObjectReader, notary: VaultOptions["n
    * under those statements' subjects.
    */
   async function findLogged(digest: Uint8Array): Promise<ProvedObject[]> {
-    const { entries } = await notary.find({ digest, limit: maxObjectsPerHash });
+    const { entries } = await notary.find({ digest, includesStored: true, limit: maxObjectsPerHash });
     const objects: ProvedObject[] = [];
     for (const subject of new Set(entries.map(({ statement }) => statement.subject)))
       for (const [id, { facts }] of await reader.histories.readComplete(subject)) {

@@ -13,6 +13,7 @@ import {
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { disposalApprovalOf, disposalApprovalPrefix } from "@attestry/core/internal/orders";
 import { normalizeCaseNumber } from "../../access/case-number.ts";
+import { defineMaxMisses } from "../../platform/system/page-limits.ts";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyOperations } from "./custody-actions.ts";
 import { type Exhibits, includesCase, isUnerased } from "./exhibits.ts";
@@ -40,7 +41,7 @@ const maxPageSize = 1000;
  * The most rows that are examined for one page, beyond the page's length. At this limit a shorter page is returned,
  * with `next` set so that the search can continue.
  */
-const maxMisses = 2000;
+const maxMisses = defineMaxMisses(2000);
 /** The catalogue is asked for each day of a range up to this length. A longer one is searched row by row. */
 const maxListedDays = 62;
 const hourMs = 3_600_000;
@@ -160,7 +161,7 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
         if (results.length === limit) return { objects: results, next: object.storedIndex };
       }
       // A cursor would tell somebody who is limited to cases that there are other records.
-      if (next === undefined || (scannedCount > maxMisses && permittedCases === undefined))
+      if (next === undefined || (scannedCount > maxMisses() && permittedCases === undefined))
         return { objects: results, next };
       beforeStoredIndex = next;
     }

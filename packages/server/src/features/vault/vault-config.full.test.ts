@@ -54,8 +54,8 @@ test("a syntax error in vault.json is reported with its position", () => {
   });
 });
 
-test("the example in docs/storage.md is accepted", () => {
-  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/storage.md"), "utf8");
+test("the example in docs/set-up/storage.md is accepted", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/set-up/storage.md"), "utf8");
   const [, example = ""] = /```json\n(\{\n {2}"recordClasses"[^`]+)```/.exec(page) ?? [];
   const { recordClasses, keys, objects } = parseVaultConfig(example, "f");
   assert.deepEqual([recordClasses.get("deed"), keys.kind, objects?.kind], ["forever", "key-vault", "azure-blob"]);

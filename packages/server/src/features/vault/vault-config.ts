@@ -1,6 +1,6 @@
 /**
  * `vault` in the settings, or `DIR/vault.json`: the retention of each class, where the key-encryption keys are, and
- * where the ciphertext is stored (docs/storage.md). The operator writes it, as do administrators who change a record
+ * where the ciphertext is stored (docs/set-up/storage.md). The operator writes it, as do administrators who change a record
  * class. Defaults without the file: one class without retention, a keyring in the data folder, the local disk.
  */
 
@@ -109,7 +109,7 @@ const fileSchema = exactObject({
 });
 
 const secondsPerDay = 86_400;
-const docsHint = "See docs/storage.md.";
+const docsHint = "See docs/set-up/storage.md#vaultjson.";
 
 /** @throws USAGE_FILE when it cannot be read, USAGE when it is not valid */
 export function readVaultConfig(path: string): VaultConfig {
@@ -149,9 +149,13 @@ export function readObjectsFile(path: string): ObjectsConfig {
   if (text === undefined)
     throw new AttestryError(
       "USAGE_FILE",
-      `${path} does not exist. Name a JSON file that describes the store (docs/move.md).`,
+      `${path} does not exist. Name a JSON file that describes the store (docs/operate/move.md#to-postgresql-and-s3).`,
     );
-  return parseSettings(text, objectsSchema, fileErrorFactory("USAGE", path, "See docs/move.md."));
+  return parseSettings(
+    text,
+    objectsSchema,
+    fileErrorFactory("USAGE", path, "See docs/operate/move.md#to-postgresql-and-s3."),
+  );
 }
 
 /** @param objects undefined makes the vault keep its content in the data folder or the database @throws as `writeRecordClass` */

@@ -152,7 +152,7 @@ export function addWrites(writesByTable: WritesByTable, event: NotaryEvent): voi
   }
 }
 
-function writesOf({ details, entryIndex }: NotaryEvent): RowWrite[] {
+export function writesOf({ details, entryIndex }: NotaryEvent): RowWrite[] {
   const { write } = details;
   const [table, key, row] = Array.isArray(write) ? write : [];
   if (typeof table !== "string" || !(key instanceof Map)) return [];

@@ -1,4 +1,5 @@
-// CONTRIBUTING's example: one declaration and one migration give a table its reading, writing, audit and repair.
+// The example of contributing/stored-state.md: one declaration and one migration give a table its reading, writing,
+// audit and repair.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";

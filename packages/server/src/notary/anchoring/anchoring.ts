@@ -26,7 +26,12 @@ import {
   type LedgerWorker,
 } from "./ledger-worker.ts";
 import { type AnchorStoreOptions, type AnchorUpgrade, openAnchorStore } from "./open-anchor-store.ts";
-import { createStoredAnchors, type StoredAnchors, toAnchorItem } from "./stored-anchors.ts";
+import {
+  createInheritedAnchorReader,
+  createStoredAnchors,
+  type StoredAnchors,
+  toAnchorItem,
+} from "./stored-anchors.ts";
 import {
   type RegisterContracts,
   readTrustSources,
@@ -75,6 +80,7 @@ export interface ChosenAuthorities {
 }
 
 export interface Anchoring extends Omit<StoredAnchors, "list"> {
+  readonly findInheritedAnchors: ReturnType<typeof createInheritedAnchorReader>;
   /** Starts anchoring. Until then only earlier anchors are available. */
   start(): void;
   /** Resolves once each ledger has been asked for its newest head of the log, or a few seconds after the start. */
@@ -111,12 +117,20 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
       isSealed,
       compareWithLog: (file) => checkSentHeads(withSeals(file), options),
     });
-    const store = withSeals(await openAnchorStore(options));
+    const unsealedStore = await openAnchorStore(options);
+    const store = withSeals(unsealedStore);
     cleanup.defer(store.close);
     const ledgerNames = await store.ledgers(origin);
     await checkSentHeads(store, options);
     cleanup.move();
-    return createAnchoringFromStore(store, ledgerNames, options);
+    return {
+      ...createAnchoringFromStore(store, ledgerNames, options),
+      findInheritedAnchors: createInheritedAnchorReader({
+        store: unsealedStore,
+        mismatches: options.mismatches,
+        logger,
+      }),
+    };
   } catch (error) {
     // These errors stop the start, since they can be fixed: an outage may end, and the operator can grant a privilege.
     if (options.storage.isShared && isAttestryError(error) && /^(USAGE|UNAVAILABLE)/.test(error.code)) throw error;
@@ -134,6 +148,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
       },
       status: () => status,
       findAnchoredHeads: async () => [],
+      findInheritedAnchors: async () => [],
       findCoveringAnchors: async () => [],
       list: refuse,
       readTrustSources: () =>
@@ -167,7 +182,7 @@ function createAnchoringFromStore(
   store: AnchorStore,
   storedLedgerNames: readonly string[],
   options: AnchoringOptions,
-): Anchoring {
+): Omit<Anchoring, "findInheritedAnchors"> {
   const { origin, peers, logger } = options;
   const stopController = new AbortController();
   const { signal } = stopController;

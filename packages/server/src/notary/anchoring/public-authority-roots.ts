@@ -1,7 +1,7 @@
 /**
- * The root certificates of the public time stamp authorities, in PEM. docs/time-stamps.md has their fingerprints and
- * sources. Each authority's tokens also carry its root as certified by an older one. A verifier refuses a token with a
- * certificate whose issuer it lacks, so the older root is here too.
+ * The root certificates of the public time stamp authorities, in PEM. docs/trust/time-stamps.md has their fingerprints and
+ * sources. Each authority's tokens also carry its root as certified by an older one. Verifiers up to 0.5.0 do not count a
+ * token with a certificate whose issuer they lack, so the older root is here too.
  */
 
 /** DigiCert Trusted Root G4, and DigiCert Assured ID Root CA. */

@@ -4,6 +4,7 @@ import { encodeHex } from "@attestry/core";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { AnchoredHead } from "../../log/anchored-head.ts";
+import type { InheritedEvidenceOptions } from "../../log/inherited-evidence.ts";
 import type { MismatchTracker } from "../../log/map/mismatches.ts";
 import type { StoredItem } from "../../log/map/stored-item.ts";
 import { createProofCheck } from "./check-stored-proof.ts";
@@ -16,6 +17,8 @@ export interface StoredAnchorsOptions {
   listLedgerNames(): readonly string[];
   readonly mismatches?: Pick<MismatchTracker, "report"> | undefined;
   readonly logger: Logger;
+  /** Default: a check that has seen no proof yet. */
+  readonly checkProof?: ReturnType<typeof createProofCheck>;
 }
 
 export interface StoredAnchors {
@@ -44,9 +47,8 @@ export function createStoredAnchors({
   listLedgerNames,
   mismatches,
   logger,
+  checkProof = createProofCheck(),
 }: StoredAnchorsOptions): StoredAnchors {
-  const checkProof = createProofCheck();
-
   async function findFirst(name: string, entryIndex: number, states: readonly AnchorState[]): Promise<AnchorRecord[]> {
     return store.list(name, origin, { covering: entryIndex, states, limit: 1, order: "ascending" });
   }
@@ -101,6 +103,24 @@ export function createStoredAnchors({
   };
 }
 
+/**
+ * Reads the anchors of the logs that this one has succeeded. Their seals are by earlier keys, or missing, so each must
+ * hold by its proof alone, as in the audit.
+ * @param options with a store that asks for no seals
+ */
+export function createInheritedAnchorReader(
+  options: Pick<StoredAnchorsOptions, "store" | "mismatches" | "logger">,
+): InheritedEvidenceOptions["readInheritedAnchors"] {
+  const checkProof = createProofCheck();
+  const namesByOrigin = new Map<string, readonly string[]>();
+  return async (origin, index, skipped) => {
+    const names = namesByOrigin.get(origin) ?? (await options.store.ledgers(origin));
+    namesByOrigin.set(origin, names);
+    const listLedgerNames = (): string[] => names.filter((name) => !skipped.has(name));
+    return createStoredAnchors({ ...options, origin, listLedgerNames, checkProof }).findAnchoredHeads(index);
+  };
+}
+
 export function toAnchorItem({ size, ledger }: AnchorRecord): StoredItem {
   return { part: "anchors", kind: "anchor", id: String(size), place: ledger };
 }
@@ -116,6 +136,7 @@ function groupByHead(records: readonly AnchorRecord[]): AnchoredHead[] {
       {
         size: first.size,
         rootHash: first.rootHash,
+        ledgers: headRecords.map(({ ledger }) => ledger),
         anchors: proofsOfKind("ledger"),
         timeStamps: proofsOfKind("authority"),
       },

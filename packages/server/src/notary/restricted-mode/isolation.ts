@@ -1,6 +1,6 @@
 /**
  * Keeps a restored copy from harming an office that still runs. Until the copy has taken over, it writes nothing outside
- * its folder and database (docs/restore.md). All notaries of a database share that state.
+ * its folder and database (docs/operate/restore.md). All notaries of a database share that state.
  */
 import { AttestryError } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
@@ -12,6 +12,7 @@ import {
 } from "../../platform/folder/writer-state.ts";
 import type { Peers } from "../peers/peers.ts";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
+import { openNote, type StateStore } from "../peers/state-store.ts";
 
 /**
  * What stands between this copy and being the office's one notary.
@@ -38,17 +39,14 @@ export interface Isolation {
   guardFetch(fetch: Fetch): Fetch;
 }
 
-const noteName = "writer";
-
-export function writeWriterNote(notes: SealedNotes, state: WriterState): Promise<void> {
-  return notes.write(noteName, state);
-}
+export const openWriterNote = (notes: SealedNotes | undefined): StateStore<WriterState> => openNote(notes, "writer");
 
 /** @throws USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function loadIsolation(
   folder: string,
   peers: Pick<Peers, "notes" | "onHeartbeat"> | undefined,
 ): Promise<Isolation> {
+  const note = openWriterNote(peers?.notes);
   const lock = createLock();
   const end = Promise.withResolvers<void>();
   const { isUnstarted, ...firstState } = readWriterState(folder);
@@ -59,7 +57,7 @@ export async function loadIsolation(
 
   const update: Isolation["update"] = (change) =>
     lock.run(async () => {
-      const noted = await peers?.notes.read<WriterState>(noteName);
+      const noted = await note.read();
       const newest = noted !== undefined && noted.changedAt > state.changedAt ? noted : state;
       const changed = change(newest);
       const next = changed ? { ...changed, changedAt: Math.max(Date.now(), newest.changedAt + 1) } : newest;
@@ -69,7 +67,7 @@ export async function loadIsolation(
         code = undefined;
       }
       if (!isIsolated()) end.resolve();
-      if (peers !== undefined && state.changedAt > (noted?.changedAt ?? 0)) await writeWriterNote(peers.notes, state);
+      if (state.changedAt > (noted?.changedAt ?? 0)) await note.write(state);
     });
 
   const exchange = (): Promise<void> => update(() => undefined);

@@ -15,6 +15,7 @@ import {
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { Peers } from "../peers/peers.ts";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
+import { type KeyedNotes, openKeyedNotes } from "../peers/state-store.ts";
 
 /** `access`: the staff, tokens, issuers and links. `all`: also that the acts since the backup were repeated. */
 export type ConfirmationScope = "access" | "all";
@@ -43,14 +44,13 @@ export interface PendingRestoresDeps {
   readonly onRefresh: () => void;
 }
 
-const notePrefix = "restore ";
 const noSecret = new Uint8Array();
 const factNameOf = (id: string, scope: ConfirmationScope): string => `restore ${id} ${scope}`;
 const gapFactNameOf = (index: number): string => `succession ${index} repeated`;
 
 /** Whether the copy may lack entries, and neither a successor nor a confirmation has settled how it goes on. */
 export function isUndecided({ decision, isAccessConfirmed }: PendingRestore): boolean {
-  return decision === undefined && !isAccessConfirmed;
+  return decision !== "successor" && !isAccessConfirmed; // a note of version 0.5 may say "clean-stop"
 }
 
 /** The fact that an action must state to confirm that the acts of the gap at this index were repeated. */
@@ -64,8 +64,8 @@ export async function isGapRepeated(state: Pick<NotaryState, "factStore">, index
   return fact?.value !== undefined;
 }
 
-export function writeRestoreNote(notes: SealedNotes, restore: UnconfirmedRestore): Promise<void> {
-  return notes.write(notePrefix + restore.id, restore);
+export function openRestoreNotes(notes: SealedNotes | undefined): KeyedNotes<UnconfirmedRestore> {
+  return openKeyedNotes(notes, "restore ");
 }
 
 /**
@@ -94,15 +94,11 @@ export async function loadPendingRestores({
   now,
   onRefresh,
 }: PendingRestoresDeps): Promise<PendingRestores> {
-  const notes = peers?.notes;
+  const notes = openRestoreNotes(peers?.notes);
+  const readNotes = async (): Promise<Restores> => [...(await notes.list()).values()];
   const lock = createLock();
   let saved: readonly UnconfirmedRestore[] = readUnconfirmedRestores(folder);
   let pending = unite(saved, await readNotes()).map((restore) => ({ ...restore, isAccessConfirmed: false }));
-
-  async function readNotes(): Promise<UnconfirmedRestore[]> {
-    const values = (await notes?.list<UnconfirmedRestore>(notePrefix))?.values() ?? [];
-    return [...values].filter((restore) => restore !== undefined);
-  }
 
   /** Empty if the restore is wholly confirmed. */
   async function withConfirmation(restore: UnconfirmedRestore): Promise<PendingRestore[]> {
@@ -123,9 +119,8 @@ export async function loadPendingRestores({
     if (without(restores, saved).length + without(saved, restores).length > 0)
       await saveUnconfirmedRestores(folder, restores);
     saved = restores;
-    if (notes === undefined) return;
-    for (const restore of without(restores, noted)) await writeRestoreNote(notes, restore);
-    for (const { id } of without(noted, restores)) await notes.remove(notePrefix + id);
+    for (const restore of without(restores, noted)) await notes.write(restore.id, restore);
+    for (const { id } of without(noted, restores)) await notes.remove(id);
   }
 
   peers?.onHeartbeat(() => lock.run(refresh));

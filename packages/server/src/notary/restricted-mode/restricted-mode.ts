@@ -1,6 +1,6 @@
 /**
  * Whether this copy is closed. A copy that may lack entries may lack a withdrawal: of a person, a token, a link or a name.
- * It then serves only proofs and verdicts, except to somebody from the server's own machine (docs/restore.md).
+ * It then serves only proofs and verdicts, except to somebody from the server's own machine (docs/operate/restore.md).
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";

@@ -10,7 +10,7 @@ import type { NotaryRouteContext } from "./notary-route-context.ts";
 import { anchorListSchema, anchorQuerySchema } from "./status-schemas.ts";
 
 export async function anchorRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Querystring: { limit: number } }>("/v1/anchors", {
+  app.get("/v1/anchors", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Anchors and time stamps of the log, newest first",

@@ -5,7 +5,7 @@ import { printQueueLimits } from "../../pdf/printer.ts";
 import { networkOf } from "../../platform/http/rate-limit.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
-import { type CertificateQuery, certificateQuerySchema, type IndexParams, indexParamsSchema } from "./entry-schemas.ts";
+import { certificateQuerySchema, indexParamsSchema } from "./entry-schemas.ts";
 import { judgeAsCaller } from "./judge-as-caller.ts";
 import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
@@ -34,7 +34,7 @@ export async function certificateRoutes(
     return (await judgeAsCaller({ proof, digest, isOfEntry: true }, { app, request, notary, base })).judgment;
   }
 
-  app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
+  app.get("/v1/entries/:index/certificate.pdf", {
     config: { limit: notaryLimits.certificate, whileClosed: "served" },
     schema: {
       produces: ["application/pdf"],

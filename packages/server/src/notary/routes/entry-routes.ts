@@ -13,22 +13,16 @@ import {
 } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
 import type { FoundEntry } from "../../log/find-entries.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import type { Notary } from "../notary.ts";
-import {
-  type EntryQueryParams,
-  entryPageSchema,
-  entryQuerySchema,
-  entrySchema,
-  type IndexParams,
-  indexParamsSchema,
-} from "./entry-schemas.ts";
+import { entryPageSchema, entryQuerySchema, entrySchema, indexParamsSchema } from "./entry-schemas.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Querystring: EntryQueryParams }>("/v1/entries", {
+  app.get("/v1/entries", {
     config: { limit: commonLimits.general, whileClosed: "served", whileBehind: "asks-ledgers-first" },
     schema: {
       operationId: "findEntries",
@@ -56,7 +50,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
     },
   });
 
-  app.get<{ Params: IndexParams }>("/v1/entries/:index", {
+  app.get("/v1/entries/:index", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       operationId: "getEntry",
@@ -67,7 +61,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
     handler: async ({ params }) => (await summarizeEntries(notary, [await notary.entry(params.index)]))[0],
   });
 
-  app.get<{ Params: IndexParams }>("/v1/entries/:index/proof", {
+  app.get("/v1/entries/:index/proof", {
     config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       operationId: "getProof",
@@ -75,8 +69,18 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
       summary: "An entry's proof file",
       description: "A SCITT transparent statement, with the cosignatures and later statements so far.",
       params: indexParamsSchema,
+      querystring: Type.Object({
+        leafHash: Type.Optional(
+          Type.String({
+            description: "The entry's leaf hash, in hexadecimal. With it, a page of any origin may read the answer",
+          }),
+        ),
+      }),
     },
-    async handler({ params }, reply) {
+    async handler({ params, query }, reply) {
+      // For a package's verify.html. A website that lacks the entry must not read a notary inside an office's network.
+      if (query.leafHash !== undefined && query.leafHash === encodeHex((await notary.entry(params.index)).leafHash))
+        reply.header("access-control-allow-origin", "*");
       reply.type("application/cose").header("cache-control", "no-cache");
       return notary.withRenewal(await notary.proofFile(params.index), params.index);
     },
@@ -84,7 +88,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
 }
 
 export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Params: IndexParams }>("/entries/:index", {
+  app.get("/entries/:index", {
     config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       operationId: "getReceipt",
@@ -115,11 +119,12 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
     },
   });
 
-  app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
+  app.get("/.well-known/scitt-keys/:kid", {
     config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       produces: ["application/cbor"],
       summary: "One of the log's receipt keys, by its kid (base64url)",
+      params: Type.Object({ kid: Type.String() }),
     },
     async handler({ params }, reply) {
       const key = receiptKeys.find((receiptKey) => params.kid === encodeBase64Url(keyThumbprint(receiptKey)));

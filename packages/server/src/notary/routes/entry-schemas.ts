@@ -1,40 +1,27 @@
 /** JSON schemas of the routes that show and search the log's entries. */
-import { type TSchema, Type } from "typebox";
+
+import { Type } from "typebox";
 import { entryStatuses } from "../../log/entry-status.ts";
 import {
   hashSchema,
   issuerNameSchema,
   noExtraProperties,
+  oneOf,
   textSchema,
   timeSchema,
   uintSchema,
+  withDefault,
 } from "../../platform/http/common-schemas.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 
-export interface IndexParams {
-  readonly index: number;
-}
-export const indexParamsSchema: TSchema = Type.Object({ index: uintSchema }, noExtraProperties);
+export const indexParamsSchema = Type.Object({ index: uintSchema }, noExtraProperties);
 
-export interface CertificateQuery {
-  readonly lang?: "en" | "es";
-}
-export const certificateQuerySchema: TSchema = Type.Object(
+export const certificateQuerySchema = Type.Object(
   { lang: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" })) },
   noExtraProperties,
 );
 
-export interface EntryQueryParams {
-  readonly hash?: string;
-  readonly issuer?: string;
-  readonly subject?: string;
-  readonly relatesTo?: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly limit: number;
-  readonly cursor?: string;
-}
-export const entryQuerySchema: TSchema = Type.Object(
+export const entryQuerySchema = Type.Object(
   {
     hash: Type.Optional(hashSchema),
     issuer: Type.Optional(issuerNameSchema),
@@ -42,7 +29,7 @@ export const entryQuerySchema: TSchema = Type.Object(
     relatesTo: Type.Optional(hashSchema),
     from: Type.Optional(timeSchema),
     to: Type.Optional(timeSchema),
-    limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 500, default: 100 })),
+    limit: withDefault(Type.Integer({ minimum: 1, maximum: 500 }), 100),
     cursor: Type.Optional(
       Type.String({ pattern: "^(0|[1-9][0-9]{0,14})$", description: "`next` of the previous page" }),
     ),
@@ -50,7 +37,7 @@ export const entryQuerySchema: TSchema = Type.Object(
   noExtraProperties,
 );
 
-export const entrySchema: TSchema = defineResource("EntrySummary", "An entry of the log", {
+export const entrySchema = defineResource("EntrySummary", "An entry of the log", {
   index: uintSchema,
   leafHash: hashSchema,
   hash: hashSchema,
@@ -60,10 +47,9 @@ export const entrySchema: TSchema = defineResource("EntrySummary", "An entry of 
   registeredAt: { ...timeSchema, description: "ISO 8601, by the log's clock" },
   inForce: Type.Optional(Type.Boolean({ description: "Whether `status` is `in_force`. Mirrors leave both out." })),
   status: Type.Optional(
-    Type.Union(
-      entryStatuses.map((status) => Type.Literal(status)),
-      { description: "The notary's word on this entry. A `revocation` has the hash of the file that it revokes." },
-    ),
+    oneOf(entryStatuses, {
+      description: "The notary's word on this entry. A `revocation` has the hash of the file that it revokes.",
+    }),
   ),
   contentType: Type.Optional(Type.String()),
   relation: Type.Optional(
@@ -80,7 +66,7 @@ export const entrySchema: TSchema = defineResource("EntrySummary", "An entry of 
     ),
   ),
 });
-export const entryPageSchema: TSchema = defineResource("EntryPage", "A page of entries", {
+export const entryPageSchema = defineResource("EntryPage", "A page of entries", {
   entries: Type.Array(entrySchema),
   next: Type.Optional(Type.String()),
 });

@@ -30,7 +30,7 @@ const entryStatesSchema = {
 } as const;
 
 export async function entryStateRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Querystring: { indexes: string } }>("/v1/entry-states", {
+  app.get("/v1/entry-states", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       operationId: "getEntryStates",

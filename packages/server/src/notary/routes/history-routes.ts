@@ -1,5 +1,5 @@
 /** The notary's figures over time, for plots. */
-import type { HistorySpan, StatusHistory } from "@attestry/core/client";
+import type { StatusHistory } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
@@ -7,7 +7,7 @@ import type { NotaryRouteContext } from "./notary-route-context.ts";
 import { historyQuerySchema, historySchema } from "./status-schemas.ts";
 
 export async function historyRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Querystring: { span: HistorySpan } }>("/v1/history", {
+  app.get("/v1/history", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The log's growth, the latency of registrations, and the delay of anchors, over time",

@@ -41,7 +41,7 @@ export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: 
   });
 
   const sizeSchema = Type.String({ pattern: "^[1-9][0-9]{0,14}$", description: "A number of entries" });
-  app.get<{ Params: { size1: string; size2: string } }>("/log/consistency/:size1/:size2", {
+  app.get("/log/consistency/:size1/:size2", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       operationId: "getConsistencyProof",
@@ -71,20 +71,25 @@ export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: 
   }
 
   const tileSchema = { produces: ["application/octet-stream"] };
-  app.get<{ Params: { "*": string } }>("/log/tile/*", {
+  app.get("/log/tile/*", {
     config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
-    schema: { ...tileSchema, summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)" },
+    schema: {
+      ...tileSchema,
+      summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)",
+      params: Type.Object({ "*": Type.String() }),
+    },
     handler: ({ params }, reply) => sendTile(params["*"], reply),
   });
 
   // The same tiles, for generated clients: OpenAPI has no wildcards, and such clients escape a parameter's slashes.
-  app.get<{ Params: { level: string; index: string } }>("/log/tile/:level/:index", {
+  app.get("/log/tile/:level/:index", {
     config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       ...tileSchema,
       operationId: "getTile",
       summary: "A tile or an entry bundle, for generated clients",
       description: "`level` is a number or `entries`. `index` is the rest of the path, such as `x001/234.p/7`.",
+      params: Type.Object({ level: Type.String(), index: Type.String() }),
     },
     handler: ({ params }, reply) => sendTile(`${params.level}/${params.index}`, reply),
   });

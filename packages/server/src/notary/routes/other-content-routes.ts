@@ -40,7 +40,7 @@ const answerSchema = Type.Object({ files: Type.Array(Type.Object({ entries: Type
 type Query = Static<typeof querySchema>;
 
 export async function otherContentRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.post<{ Body: Query }>("/v1/other-content", {
+  app.post("/v1/other-content", {
     config: { limit: notaryLimits.otherContent, whileClosed: "served", isLongWork: true },
     schema: {
       operationId: "findOtherContent",

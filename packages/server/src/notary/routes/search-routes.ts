@@ -2,14 +2,14 @@
 import { decodeHex, thumbprintUri } from "@attestry/core";
 import { checkOperatorStatement } from "@attestry/core/internal/proofs";
 import type { FastifyInstance } from "fastify";
-import { type TObject, Type } from "typebox";
+import { Type } from "typebox";
 import { findLoosely } from "../../log/loose-search.ts";
 import { parseTime, summarizeEntries } from "./entry-routes.ts";
-import { type EntryQueryParams, entryPageSchema, entryQuerySchema } from "./entry-schemas.ts";
+import { entryPageSchema, entryQuerySchema } from "./entry-schemas.ts";
 import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
-const { relatesTo: _, ...searchTerms } = (entryQuerySchema as TObject).properties;
+const { relatesTo: _, ...searchTerms } = entryQuerySchema.properties;
 const custodySchema = Type.Optional(Type.Boolean({ description: "Also list the vault's custody events" }));
 const housekeepingSchema = Type.Optional(
   Type.Boolean({
@@ -18,10 +18,8 @@ const housekeepingSchema = Type.Optional(
   }),
 );
 
-type SearchParams = EntryQueryParams & { readonly custody?: boolean; readonly housekeeping?: boolean };
-
 export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Querystring: SearchParams }>("/v1/search", {
+  app.get("/v1/search", {
     config: { limit: notaryLimits.search, whileClosed: "served", whileBehind: "asks-ledgers-first" },
     schema: {
       operationId: "searchEntries",

@@ -3,7 +3,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { minRootAgeSeconds } from "../../log/status/map-roots.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
-import { type IndexParams, indexParamsSchema } from "./entry-schemas.ts";
+import { indexParamsSchema } from "./entry-schemas.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 const maxAgeSchema = Type.Optional(
@@ -14,15 +14,11 @@ const maxAgeSchema = Type.Optional(
 );
 const nameSchema = Type.String({ minLength: 1, maxLength: 512 });
 
-interface MaxAgeQuery {
-  readonly maxAge?: number;
-}
-
 export async function statusProofRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   const limitDescription = `All requests for status proofs together add at most one entry to the log every ${minRootAgeSeconds} seconds, unless a requested status is new or has changed.`;
   const commonSchema = { produces: ["application/cbor"], manual: { limits: [limitDescription] } };
 
-  app.get<{ Params: IndexParams; Querystring: MaxAgeQuery }>("/v1/entries/:index/status", {
+  app.get("/v1/entries/:index/status", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       ...commonSchema,
@@ -40,7 +36,7 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
     },
   });
 
-  app.get<{ Querystring: MaxAgeQuery & { readonly register: string; readonly record: string } }>("/v1/record-status", {
+  app.get("/v1/record-status", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       ...commonSchema,

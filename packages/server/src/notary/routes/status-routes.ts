@@ -1,7 +1,7 @@
 /** The notary's status: for people and programs, for load balancers, for Prometheus. */
 
 import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
-import type { LogGap, NotaryStatus } from "@attestry/core/client";
+import type { LogGap, NotaryStatus, StatusAnswer } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Gap } from "../../log/freshness.ts";
 import { optionalTokenSecurity } from "../../platform/http/common-schemas.ts";
@@ -31,7 +31,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
       security: optionalTokenSecurity,
       response: { 200: statusSchema },
     },
-    async handler(request, reply): Promise<NotaryStatus> {
+    async handler(request, reply) {
       reply.header("cache-control", "no-store");
       return { ...describeStatus(notary), ...alarmsFor(request) };
     },
@@ -86,7 +86,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
 }
 
 /** The part of the status that everybody may see. */
-export function describeStatus(notary: Notary): NotaryStatus {
+export function describeStatus(notary: Notary): StatusAnswer {
   const { head, queued, witnesses, formerWitnessKeys, anchoring } = notary.status;
   const { running, leader } = notary.peers?.status() ?? {};
   const closed = notary.restrictedMode.current()?.reason;

@@ -1,22 +1,28 @@
 /** JSON schemas of the log's status, its history and its anchors. */
-import { type TSchema, Type } from "typebox";
-import { hashSchema, noExtraProperties, timeSchema, uintSchema } from "../../platform/http/common-schemas.ts";
+
+import { Type } from "typebox";
+import {
+  hashSchema,
+  noExtraProperties,
+  oneOf,
+  timeSchema,
+  uintSchema,
+  withDefault,
+} from "../../platform/http/common-schemas.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 
-export const historyQuerySchema: TSchema = Type.Object(
+export const historyQuerySchema = Type.Object(
   {
-    span: Type.Optional(
-      Type.Union([Type.Literal("hour"), Type.Literal("day"), Type.Literal("month")], { default: "hour" }),
-    ),
+    span: withDefault(oneOf(["hour", "day", "month"]), "hour"),
   },
   noExtraProperties,
 );
 const valuesPerStepSchema = Type.Array(Type.Union([Type.Number(), Type.Null()]));
-export const historySchema: TSchema = defineResource(
+export const historySchema = defineResource(
   "StatusHistory",
   "How the log did over time; a list has null for a step in which nothing happened",
   {
-    span: Type.String({ enum: ["hour", "day", "month"] }),
+    span: Type.Enum(["hour", "day", "month"], { type: "string" }),
     step: Type.Integer({ description: "Seconds" }),
     from: { ...timeSchema, description: "Start of the first step, ISO 8601; the last step is not over yet" },
     sizes: Type.Array(uintSchema, { description: "Tree size at the start of each step, and now" }),
@@ -27,7 +33,7 @@ export const historySchema: TSchema = defineResource(
     anchors: Type.Array(
       Type.Object({
         place: Type.String(),
-        kind: Type.String({ enum: ["ledger", "authority"] }),
+        kind: Type.Enum(["ledger", "authority"], { type: "string" }),
         delay: valuesPerStepSchema,
       }),
       {
@@ -64,7 +70,7 @@ const anchorTargetSchema = defineResource(
   },
 );
 
-export const anchorListSchema: TSchema = Type.Object({
+export const anchorListSchema = Type.Object({
   anchors: Type.Array(
     defineResource("AnchorSummary", "An anchor or time stamp of the log", {
       place: Type.String(),
@@ -86,28 +92,24 @@ export const anchorListSchema: TSchema = Type.Object({
     }),
   ),
 });
-export const anchorQuerySchema: TSchema = Type.Object(
-  { limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 500, default: 100 })) },
+export const anchorQuerySchema = Type.Object(
+  { limit: withDefault(Type.Integer({ minimum: 1, maximum: 500 }), 100) },
   noExtraProperties,
 );
-export const gapSchema: TSchema = defineResource(
-  "LogGap",
-  "Where this log took over from one that may have lost entries",
-  {
-    index: { ...uintSchema, description: "The entry that names the predecessor. Those before it were taken over." },
-    time: timeSchema,
-    predecessor: Type.Optional(Type.String({ description: "That log's origin" })),
-    missingEntries: Type.Optional({ ...uintSchema, description: "At least this many were lost; absent if unknown" }),
-    isRepeated: Type.Boolean({ description: "Whether the office has confirmed that it repeated the lost acts" }),
-  },
-);
+export const gapSchema = defineResource("LogGap", "Where this log took over from one that may have lost entries", {
+  index: { ...uintSchema, description: "The entry that names the predecessor. Those before it were taken over." },
+  time: timeSchema,
+  predecessor: Type.Optional(Type.String({ description: "That log's origin" })),
+  missingEntries: Type.Optional({ ...uintSchema, description: "At least this many were lost; absent if unknown" }),
+  isRepeated: Type.Boolean({ description: "Whether the office has confirmed that it repeated the lost acts" }),
+});
 
-export const takeoverSchema: TSchema = Type.Enum(["waiting", "unknown", "rehearsal", "replaced"], {
+export const takeoverSchema = Type.Enum(["waiting", "unknown", "rehearsal", "replaced"], {
   description:
     "Why a restored copy uses no backup, partner, ledger or mail. waiting: the old notary has not been silent for long enough. unknown: its backup cannot be read. rehearsal: it has run since the restore. With replaced, another copy has taken over this notary's backup.",
 });
 
-export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's keys, size and health", {
+export const statusSchema = defineResource("StatusAnswer", "The log's keys, size and health", {
   origin: Type.String(),
   version: Type.String(),
   verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),

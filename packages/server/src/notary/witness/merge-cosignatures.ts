@@ -1,4 +1,7 @@
-/** Stores cosigned checkpoints. Witnesses may cosign the same head at different times, and none displaces another. */
+/**
+ * Stores cosigned checkpoints. Witnesses may cosign the same head at different times, and none displaces another. Each
+ * keeps its first cosignature: after a restart it cosigns the last head again, which must not make that head younger.
+ */
 import {
   encodeNote,
   encodeUtf8,
@@ -36,11 +39,12 @@ export function createCosignedWriter(
   return (size, note) =>
     lock.run(async () => {
       const { text, signatures } = parseNote(note);
-      const keys = getWitnessKeys().filter((key) => !signatures.some((line) => isSameKey(line, key)));
-      const stored = keys.length === 0 ? [] : await readStoredSignatures(size);
-      const others = keys.flatMap((key) => stored.find((line) => isSameKey(line, key)) ?? []);
-      const invalid = await findInvalidSignatures({ text, signatures: others }, keys);
-      const merged = [...signatures, ...others.filter((line) => !invalid.includes(line))];
+      const keys = getWitnessKeys();
+      const stored = await readStoredSignatures(size);
+      const earlier = keys.flatMap((key) => stored.find((line) => isSameKey(line, key)) ?? []);
+      const invalid = await findInvalidSignatures({ text, signatures: earlier }, keys);
+      const kept = [...new Set(earlier)].filter((line) => !invalid.includes(line));
+      const merged = [...signatures.filter((line) => !kept.some((first) => isSameKey(first, line))), ...kept];
       await store.putCosigned(size, encodeUtf8(encodeNote({ text, signatures: merged })));
     });
 }

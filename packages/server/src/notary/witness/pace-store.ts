@@ -7,6 +7,7 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { readPrivateFile, replacePrivateFile } from "../../platform/system/private-file.ts";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
+import { openNote, type StateStore } from "../peers/state-store.ts";
 
 export interface PaceRecord {
   /** When the last request was sent, in milliseconds of Unix time. */
@@ -25,10 +26,7 @@ export interface PaceRecord {
 }
 
 /** The records by the witnesses' addresses. Both methods throw UNAVAILABLE_STORAGE. */
-export interface PaceStore {
-  read(): Promise<ReadonlyMap<string, PaceRecord>>;
-  write(records: ReadonlyMap<string, PaceRecord>): Promise<void>;
-}
+export type PaceStore = StateStore<[string, PaceRecord][]>;
 
 const recordSchema = v.object({
   askedAt: v.number(),
@@ -40,21 +38,16 @@ const recordSchema = v.object({
   problem: v.optional(v.string()),
 });
 const recordsSchema = v.array(v.tuple([v.string(), recordSchema]));
-const noteName = "witness pace";
 
 /** A damaged file or note counts as empty: that costs one early request, and the next write mends it. */
 export function createPaceStore(folder: string, notes: SealedNotes | undefined): PaceStore {
-  if (notes !== undefined)
-    return {
-      read: async () => new Map(await notes.read<[string, PaceRecord][]>(noteName)),
-      write: (records) => notes.write(noteName, [...records]),
-    };
+  if (notes !== undefined) return openNote(notes, "witness pace");
   const path = join(folder, "witness-pace.json");
   return {
     async read() {
       const text = await readPrivateFile(path).catch(fallbackIf(hasCode("NOT_FOUND"), "[]"));
-      return new Map(tryParseJson(text, recordsSchema));
+      return tryParseJson(text, recordsSchema);
     },
-    write: (records) => replacePrivateFile(path, `${JSON.stringify([...records])}\n`),
+    write: (records) => replacePrivateFile(path, `${JSON.stringify(records)}\n`),
   };
 }

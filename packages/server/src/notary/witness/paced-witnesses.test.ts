@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { parseTrustFile, verify } from "@attestry/core";
+import { encodeNote, encodeUtf8, parseAddCheckpoint, parseNote, parseTrustFile, verify } from "@attestry/core";
 import { draftTrustFile, formatTrustFile } from "@attestry/core/internal/trust-draft";
 import { pino } from "pino";
 import { randomDigest, startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
@@ -11,6 +11,7 @@ import { createPaceStore } from "./pace-store.ts";
 import { startPacedWitnesses } from "./paced-witnesses.ts";
 import { startWitness } from "./start-witness.ts";
 import { createWitnessClient } from "./witness-client.ts";
+import { requestCosignatureOnce } from "./witness-requests.ts";
 
 const logger = pino({ level: "silent" });
 const minute = 60_000;
@@ -133,4 +134,21 @@ test("a slow witness holds up nothing, confirms later, and never stands in for a
   await caughtUp();
   for (const { index } of [second, third])
     assert.match(Buffer.from(await notary.proofFile(index)).toString("latin1"), /slow\.example/);
+});
+
+test("a request to a witness has only the log's signatures", async (t) => {
+  const server = await startTestServer(t);
+  await server.batch([await server.issuer.statement()]);
+  const { head } = server.notary.status;
+  const note = parseNote(head.note);
+  const cosignatures = note.signatures.map((line) => ({ ...line, name: "partner.example/witness" }));
+  const cosigned = encodeUtf8(encodeNote({ ...note, signatures: [...note.signatures, ...cosignatures] }));
+  let sent: Uint8Array = new Uint8Array();
+  async function fetch(_url: string, { body }: RequestInit): Promise<Response> {
+    sent = await new Response(body).bytes();
+    return new Response("0\n", { status: 409 });
+  }
+  const options = { consistencyPath: async () => [], signal: t.signal };
+  await requestCosignatureOnce({ url: server.url, keys: [], fetch }, { ...head, note: cosigned }, 0, options);
+  assert.deepEqual(parseAddCheckpoint(sent).checkpoint, note);
 });

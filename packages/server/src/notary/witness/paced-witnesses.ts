@@ -73,7 +73,7 @@ export function startPacedWitnesses(deps: PacedWitnessesDeps): PacedWitnesses {
   }
 
   async function askDueWitnesses(stopSignal: AbortSignal): Promise<void> {
-    for (const [url, stored] of await paceStore.read())
+    for (const [url, stored] of (await paceStore.read()) ?? [])
       if (stored.askedAt >= (recordByUrl.get(url)?.askedAt ?? 0)) recordByUrl.set(url, stored);
     const head = deps.getHead();
     if (head === undefined || !deps.isSender()) return;
@@ -82,11 +82,11 @@ export function startPacedWitnesses(deps: PacedWitnessesDeps): PacedWitnesses {
     if (dueTargets.length === 0) return;
     // The time is stored before the request is sent, so that restarts cannot exceed the rate.
     for (const target of dueTargets) recordByUrl.set(target.url, { ...recordOf(target), askedAt, waitMs: 0 });
-    await paceStore.write(recordByUrl);
+    await paceStore.write([...recordByUrl]);
     await Promise.all(
       dueTargets.map(async (target) => recordByUrl.set(target.url, await ask(target, head, stopSignal))),
     );
-    await paceStore.write(recordByUrl);
+    await paceStore.write([...recordByUrl]);
   }
 
   const tickMs = Math.min(maxTickMs, ...targets.map(({ intervalMs }) => intervalMs));

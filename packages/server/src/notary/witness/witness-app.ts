@@ -6,7 +6,7 @@ import type { RateLimit } from "../../platform/http/rate-limit.ts";
 import { createTrafficLimiter } from "../../platform/http/traffic-limiter.ts";
 import { hashText } from "./pairing/pairing-protocol.ts";
 import type { Witness } from "./witness.ts";
-import { sendWitnessPage, type WitnessPageQuery } from "./witness-page.ts";
+import { sendWitnessPage, witnessPageQuery } from "./witness-page.ts";
 import { sendText, type WitnessService, witnessLimits, witnessRoutes } from "./witness-routes.ts";
 
 export interface WitnessAppOptions extends HttpOptions {
@@ -26,7 +26,7 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
     await witnessRoutes(scope, { witness: service });
   });
   app.get("/healthz", async (_request, reply) => sendText(reply, "ok\n"));
-  app.get<{ Querystring: WitnessPageQuery }>("/", async ({ query }, reply) =>
+  app.get("/", { schema: { querystring: witnessPageQuery } }, async ({ query }, reply) =>
     query.log === undefined ? sendText(reply, describeWitness(witness)) : sendWitnessPage(reply, witness, query),
   );
   await app.ready();

@@ -1,9 +1,13 @@
 /**
- * The witness's page for visitors (docs/witness.md#the-page-for-visitors). An office's portal links to it with the tree
+ * The witness's page for visitors (docs/trust/witness.md#the-page-for-visitors). An office's portal links to it with the tree
  * that it has shown, and the visitor's browser compares that tree with the last one that this witness cosigned.
  */
+
 import { encodeHex } from "@attestry/core";
 import type { FastifyReply } from "fastify";
+import type { Static } from "typebox";
+import { Type } from "typebox";
+import { uncheckedSchema } from "../../platform/http/common-schemas.ts";
 import { escapeHtml, sendPlainPage } from "../../platform/http/plain-page.ts";
 import type { Witness } from "./witness.ts";
 import { pageScript } from "./witness-page-script.ts";
@@ -58,16 +62,16 @@ const spanish: typeof english = {
 /** The office may be at any address. Its answer is a proof, which the script checks. */
 const script = { text: pageScript, connectSources: "https: http://127.0.0.1:* http://localhost:*" };
 
-export interface WitnessPageQuery {
+export const witnessPageQuery = Type.Object({
   /** The log's origin. With it, the witness's own address answers with this page. */
-  readonly log?: unknown;
-  readonly lang?: unknown;
-}
+  log: uncheckedSchema,
+  lang: uncheckedSchema,
+});
 
 export function sendWitnessPage(
   reply: FastifyReply,
   witness: Pick<Witness, "origins" | "verifierKeys" | "getLatestHead">,
-  { log, lang }: WitnessPageQuery,
+  { log, lang }: Static<typeof witnessPageQuery>,
 ): FastifyReply {
   const [language, words] = lang === "es" ? ["es", spanish] : ["en", english];
   const heading = `<h1>${words.title}</h1><p>${words.intro(escapeHtml(witness.verifierKeys[0]?.name ?? ""))}</p>`;

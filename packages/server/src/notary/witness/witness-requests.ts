@@ -14,6 +14,7 @@ import {
   equalBytes,
   isAttestryError,
   type NoteSignature,
+  parseCheckpoint,
   parseNote,
   parseSignatureLines,
   parseTreeSize,
@@ -129,7 +130,7 @@ export async function readVerifierKeys(url: string, signal: AbortSignal): Promis
   const lines = text.split("\n").filter(Boolean);
   if (status === 200 && lines.every((line) => /^\S+$/.test(line)))
     return lines.map((line) => parseVerifierKey(line).text);
-  const message = `${url} shows no keys of a witness. For another program's witness, set "witness" to VKEY=URL (docs/witness.md).`;
+  const message = `${url} shows no keys of a witness. For another program's witness, set "witness" to VKEY=URL (docs/trust/witness.md#run-a-witness-server).`;
   throw new AttestryError("NOT_FOUND", message);
 }
 
@@ -148,7 +149,11 @@ async function postCheckpoint(
   options: CosignRequestOptions,
 ): Promise<WitnessResponse> {
   const path = await options.consistencyPath(oldSize, head.size);
-  const body = encodeAddCheckpoint({ oldSize, path, checkpoint: parseNote(head.note) });
+  const note = parseNote(head.note);
+  const { origin } = parseCheckpoint(note.text);
+  // Each partner's cosignatures would add 3.5 kB, and litewitness reads only 10,240 bytes.
+  const signatures = note.signatures.filter(({ name }) => name === origin);
+  const body = encodeAddCheckpoint({ oldSize, path, checkpoint: { text: note.text, signatures } });
   return fetchFromWitness(target, "add-checkpoint", {
     method: "POST",
     body: body as BodyInit,
@@ -202,8 +207,8 @@ const createTooLongError = () => new AttestryError("MALFORMED_REQUEST", "The wit
 
 const hintByStatus: Readonly<Record<number, string>> = {
   403: " Give its operator the log's current verifier key.",
-  404: " Its operator has yet to accept this log (docs/witness.md).",
-  429: " It asks for fewer requests (docs/public-witnesses.md).",
+  404: " Its operator has yet to accept this log (docs/trust/witness.md#run-a-witness-server).",
+  429: " It asks for fewer requests (docs/trust/witness.md#the-pace).",
 };
 
 async function readCosignatures(

@@ -2,8 +2,10 @@
  * The routes of C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), with Attestry's additions. A witness
  * server has them at its root, and a notary below `/witness`.
  */
+
 import { AttestryError, decodeBase64, decodeUtf8, encodeSignatureLines, maxKeyChanges } from "@attestry/core";
 import type { FastifyContextConfig, FastifyInstance, FastifyReply } from "fastify";
+import { Type } from "typebox";
 import { acceptRawBodies, createBodyMemoryBudget } from "../../platform/http/raw-body.ts";
 import type { RouteLimit } from "../../platform/http/route-limit.ts";
 import { hashText } from "./pairing/pairing-protocol.ts";
@@ -26,7 +28,7 @@ export interface WitnessRoutesOptions {
 /** Room for 63 hashes and a checkpoint with 16 post-quantum signatures (C2SP signed-note). */
 const bodyLimit = 128 * 1024;
 
-/** What one client may send to a witness that others can reach (docs/limits.md). */
+/** What one client may send to a witness that others can reach (docs/reference/limits.md). */
 export const witnessLimits: Required<Pick<RouteLimit, "description" | "maxBodyBytes" | "requestRate" | "byteRate">> = {
   description: "requests to a witness",
   maxBodyBytes: maxKeyChanges * 12 * 1024,
@@ -62,9 +64,13 @@ export async function witnessRoutes(app: FastifyInstance, { witness, configs }: 
       return sendText(reply.code(403), "No key that the witness knows the log by has signed these changes.\n");
     },
   });
-  app.get<{ Params: { hash: string } }>("/:hash/checkpoint", {
+  app.get("/:hash/checkpoint", {
     config: read,
-    schema: { produces, summary: "The last cosigned checkpoint of the log whose origin has this SHA-256" },
+    schema: {
+      produces,
+      summary: "The last cosigned checkpoint of the log whose origin has this SHA-256",
+      params: Type.Object({ hash: Type.String() }),
+    },
     async handler({ params }, reply) {
       const view = await witness.readView(params.hash);
       const origin = view.origins.find((candidate) => hashOf(candidate) === params.hash);

@@ -12,6 +12,7 @@ export interface CertificateMessages {
   readonly ended: { readonly headings: Readonly<Record<EndReason, string>>; readonly text: string };
   readonly disputed: { readonly heading: string; readonly text: string };
   readonly notKnown: { readonly heading: string; readonly text: string };
+  readonly stored: { readonly heading: string; readonly text: string };
   readonly sourceWithdrawn: { readonly heading: string; readonly text: string };
   readonly issuerRevoked: { readonly heading: string; readonly text: (time: string, reason: string) => string };
   readonly revoked: { readonly heading: string; readonly text: LaterStatementText };

@@ -38,6 +38,7 @@ export const en: CertificateMessages = {
     heading: "Not known to be in force",
     text: "This paper is genuine, but this certificate cannot say whether it holds today. Ask the agency.",
   },
+  stored: { heading: "Stored, not certified", text: "This shows only that the file is unchanged since it was stored." },
   sourceWithdrawn: {
     heading: "Its original is no longer in force",
     text: "This is a copy of a certified document that was revoked or replaced, or whose signer is no longer accepted. The QR code shows which.",

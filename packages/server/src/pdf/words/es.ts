@@ -38,6 +38,10 @@ export const es: CertificateMessages = {
     heading: "No se sabe si está vigente",
     text: "Este documento es auténtico, pero este certificado no puede decir si sigue vigente. Consulte a la agencia.",
   },
+  stored: {
+    heading: "Guardado, sin certificar",
+    text: "Esto solo muestra que el archivo no cambió desde que se guardó.",
+  },
   sourceWithdrawn: {
     heading: "Su original ya no está vigente",
     text: "Es una copia de un documento certificado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. El código QR muestra qué ocurrió.",

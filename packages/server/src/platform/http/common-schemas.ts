@@ -1,20 +1,35 @@
 /** JSON schemas that the routes of our own API share: common fields, and errors. */
-import { type TInteger, type TSchema, type TString, Type } from "typebox";
+import type { Static, TSchema } from "typebox";
+import { type TSchemaOptions, type TUnsafe, Type } from "typebox";
 
-export const uintSchema: TInteger = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-export const hashSchema: TString = Type.String({
+export const uintSchema = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+export const hashSchema = Type.String({
   pattern: "^[0-9a-f]{64}$",
   description: "32 bytes, lower-case hexadecimal",
 });
-export const textSchema: TString = Type.String({ minLength: 1, maxLength: 512 });
-export const issuerNameSchema: TString = Type.String({ minLength: 1, maxLength: 8192 });
-export const timeSchema: TString = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
+export const textSchema = Type.String({ minLength: 1, maxLength: 512 });
+export const issuerNameSchema = Type.String({ minLength: 1, maxLength: 8192 });
+export const timeSchema = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
 export const noExtraProperties = { additionalProperties: false } as const;
 
-export const problemSchema: TSchema = Type.Object(
+/** One of these texts. The refusal of any other lists them. */
+export function oneOf<const Value extends string>(values: readonly Value[], options?: TSchemaOptions): TUnsafe<Value> {
+  const literals = values.map((value) => Type.Literal(value));
+  return Type.Unsafe<Value>(Type.Union(literals, options));
+}
+
+/** A query's member that the handler reads leniently, whatever it is. It is a list if the address repeats it. */
+export const uncheckedSchema = Type.Optional(Type.Unknown());
+
+/** A member that a client may leave out. The handler always has it, since the validator fills in the default. */
+export function withDefault<Schema extends TSchema>(schema: Schema, value: Static<Schema>): Schema {
+  return Type.Optional({ ...schema, default: value }) as Schema;
+}
+
+export const problemSchema = Type.Object(
   {
     status: Type.Integer(),
-    code: Type.String({ description: "Stable; the list is in docs/errors.md" }),
+    code: Type.String({ description: "Stable; the list is in docs/reference/errors.md" }),
     title: Type.String(),
     detail: Type.String(),
     data: Type.Optional(

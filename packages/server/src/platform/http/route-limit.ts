@@ -1,4 +1,4 @@
-/** The limits of size and rate that a route declares. `/docs` states them; see also docs/limits.md. */
+/** The limits of size and rate that a route declares. `/docs` states them; see also docs/reference/limits.md. */
 import type { RateLimit } from "./rate-limit.ts";
 import type { TrafficLimits } from "./traffic-limiter.ts";
 

@@ -18,7 +18,7 @@ export function checkFipsProvider(): void {
   if (missingAlgorithms.length === 0) return;
   const message =
     `FIPS mode is on, and OpenSSL's provider lacks what the log is signed with: ${missingAlgorithms.join(", ")}. ` +
-    "Activate the FIPS provider of OpenSSL 3.5 or later (docs/fips.md).";
+    "Activate the FIPS provider of OpenSSL 3.5 or later (docs/reference/compliance.md#run-in-fips-mode).";
   throw new AttestryError("USAGE", message, { data: { lacking: missingAlgorithms } });
 }
 

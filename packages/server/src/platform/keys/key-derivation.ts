@@ -48,6 +48,6 @@ export function checkScryptAllowed(): void {
   if (!getFips()) return;
   const message =
     "The keys are encrypted with scrypt, which FIPS mode does not allow. " +
-    "Run this once outside FIPS mode: ATTESTRY_KDF=pbkdf2 attestry key replace passphrase (docs/fips.md).";
+    "Run this once outside FIPS mode: ATTESTRY_KDF=pbkdf2 attestry key replace passphrase (docs/reference/compliance.md#run-in-fips-mode).";
   throw new AttestryError("USAGE", message);
 }

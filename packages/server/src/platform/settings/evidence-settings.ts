@@ -30,7 +30,7 @@ export const witnessSettings: SettingGroup = {
     publicWitness: {
       flags: "--public-witness <vkey=url...>",
       description:
-        "request this witness's cosignatures at a slow pace, and never wait for it (docs/public-witnesses.md)",
+        "request this witness's cosignatures at a slow pace, and never wait for it (docs/trust/witness.md#the-pace)",
       example: "[witness.example.net+7f80…=https://witness.example.net]",
       format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and an address, with = between them"),
     },
@@ -43,7 +43,7 @@ export const witnessSettings: SettingGroup = {
     runBy: {
       flags: "--run-by <name=organization>",
       description:
-        "the other organization that runs this witness, validator or authority; may be repeated (docs/trust.md)",
+        "the other organization that runs this witness, validator or authority; may be repeated (docs/trust/trust.md#who-else-confirms-your-records)",
       example: "[witness.example.org=State Archives]",
       format: patternFormat(
         /^.+=[^=]*[^=\s][^=]*$/,
@@ -73,7 +73,8 @@ export const anchoringSettings: SettingGroup = {
     },
     fabric: {
       flags: "--fabric <file...>",
-      description: "anchor on the Hyperledger Fabric channel that this file describes (docs/ledgers.md)",
+      description:
+        "anchor on the Hyperledger Fabric channel that this file describes (docs/trust/ledgers.md#hyperledger-fabric)",
       example: "[channel.json]",
       path: "whole",
     },
@@ -124,7 +125,7 @@ export const anchoringSettings: SettingGroup = {
         "get time stamps from DigiCert and Sectigo, which see only a hash; a choice in the portal's checklist overrides this",
       question:
         "Shall two public authorities, DigiCert and Sectigo, confirm your records' times? We recommend it: it exposes backdating.\n" +
-        "It is free, and only a hash leaves the office. Their terms are linked in docs/time-stamps.md.",
+        "It is free, and only a hash leaves the office. Their terms are linked in docs/trust/time-stamps.md#turn-on-the-public-authorities.",
       example: "true",
     },
     tsa: {

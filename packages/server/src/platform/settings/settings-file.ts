@@ -99,7 +99,7 @@ function hintFor(name: string): string {
     (a, b) => similarityTo(b) - similarityTo(a),
   );
   if (similarityTo(closestName) >= 0.4) return `Did you mean "${closestName}"?`;
-  return "If it belongs to the section above it, indent it. docs/settings.md lists all settings.";
+  return "If it belongs to the section above it, indent it. docs/reference/settings.md lists all settings.";
 }
 
 /**

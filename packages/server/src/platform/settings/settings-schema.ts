@@ -240,7 +240,8 @@ const exceptionalStartSettings: SettingGroup = {
   settingsByName: {
     serveOnly: {
       flags: "--serve-only",
-      description: "serve an older copy of the log, and register nothing (docs/restore.md)",
+      description:
+        "serve an older copy of the log, and register nothing (docs/operate/restore.md#when-lost-entries-turn-up)",
       example: "true",
     },
     clockIsRight: {

@@ -15,7 +15,7 @@ export interface NewSettings {
   readonly sectionTexts?: Readonly<Record<string, string | undefined>>;
 }
 
-const heading = `# The settings of this notary (docs/settings.md). Restart it after a change.
+const heading = `# The settings of this notary (docs/reference/settings.md). Restart it after a change.
 # To use a setting, remove the # before its name. A relative path starts at this folder.
 # Values need no quotes. Put one with " #" or ": " in it into 'single quotes'.
 # "!file PATH" takes a value from another file, which keeps a secret out of this one.
@@ -24,7 +24,7 @@ const heading = `# The settings of this notary (docs/settings.md). Restart it af
 /** For each section its title, and its members with examples. An empty example heads further members. */
 const sections: readonly (readonly [title: string, members: Readonly<Record<string, string>>])[] = [
   [
-    "The agency, as pages and papers name it (docs/portal.md)",
+    "The agency, as pages and papers name it (docs/set-up/portal.md#name-your-agency)",
     {
       agency: "",
       "agency.name": "Kent County",
@@ -35,7 +35,7 @@ const sections: readonly (readonly [title: string, members: Readonly<Record<stri
     },
   ],
   [
-    "Who is told of failures and tampering (docs/notices.md)",
+    "Who is told of failures and tampering (docs/operate/notices.md#send-notices-by-email-or-webhook)",
     {
       notices: "",
       "notices.mail": "",
@@ -52,8 +52,8 @@ const sections: readonly (readonly [title: string, members: Readonly<Record<stri
 const furtherSections = `
 # === Further sections ===
 
-# "portal": sign-in with OpenID Connect (docs/sign-in.md).
-# "vault": how long stored records are kept, where, and under which keys (docs/storage.md).
+# "portal": sign-in with OpenID Connect (docs/set-up/sign-in.md#people).
+# "vault": how long stored records are kept, where, and under which keys (docs/set-up/storage.md#vaultjson).
 `;
 
 export function formatSettings({ values, sectionValues, sectionTexts = {} }: NewSettings): string {

@@ -17,8 +17,15 @@ export async function prepareCourtWork(office: GrowingOffice): Promise<Work> {
     const number = String(office.newNumber());
     const order = { number, register: "land", records: [record], changes: [changeHash(change)], lifts: [] };
     const step = encodeStep({
-      ...{ register: "land", rules: "0".repeat(64), record, version: 0, name: "freeze", change },
-      ...{ instruments: [randomHash()], applicant: judge.party, at: { number: 0, time: 0 } },
+      register: "land",
+      rules: "0".repeat(64),
+      record,
+      version: 0,
+      name: "freeze",
+      change,
+      instruments: [randomHash()],
+      applicant: judge.party,
+      at: { number: 0, time: 0 },
     });
     const approvals = [await judge.sign(orderHash(order))];
     assert.equal((await anybody.order("land", { order, approvals, steps: [{ step }] })).state, "in force");

@@ -1,4 +1,4 @@
-/** Feeds, with their nights and alarms. */
+/** Feeds, with their nights, alarms and refusals. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { createAccessClient, createFeedClient } from "@attestry/core/client";
@@ -29,16 +29,21 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
   const custodian = createFeedClient({ ...contact, token: await server.tokenFor("cases", "custodian") });
   await admin.propose(fedRegister, { target: "register", folder: fedRegister, mapping });
 
+  async function takeExport(name: string, files: ReturnType<typeof browardExport>) {
+    writeExport(join(feedsFolder, fedRegister, name), files);
+    let feed = await admin.takeNow(fedRegister);
+    while (feed.lastNight?.state === "running") feed = await admin.takeNow(fedRegister);
+    return feed.lastNight;
+  }
+
   let lastDocument = 100;
   /** Each night has a new document, and alters that of the night before, which raises an alarm. */
   async function takeNight(): Promise<string> {
     const documents = [{ number: String(lastDocument), grantor: "FORGER,FRED" }, { number: String(++lastDocument) }];
     const files = browardExport(documents.map((document) => ({ ...document, image: "" })));
-    writeExport(join(feedsFolder, fedRegister, `night-${lastDocument}`), files);
-    let feed = await admin.takeNow(fedRegister);
-    while (feed.lastNight?.state === "running") feed = await admin.takeNow(fedRegister);
-    assert.equal(feed.lastNight?.counts.added, lastDocument === 101 ? 2 : 1, JSON.stringify(feed.lastNight));
-    return feed.lastNight?.id ?? "";
+    const night = await takeExport(`night-${lastDocument}`, files);
+    assert.equal(night?.counts.added, lastDocument === 101 ? 2 : 1, JSON.stringify(night));
+    return night?.id ?? "";
   }
   const oldNight = await takeNight();
 
@@ -50,6 +55,13 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
 
   return {
     filling: { "take a night": takeNight },
+    // A night looks at each open refusal, up to the limit on listed rows. So they are added after the nights are measured.
+    async fillBeforeRoutes() {
+      const numbers = Array.from({ length: lastDocument - 100 }, (_, index) => String(100 + index));
+      const files = browardExport(numbers.map((number) => ({ number, day: "never", image: "" })));
+      const night = await takeExport(`night-${lastDocument}-undated`, files);
+      assert.equal(night?.counts.refused, numbers.length, JSON.stringify(night));
+    },
     others: {
       "read a night": () => registrar.getNight(fedRegister, oldNight),
       async "decide an alarm"() {

@@ -60,6 +60,9 @@ export async function prepareLogWork({ t, server, get, post, newNumber }: Growin
           `/.well-known/scitt-keys/${encodeBase64Url(parseThumbprintUri(server.notary.receiptKeyUri) ?? assert.fail())}`,
         ),
       "load a file of the portal": () => get("/assets/font.woff2"),
+      async "open pages of the portal"() {
+        for (const path of ["/admin/people", "/entry/0", "/staff/feeds", "/vault/cases"]) await get(path);
+      },
     },
   };
 }

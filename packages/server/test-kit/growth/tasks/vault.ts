@@ -37,6 +37,13 @@ export async function prepareVaultWork(office: GrowingOffice): Promise<Work> {
         await readSuccess(await server.ask("GET", `/v1/uploads/${id}`, { headers: tus }));
         await vault.cancelUpload(id);
       },
+      async "store a file without a key"() {
+        const content = randomContent(20);
+        const id = await vault.beginUpload({ size: content.length });
+        await vault.append(id, 0, content);
+        await vault.labelUpload(id, { file: { name: "scene.mp4" } });
+        await vault.storeUpload(id, { sha256: encodeHex(sha256(content)) });
+      },
       async "store registered content in one request"() {
         const body = randomContent(20);
         await server.batch([await server.statementOf(body, `exhibit ${newNumber()}`)]);

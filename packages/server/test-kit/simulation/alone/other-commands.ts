@@ -30,7 +30,7 @@ export const commandsByReason: Readonly<Record<string, readonly string[]>> = {
     ...named("clip install"),
     ...below("key", "accept import list new"),
     ...below("renew", "key"),
-    ...below("trust", "export new show"),
+    ...below("trust", "export new show update"),
   ],
   "No step and no recovery depends on a time stamp.": ["key replace time-stamp"],
   "They make another notary, or write settings for a start, which is played.": named("demo init"),

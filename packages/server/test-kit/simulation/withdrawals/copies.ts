@@ -51,7 +51,8 @@ export async function loseWithdrawals(
 ): Promise<void> {
   const { agency } = world;
   const acts = await Array.fromAsync(withdrawals, async ([name, withdrawal]) => ({
-    ...{ name, withdrawal },
+    name,
+    withdrawal,
     target: await withdrawal.createTarget(world),
   }));
   note(world, "backup 1");

@@ -76,8 +76,14 @@ async function record(world: World): Promise<Instrument> {
       word: line.word,
       mayShow: (caller: Caller) => !line.isHidden || isStaff(caller),
       parameters: () => ({
-        ...{ register: [register], number: [number], record: [number], application: applications },
-        ...{ scan: [scan], sha256: [scan], q: [surname], name: [surname] },
+        register: [register],
+        number: [number],
+        record: [number],
+        application: applications,
+        scan: [scan],
+        sha256: [scan],
+        q: [surname],
+        name: [surname],
       }),
     };
     instrument.secrets.push({

@@ -77,7 +77,13 @@ export async function storeExhibit(world: World, cases: readonly string[]): Prom
       [...exhibit.cases].some((number) => worksOn(caller, number)) ||
       (isLink(caller) && caller.isValid() && caller.exhibit === exhibit));
   const exhibit: Exhibit = {
-    ...{ kind: "exhibit", name, word, id, cases: new Set(cases), packages: [], isErased: false },
+    kind: "exhibit",
+    name,
+    word,
+    id,
+    cases: new Set(cases),
+    packages: [],
+    isErased: false,
     parameters: () => ({
       ...Object.fromEntries(["exhibit", "exhibits"].map((parameter) => [parameter, [id]])),
       ref: [id, encodeHex(sha256(content))],

@@ -23,8 +23,14 @@ const listDismissible = (world: World): Person[] => listActive(world).filter((pe
 /**
  * The administrator must be shown the person's tokens and links. They keep one token, unless there is no other.
  * @param act gets the ids of what is kept, and ends the rest
+ * @param takesRoles whether the person loses their roles, so that all kept tokens are taken over
  */
-async function endGrants<T>(world: World, person: Person, act: (keep: readonly string[]) => Promise<T>): Promise<T> {
+async function endGrants<T>(
+  world: World,
+  person: Person,
+  act: (keep: readonly string[]) => Promise<T>,
+  takesRoles = true,
+): Promise<T> {
   const tokens = listTokensOf(world, person).filter((token) => token.isValid());
   const links = world.disclosures.filter((link) => link.sender === person && link.isValid());
   const { givenOut = [] } = (await createStaffClient(world.local).list()).find(({ id }) => id === person.id) ?? {};
@@ -35,7 +41,8 @@ async function endGrants<T>(world: World, person: Person, act: (keep: readonly s
   const kept = world.isClosed ? tokens : [world.dice.pick(tokens.length > 1 ? tokens : []) ?? []].flat();
   const answer = await act(kept.map(({ id }) => id));
   for (const token of tokens) token.isRevoked = !kept.includes(token);
-  for (const token of kept) token.isKept = true;
+  for (const token of kept)
+    token.isTakenOver ||= takesRoles || tokens.some((parent) => parent === token.maker && !parent.isValid());
   for (const link of links) link.isWithdrawn = true;
   return answer;
 }
@@ -61,8 +68,11 @@ export const staffWithdrawals: Readonly<Record<string, Withdrawal>> = {
     createTarget: async (world) => (await hireChief(world)).person,
     async run(world, person: Person) {
       note(world, `${person.name} has lost the passkey`);
-      const { link } = await endGrants(world, person, (keep) =>
-        createStaffClient(world.local).resetPasskey(person.id, 7, keep),
+      const { link } = await endGrants(
+        world,
+        person,
+        (keep) => createStaffClient(world.local).resetPasskey(person.id, 7, keep),
+        false,
       );
       person.key = undefined;
       addInvitation(world, { client: world.local }, person, link);

@@ -31,8 +31,8 @@ function addTokenCredential(
     id,
     maker,
     isRevoked: false,
-    isKept: false,
-    isValid: () => !token.isRevoked && (token.isKept || parent === undefined || parent.isValid()),
+    isTakenOver: false,
+    isValid: () => !token.isRevoked && (token.isTakenOver || parent === undefined || parent.isValid()),
     roles: () => roles,
     headers: async () => ({ authorization: `Bearer ${secret}` }),
     uses: { "use its role": () => useRoles(token.client, roles) },
@@ -52,10 +52,15 @@ export async function addToken(
   return addTokenCredential(world, { id, name, secret }, roles, maker);
 }
 
-/** Those that the person made, also with another of these tokens. */
-export function listTokensOf({ tokens }: World, person: Person): Token[] {
-  const isTheirs = ({ maker }: Token): boolean =>
-    maker !== undefined && (maker.person === person || tokens.some((token) => token === maker && isTheirs(token)));
+/**
+ * Those that the person made, also with another of these tokens, and that nobody has taken over. A restored copy may lack
+ * a takeover, so there those count too.
+ */
+export function listTokensOf({ tokens, isClosed }: World, person: Person): Token[] {
+  const isTheirs = ({ maker, isTakenOver }: Token): boolean =>
+    (isClosed || !isTakenOver) &&
+    maker !== undefined &&
+    (maker.person === person || tokens.some((token) => token === maker && isTheirs(token)));
   return tokens.filter(isTheirs);
 }
 

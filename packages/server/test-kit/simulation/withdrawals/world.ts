@@ -115,8 +115,8 @@ export interface Token extends Credential {
   /** Who has seen its secret; undefined for a device's. */
   readonly maker: Maker | undefined;
   isRevoked: boolean;
-  /** Whether an administrator kept it, so that it outlasts the token that made it. */
-  isKept: boolean;
+  /** Whether an administrator took it over, so that it outlasts the person or token that made it. */
+  isTakenOver: boolean;
 }
 
 export interface DeviceCode extends Credential {

@@ -121,8 +121,12 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
       isAbandoned = true;
       child?.kill("SIGKILL");
       if (answer !== undefined && "failure" in answer)
-        logger.warn({ problem: answer.failure }, "the last changes may not be backed up; run attestry backup");
-      else if (answer?.pendingCount)
+        return void logger.warn(
+          { problem: answer.failure },
+          "the last changes may not be backed up; run attestry backup",
+        );
+      if (answer?.problem !== undefined) logger.warn({ problem: answer.problem }, "changes are not backed up");
+      if (answer?.pendingCount)
         logger.warn(
           { count: answer.pendingCount },
           "stored files are not backed up yet; start again, or run attestry backup",

@@ -1,4 +1,6 @@
 /** The process that writes a running notary's increments. It cannot be a thread (see `page-tracker.ts`). */
+
+import { routeRequests } from "../../../platform/proxy/process-proxy.ts";
 import type { BackupOptions } from "../backup-options.ts";
 import { describeFailure } from "../describe-failure.ts";
 import { type IncrementResult, type IncrementWriter, openIncrementWriter } from "./increment-writer.ts";
@@ -23,6 +25,7 @@ async function runTask({ job, options }: IncrementTask): Promise<IncrementResult
 // A terminal and some service managers signal all of the notary's processes, but this one must write the last increment.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
 process.once("disconnect", () => process.exit(1)); // the notary has ended
+routeRequests();
 process.on("message", (task: IncrementTask) => {
   void runTask(task)
     .catch((error: Error): IncrementAnswer => ({ failure: describeFailure(error, task.options) }))

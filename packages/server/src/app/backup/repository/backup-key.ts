@@ -51,7 +51,7 @@ export async function createBackupKey(store: BackupStore, userPassphrase: string
   const secret = randomBytes(keyLength);
   const passphrase = userPassphrase?.normalize("NFKC") ?? randomBytes(32).toString("base64url");
   if (userPassphrase === undefined) await store.put(passphraseName, encodeUtf8(`${passphrase}\n`));
-  const kdfParams = newKdfParams();
+  const kdfParams = newKdfParams(userPassphrase === undefined ? "generated" : "chosen");
   const keyInfo = {
     id: `local:${randomBytes(8).toString("hex")}`,
     created: `${new Date().toISOString().slice(0, 19)}Z`,

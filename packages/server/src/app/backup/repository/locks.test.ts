@@ -39,8 +39,18 @@ async function setUp(t: TestContext, settings: Partial<MockSettings> = {}, keysL
     },
     async addSnapshot(number: number, problems: readonly string[] = []) {
       const snapshot: Snapshot = {
-        ...{ format: 1, number, time: "", version: "", origin: "", treeSize: 0, rootHash: "", lastCheckpoint: "" },
-        ...{ isFinal: false, records: 0, erased: { objects: [], values: [] }, problems },
+        format: 1,
+        number,
+        time: "",
+        version: "",
+        origin: "",
+        treeSize: 0,
+        rootHash: "",
+        lastCheckpoint: "",
+        isFinal: false,
+        records: 0,
+        erased: { objects: [], values: [] },
+        problems,
         files: [{ path: "log.db", chunks: [chunkOf(number)] }],
       };
       await repository.write(chunkOf(number), content);

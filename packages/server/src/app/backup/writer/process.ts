@@ -4,6 +4,7 @@
  */
 import { statfs } from "node:fs/promises";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import { routeRequests } from "../../../platform/proxy/process-proxy.ts";
 import type { BackupStore } from "../repository/backup-store.ts";
 import { isRemoteLocation, openBackupStore } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";
@@ -61,6 +62,7 @@ async function measureDisks({ location, keysLocation = location }: BackupLocatio
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
 // The notary has ended. An exit would wait for a thread that hangs on a share.
 process.once("disconnect", () => process.kill(process.pid, "SIGKILL"));
+routeRequests();
 process.on("message", (task: LocationTask) => {
   void runTask(task)
     .catch(toFailure)

@@ -38,7 +38,7 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   "https-unconfirmed": unknown(({ about, problem }) => [`HTTPS at ${about} was not seen to be in order. ${problem}`]),
   "https-missing": toDo(() => [
     "The notary has no public address with HTTPS, so passkeys work on its own machine alone.",
-    "Set publicUrl in settings.yaml, with a certificate or a proxy (docs/deploy.md).",
+    "Set publicUrl in settings.yaml, with a certificate or a proxy (docs/set-up/deploy.md#behind-a-proxy).",
   ]),
   "https-unnamed": toDo(() => [
     "The notary speaks HTTPS, but does not know its public address, which passkeys need.",
@@ -46,7 +46,7 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   ]),
   "https-off": toDo(({ about }) => [
     `The public address ${about} has no HTTPS.`,
-    "Give publicUrl an https address, with a certificate or a proxy (docs/deploy.md).",
+    "Give publicUrl an https address, with a certificate or a proxy (docs/set-up/deploy.md#behind-a-proxy).",
   ]),
   "staff-present": pass(({ count }) => `Members of staff with a passkey: ${count}.`),
   "staff-by-provider": pass(({ names = [] }) => `Staff sign in with ${names.join(" or ")}.`),
@@ -82,16 +82,16 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   "deputies-waiting": unknown(({ about }) => [`The register "${about}" needs its officers first.`]),
   "deputies-missing": warn("an office has only one holder", ({ about, names = [] }) => [
     `The register "${about}" has only one holder as ${names.join(", and as ")}.`,
-    "Appoint another at /admin/people. On a ledger, an office whose only key is lost can never be filled again (docs/staff.md).",
+    "Appoint another at /admin/people. On a ledger, an office whose only key is lost can never be filled again (docs/set-up/staff.md#appoint-an-officer).",
   ]),
   "members-awaited": warn("a register waits for the ledger's other members", ({ about, problem = "" }) => [
-    `The register "${about}" waits for other members of its ledger (docs/register-rules.md).`,
+    `The register "${about}" waits for other members of its ledger (docs/trust/ledgers.md#change-rules-or-officers).`,
     `Ask them to approve. ${problem}`, // The problem ends with their command, so nothing may follow it.
   ]),
   "recovery-key-set": pass(({ about }) => `The register "${about}" has a recovery key.`),
   "recovery-key-missing": toDo(({ about }) => [
     `The register "${about}" has no recovery key. If its officers lose their passkeys, its work stops for 30 days.`,
-    "An officer makes one at /staff/approvals, and prints it for the safe (docs/office-recovery.md).",
+    "An officer makes one at /staff/approvals, and prints it for the safe (docs/operate/office-recovery.md#make-the-recovery-key).",
   ]),
   "recovery-announced": fail(
     "a register's officers are to be replaced without their approval",
@@ -113,7 +113,7 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     "the operator alone has replaced a register's officers",
     ({ about }) => [
       `The operator alone has replaced the officers of "${about}", and nobody else has acknowledged it.`,
-      "Every audit fails until somebody does, at /staff/approvals (docs/office-recovery.md).",
+      "Every audit fails until somebody does, at /staff/approvals (docs/operate/office-recovery.md#without-a-second-party).",
     ],
     { hasOwnNotice: true },
   ),
@@ -125,11 +125,11 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   "outside-time-configured": pass(() => "The notary asks the time stamp authorities that its settings name."),
   "outside-time-missing": toDo(({ names = [] }) => [
     "No time stamp authority confirms the records' times.",
-    `Turn on time stamps from ${names.join(" and ")} at /admin. Only a hash leaves the office (docs/time-stamps.md).`,
+    `Turn on time stamps from ${names.join(" and ")} at /admin. Only a hash leaves the office (docs/trust/time-stamps.md#turn-on-the-public-authorities).`,
   ]),
   "outside-time-failing": unknown(({ problem }) => [
     `A time stamp could not be had. ${problem}`,
-    "Let the notary reach the authorities on port 80 (docs/time-stamps.md).",
+    "Let the notary reach the authorities on port 80 (docs/trust/time-stamps.md#turn-on-the-public-authorities).",
   ]),
   "trust-published": pass(({ about }) => `The fingerprint of the trust file at ${about} has been announced.`),
   "trust-unpublished": toDo(() => [

@@ -5,6 +5,7 @@ import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "./code-d
 export type PartnerCode = `partner-${PartnerHealth["condition"] | "ended"}`;
 
 const callAdvice = "Call its administrator. Administration, Partner offices, has its address.";
+const formerAdvice = "Ask its administrator what was lost. Then take note of it, in Administration, Partner offices.";
 
 export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
   "partner-working": pass(({ about }) => `This office is paired with ${about}.`),
@@ -26,21 +27,33 @@ export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
   ),
   "partner-refuses": fail("a partner office has seen another history", ({ about }) => [
     `${about} has seen a different history of this log.`,
-    "See docs/restore.md.",
+    "See docs/operate/restore.md#when-lost-entries-turn-up.",
   ]),
   "partner-shorter": fail("a partner office has lost entries", ({ about }) => [
     `The log of ${about} lacks entries that this office has cosigned. It was restored from an old copy, or rewritten.`,
     callAdvice,
   ]),
-  "partner-successor": fail("a partner office has begun a log of another name", ({ about }) => [
-    `${about} has begun a successor log, as after a restore, so this office no longer cosigns for it.`,
-    "Administration, Partner offices shows how many entries are missing. Call its administrator, and pair again.",
+  // Only a former partner's finding has a count.
+  "partner-successor": fail("a partner office has begun a log of another name", ({ about, count }) =>
+    count === undefined
+      ? [
+          `${about} has begun a successor log, as after a restore, so this office no longer cosigns for it.`,
+          "Administration, Partner offices shows how many entries are missing. Call its administrator, and pair again.",
+        ]
+      : [
+          `${about} has begun a successor log, which lacks at least ${count} of the entries that this office cosigned. It was restored from an older copy, or rewritten.`,
+          formerAdvice,
+        ],
+  ),
+  "partner-other-log": warn("a former partner's address serves another log", ({ about }) => [
+    `The address of ${about} serves a log with unknown keys, which lacks entries that this office has cosigned.`,
+    formerAdvice,
   ]),
   "partner-rewritten": fail(
     "a partner office has rewritten its log",
     ({ about }) => [
       `${about} has signed a history that contradicts the one that this office has cosigned.`,
-      "Tell the head of your office. The evidence is in the record of actions (docs/witness.md). Ending the pairing ends this alarm.",
+      "Tell the head of your office. The evidence is in the record of actions (docs/trust/witness.md#when-something-is-wrong). The alarm lasts until you end the pairing or, for a former partner, take note of it.",
     ],
     { runsBeforeNotice: 1 },
   ),
@@ -56,7 +69,7 @@ export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
     "a partner office has ended the pairing",
     ({ about }) => [
       `${about} has ended the pairing. Earlier proofs keep their confirmation.`,
-      "Pair with another office (docs/witness.md).",
+      "Pair with another office (docs/trust/witness.md#pair).",
     ],
     { runsBeforeNotice: 1, endsSilently: true },
   ),

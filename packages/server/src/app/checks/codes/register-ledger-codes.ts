@@ -20,13 +20,13 @@ export const registerLedgerCodes: Readonly<Record<RegisterLedgerCode, CodeDefini
   ]),
   "register-ledger-unreachable": fail("a register's ledger does not answer", ({ about, problem }) => [
     `The ledger of the register "${about}" does not answer. Its steps wait, and it gives no extracts. ${problem}`,
-    "Start a node. See docs/ledgers.md.",
+    "Start a node. See docs/trust/networks.md#when-a-node-is-down.",
   ]),
   "register-ledger-unapproved": unknown(({ about }) => [
     `The ledger of the register "${about}" answers, but its members have yet to approve the rules.`,
   ]),
   "register-ledger-other-rules": fail("a register's ledger has other rules", ({ about, problem }) => [
     `The ledger of the register "${about}" has other rules or officers than the notary. ${problem}`,
-    "Ask the ledger's members what they have approved, and whether the notary or the ledger was restored. See docs/register-rules.md.",
+    "Ask the ledger's members what they have approved, and whether the notary or the ledger was restored. See docs/trust/ledgers.md#change-rules-or-officers.",
   ]),
 };

@@ -15,6 +15,7 @@ export type ServiceCode =
   | "file-missing"
   | `security-log-${"whole" | "lost"}`
   | `witness-${"cosigns" | "waiting" | "idle" | "missing" | "silent" | "forked"}`
+  | "predecessors-missing"
   | `leader-${"present" | "missing"}`
   | `anchors-${"final" | "waiting" | "missing" | "failing" | "overdue"}`
   | "funds-low"
@@ -36,9 +37,9 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "notary-ready": pass(() => "The notary accepts registrations."),
   "notary-unready": fail("nothing is registered", ({ problem }) => [
     `Nothing is registered: ${problem}`,
-    'See "When something is wrong" in docs/operate.md.',
+    "See docs/operate/operate.md#when-something-is-wrong.",
   ]),
-  "notary-closed": warn("the notary is closed", ({ problem = "" }) => [problem, "See docs/restore.md."]),
+  "notary-closed": warn("the notary is closed", ({ problem = "" }) => [problem, "See docs/operate/restore.md#reopen."]),
   "takeover-waiting": warn("this copy has not taken over yet", () => [
     `This restored copy listens for the old notary. ${isolationText}`,
     "Wait two minutes. If the old notary stays silent, this copy takes over once it is reopened.",
@@ -67,19 +68,19 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     "entries that a restore lost have turned up",
     () => [
       "A proof shows entries that were lost in the last restore. New entries pause if they would get a lost one's number.",
-      "Go on under a new name: in the portal at /admin/restore, or with attestry reopen --decide (docs/restore.md).",
+      "Go on under a new name: in the portal at /admin/restore, or with attestry reopen --decide (docs/operate/restore.md#reopen).",
     ],
     { runsBeforeNotice: 1 },
   ),
   "lost-entries-unrepeated": warn("lost work may have to be repeated", () => [
     "This log has succeeded another, and nobody has confirmed that the staff repeated what was lost.",
-    "Confirm it in the portal at /admin/restore, or with attestry reopen --confirm all (docs/restore.md).",
+    "Confirm it in the portal at /admin/restore, or with attestry reopen --confirm all (docs/operate/restore.md#reopen).",
   ]),
   "repair-needed": fail(
     "stored data needs repair",
     () => [
       "The notary says that its stored data needs repair.",
-      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/repair.md).",
+      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/operate/audit.md#repair-a-notary).",
     ],
     { hasOwnNotice: true },
   ),
@@ -114,7 +115,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "witness-idle": unknown(({ about, time }) => [`${about} has had nothing to cosign since ${time}.`]),
   "witness-missing": toDo(() => [
     "No witness would notice an old copy or a fork of the log.",
-    "Pair with another office, in Administration, Partner offices (docs/witness.md).",
+    "Pair with another office, in Administration, Partner offices (docs/trust/witness.md#pair).",
   ]),
   "witness-silent": warn(
     "a witness does not cosign",
@@ -126,7 +127,11 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ),
   "witness-forked": fail("a witness has seen another history", ({ about }) => [
     `${about} has seen a different history of this log.`,
-    "Do not remove the witness. See docs/restore.md.",
+    "Do not remove the witness. See docs/operate/restore.md#when-lost-entries-turn-up.",
+  ]),
+  "predecessors-missing": warn("earlier cosignatures are missing from proofs", () => [
+    "This notary lacks the cosignatures from before its log's restore, so earlier records may look backdated.",
+    "Copy the folder predecessors into its data folder, from the notary that was restored, or from a backup.",
   ]),
   "leader-present": pass(({ count, names = [] }) => `Notaries running on this database: ${count}. ${names[0]} leads.`),
   "leader-missing": fail("no notary leads", () => [
@@ -137,11 +142,11 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "anchors-waiting": unknown(({ about }) => [`${about} has no final anchor yet.`]),
   "anchors-missing": toDo(() => [
     "No independent ledger or authority confirms the log's age.",
-    "Turn on time stamps at /admin (docs/time-stamps.md), or add a ledger (docs/ledgers.md).",
+    "Turn on time stamps at /admin (docs/trust/time-stamps.md#turn-on-the-public-authorities), or add a ledger (docs/trust/ledgers.md).",
   ]),
   "anchors-failing": warn(
     "a ledger or time stamp authority fails",
-    ({ about, problem }) => [`${about}: ${problem}`, "See attestry anchors, and docs/ledgers.md."],
+    ({ about, problem }) => [`${about}: ${problem}`, "See attestry anchors, and docs/trust/ledgers.md."],
     afterHalfAnHour,
   ),
   "anchors-overdue": warn(
@@ -154,13 +159,13 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ),
   "fees-high": warn("a ledger's fees are above your ceiling", ({ about, problem }) => [
     `${about}: ${problem}`,
-    "Anchors and registers' steps wait, and go on by themselves when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the notary (docs/ledgers.md).",
+    "Anchors and registers' steps wait, and go on by themselves when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the notary (docs/trust/ledgers.md#fees).",
   ]),
   "ledger-rate-limit": warn(
     "a ledger's node limits the notary's calls",
     ({ about, problem }) => [
       `${about}: ${problem}`,
-      "Ask the node's provider for a higher rate limit, or anchor less often (docs/ledgers.md).",
+      "Ask the node's provider for a higher rate limit, or anchor less often (docs/trust/ledgers.md#use-several-nodes).",
     ],
     afterHalfAnHour,
   ),
@@ -179,7 +184,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ]),
   "notices-missing": toDo(() => [
     "Nobody is told when stored data is tampered with, or a backup fails.",
-    "Name a mail server under notices in settings.yaml (docs/notices.md).",
+    "Name a mail server under notices in settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
   ]),
   "notices-stuck": fail("notices cannot be delivered", ({ problem }) => [
     `Notices cannot be delivered. ${problem}`,

@@ -25,9 +25,9 @@ export type StorageCode =
 const describeSpace = ({ about, freeMegabytes = 0 }: Facts): string =>
   `${about} has ${(freeMegabytes / 1000).toFixed(1)} GB free.`;
 const spaceAdvice =
-  "Enlarge the disk. Delete only what docs/operate.md lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
+  "Enlarge the disk. Delete only what docs/operate/operate.md#the-disk-is-almost-full-what-can-i-delete lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
 const backupsAdvice =
-  "The notary backs itself up if settings.yaml has backupTo, and backupEvery is not off. Restart it after a change (docs/restore.md).";
+  "The notary backs itself up if settings.yaml has backupTo, and backupEvery is not off. Restart it after a change (docs/operate/backup.md#turn-it-on).";
 const trialAdvice =
   'Choose "Try a restore" at /admin, or run attestry restore --trial. The running notary is left alone.';
 const auditAdvice = "Start one at /admin/audit, and check --audit-every.";
@@ -57,11 +57,11 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ]),
   "keys-replaced": warn("a replaced key is still there", ({ about }) => [
     `${about} is a replaced key.`,
-    "Delete it only once the ledgers have the new one (docs/keys.md).",
+    "Delete it only once the ledgers have the new one (docs/operate/keys.md#the-logs-keys).",
   ]),
   "folder-retired": fail("a retired notary is running", ({ problem }) => [
     `${problem} It registers nothing.`,
-    "Use the folder in which the log continues (docs/restore.md).",
+    "Use the folder in which the log continues (docs/operate/move.md#to-another-machine-or-database).",
   ]),
   "settings-valid": pass(() => "The configuration files are valid."),
   "settings-invalid": fail("the settings have a mistake", ({ problem = "" }) => [
@@ -74,7 +74,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "disk-full": fail("a disk is full", (facts) => [describeSpace(facts), spaceAdvice]),
   "disk-shared": toDo(({ about }) => [
     `The folder is on a network share (${about}).`,
-    "Stop the notary, and move it to a local disk (docs/move.md).",
+    "Stop the notary, and move it to a local disk (docs/operate/move.md#to-another-machine-or-database).",
   ]),
   "disk-held": warn("a program holds a database open", ({ about }) => [
     `${about}-wal is larger than 200 MB.`,
@@ -82,7 +82,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ]),
   "rotation-due": warn("the security log is large", ({ about }) => [
     `${about} is larger than 200 MB.`,
-    "Rotate it (docs/security-log.md).",
+    "Rotate it (docs/operate/operate.md#retention).",
   ]),
   "backup-recent": pass(({ time, count }) =>
     count === undefined
@@ -91,7 +91,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ),
   "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
     `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them takes long."}`,
-    "Check the backup's storage, and the connection to it. The notary keeps trying, and catches up by itself (docs/restore.md).",
+    "Check the backup's storage, and the connection to it. The notary keeps trying, and catches up by itself (docs/operate/backup.md#when-something-is-wrong).",
   ]),
   "backup-copying": warn(
     "stored files are still on their way to the backup",
@@ -126,7 +126,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ),
   "backup-failed": fail("the backup failed", ({ problem, time }) => [
     `The backup of ${time} failed. ${problem}`,
-    'Mend that. The notary tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/restore.md).',
+    'Mend that. The notary tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/operate/backup.md#when-something-is-wrong).',
   ]),
   "restore-tried": pass(({ time }) => `A backup was restored and audited on trial at ${time}.`),
   "restore-untried": toDo(() => ["No backup has been restored on trial.", trialAdvice]),
@@ -165,12 +165,12 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ),
   "objects-unavailable": fail("stored records cannot be reached", ({ problem = "" }) => [
     problem,
-    "No record can be stored until this is fixed (docs/storage.md, docs/s3.md).",
+    "No record can be stored until this is fixed (docs/set-up/storage.md#vaultjson).",
   ]),
   "log-readable": pass(({ about, count }) => `The log ${about} can be read; its size is ${count}.`),
   "log-unreadable": fail("the log cannot be read", ({ problem = "" }) => [
     problem,
-    "If the log is in a database, check --database. Otherwise see docs/restore.md.",
+    "If the log is in a database, check --database. Otherwise see docs/operate/restore.md#restore.",
   ]),
   "indexes-present": pass(() => "The vault's catalogue has its indexes."),
   "indexes-missing": toDo(({ names = [], problem: statements }) => [
@@ -187,16 +187,16 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "replicas-synchronous": pass(() => "A receipt is issued only after a replica of the database has the entry."),
   "replicas-asynchronous": warn("a failover of the database can lose entries", ({ names = [] }) => [
     `PostgreSQL waits for none of its replicas: ${names.join(", ")}. If one takes over, the newest entries can be lost.`,
-    "Name the replicas, and nothing else, in synchronous_standby_names (docs/databases.md).",
+    "Name the replicas, and nothing else, in synchronous_standby_names (docs/set-up/databases.md#failover).",
   ]),
   "replicas-unknown": unknown(() => [
     "PostgreSQL's synchronous_standby_names also covers a receiver that is no replica, so it may wait for no replica.",
-    "Name only the replicas there, or grant pg_monitor to the notary's login (docs/databases.md).",
+    "Name only the replicas there, or grant pg_monitor to the notary's login (docs/set-up/databases.md#failover).",
   ]),
   "ffmpeg-present": pass(() => "ffmpeg has redacted a trial frame."),
   "ffmpeg-missing": toDo(() => [
     "The vault has recordings, and none can be redacted without the program ffmpeg.",
-    "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/redact.md).",
+    "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/set-up/install.md#container).",
   ]),
   "ffmpeg-unusable": toDo(({ problem }) => [
     `The installed ffmpeg could not redact a trial frame, so no video can be redacted. ${problem}`,

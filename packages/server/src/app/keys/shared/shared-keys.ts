@@ -1,4 +1,4 @@
-/** The keys that the notaries of a database share (docs/decisions.md), for a notary and for the commands that change keys. */
+/** The keys that the notaries of a database share (docs/reference/decisions.md), for a notary and for the commands that change keys. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { missingKey, parseWrapped } from "../../../features/vault/keys/key-wrapper.ts";

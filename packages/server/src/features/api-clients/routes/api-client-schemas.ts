@@ -3,31 +3,27 @@
 import { AttestryError } from "@attestry/core";
 import { endReasons } from "@attestry/core/internal/proofs";
 import type { FastifyInstance, FastifyReply, FastifyRequest, HookHandlerDoneFunction } from "fastify";
-import { type TSchema, Type } from "typebox";
-import { noExtraProperties, timeSchema, uintSchema } from "../../../platform/http/common-schemas.ts";
+import type { TString } from "typebox";
+import { Type } from "typebox";
+import { noExtraProperties, oneOf, timeSchema, uintSchema } from "../../../platform/http/common-schemas.ts";
 import { formatSize } from "../../../platform/http/format-limits.ts";
 import { eventTypes } from "../event-feeds.ts";
 
 const MiB = 1024 * 1024;
-export const apiClientLimits: {
-  readonly maxBatchFiles: number;
-  readonly maxPdfBytes: number;
-  readonly maxPdfBodyBytes: number;
-  readonly maxProofBodyBytes: number;
-} = {
+export const apiClientLimits = {
   maxBatchFiles: 1000,
   maxPdfBytes: 20 * MiB,
   maxPdfBodyBytes: 28 * MiB,
   maxProofBodyBytes: 2 * MiB,
-};
+} as const;
 export const pdfLimitNote: string = `The PDF itself has at most ${formatSize(apiClientLimits.maxPdfBytes)}.`;
 
-const textSchema = (description: string, example: string): TSchema =>
+const textSchema = (description: string, example: string): TString =>
   Type.String({ minLength: 1, maxLength: 512, description, examples: [example] });
-const base64Schema = (contentName: string): TSchema =>
+const base64Schema = (contentName: string): TString =>
   Type.String({ minLength: 1, description: `${contentName}, in base64` });
 
-const sha256: TSchema = Type.String({
+const sha256 = Type.String({
   pattern: "^[0-9a-fA-F]{64}$",
   description: "the file's SHA-256, as 64 hexadecimal digits",
   examples: ["2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae"],
@@ -39,47 +35,32 @@ const entry = { ...uintSchema, description: "The entry's number in the log", exa
 const proof = base64Schema("The proof file");
 const pdf = base64Schema("The PDF");
 
-export interface NotarizeBody {
-  readonly sha256: string;
-  readonly subject?: string;
-  readonly contentType?: string;
-}
-export const notarizeBody: TSchema = Type.Object(
+export const notarizeBody = Type.Object(
   { sha256, subject, contentType },
   { title: "NotarizeRequest", ...noExtraProperties },
 );
-export const batchBody: TSchema = Type.Object(
+export const batchBody = Type.Object(
   { files: Type.Array(notarizeBody, { minItems: 1, maxItems: apiClientLimits.maxBatchFiles }) },
   { title: "NotarizeBatchRequest", ...noExtraProperties },
 );
 
-export interface RevokeEntryBody {
-  readonly entry: number;
-  readonly reason: string;
-}
-export const revokeBody: TSchema = Type.Object({ entry, reason }, { title: "RevokeRequest", ...noExtraProperties });
-export const supersedeBody: TSchema = Type.Object(
+export const revokeBody = Type.Object({ entry, reason }, { title: "RevokeRequest", ...noExtraProperties });
+export const supersedeBody = Type.Object(
   { entry, reason, sha256, contentType },
   { title: "SupersedeRequest", ...noExtraProperties },
 );
-export const sealBody: TSchema = Type.Object({ pdf, subject }, { title: "SealRequest", ...noExtraProperties });
+export const sealBody = Type.Object({ pdf, subject }, { title: "SealRequest", ...noExtraProperties });
 
-export const notarizedSchema: TSchema = Type.Object({ entry, proof }, { title: "Notarized" });
-export const sealedPdfSchema: TSchema = Type.Object(
-  { entry, proof, pdf: base64Schema("The sealed PDF") },
-  { title: "Sealed" },
-);
+export const notarizedSchema = Type.Object({ entry, proof }, { title: "Notarized" });
+export const sealedPdfSchema = Type.Object({ entry, proof, pdf: base64Schema("The sealed PDF") }, { title: "Sealed" });
 const refusalSchema = Type.Object({ code: Type.String(), detail: Type.String() }, { title: "Refusal" });
-const batchResultSchema = Type.Object(
+export const batchResultSchema = Type.Object(
   { entry: Type.Optional(entry), proof: Type.Optional(proof), error: Type.Optional(refusalSchema) },
   { title: "BatchResult", description: "Either `entry` and `proof`, or `error`" },
 );
-export const batchResultsSchema: TSchema = Type.Object(
-  { results: Type.Array(batchResultSchema) },
-  { title: "NotarizedBatch" },
-);
+export const batchResultsSchema = Type.Object({ results: Type.Array(batchResultSchema) }, { title: "NotarizedBatch" });
 
-export const idempotencyHeader: TSchema = Type.Object({
+export const idempotencyHeader = Type.Object({
   "Idempotency-Key": Type.Optional(
     Type.String({
       description:
@@ -88,19 +69,19 @@ export const idempotencyHeader: TSchema = Type.Object({
   ),
 });
 
-export const verifyBody: TSchema = Type.Object(
+export const verifyBody = Type.Object(
   { sha256, proof: Type.Optional(proof) },
   { title: "VerifyRequest", ...noExtraProperties },
 );
-export const verifyPdfBody: TSchema = Type.Object(
+export const verifyPdfBody = Type.Object(
   { pdf, proof: Type.Optional(proof) },
   { title: "VerifyPdfRequest", ...noExtraProperties },
 );
 
 const allowsExtraMembers = { additionalProperties: true } as const;
-const oneOf = (...values: readonly string[]): TSchema => Type.Union(values.map((value) => Type.Literal(value)));
+
 const optionalText = Type.Optional(Type.String());
-const signerSchema = (title: string): TSchema =>
+const signerSchema = (title: string) =>
   Type.Object(
     {
       role: Type.String(),
@@ -116,20 +97,27 @@ const signerSchema = (title: string): TSchema =>
     { title, ...allowsExtraMembers },
   );
 
-/** The members of the report that most programs read. docs/verify.md has the others. */
-export const verdictSchema: TSchema = Type.Object(
+/** The members of the report that most programs read. docs/files/verify.md has the others. */
+export const verdictSchema = Type.Object(
   {
     verdict: {
-      ...oneOf(
-        ...["verified", "altered", "not_found", "superseded", "revoked", "issuer_revoked", "untrusted", "invalid"],
+      ...oneOf([
+        "verified",
+        "altered",
+        "not_found",
+        "superseded",
+        "revoked",
+        "issuer_revoked",
+        "untrusted",
+        "invalid",
         "incomplete",
-      ),
+      ]),
       description: "Whether the file is genuine. Only `verified` is a pass",
       examples: ["verified"],
     },
     standing: Type.Object(
       {
-        state: { ...oneOf("in_force", "ended", "disputed", "unknown"), examples: ["in_force"] },
+        state: { ...oneOf(["in_force", "ended", "disputed", "unknown"]), examples: ["in_force"] },
         reason: Type.Optional(Type.String({ description: `If it is ended or disputed: ${endReasons.join(", ")}` })),
         at: Type.Optional(timeSchema),
         by: optionalText,
@@ -172,7 +160,7 @@ export const verdictSchema: TSchema = Type.Object(
     ),
     checks: Type.Array(
       Type.Object(
-        { name: Type.String(), status: oneOf("pass", "fail", "unknown"), detail: Type.String() },
+        { name: Type.String(), status: oneOf(["pass", "fail", "unknown"]), detail: Type.String() },
         { title: "Check", ...allowsExtraMembers },
       ),
     ),
@@ -185,11 +173,11 @@ export const verdictSchema: TSchema = Type.Object(
 );
 
 const url = Type.String({ minLength: 1, maxLength: 2000, examples: ["https://permits.example.gov/attestry"] });
-export const webhookBody: TSchema = Type.Object(
-  { url, events: Type.Optional(Type.Array(oneOf(...eventTypes), { minItems: 1, description: "Default: all" })) },
+export const webhookBody = Type.Object(
+  { url, events: Type.Optional(Type.Array(oneOf(eventTypes), { minItems: 1, description: "Default: all" })) },
   { title: "WebhookRequest", ...noExtraProperties },
 );
-export const webhookSchema: TSchema = Type.Object(
+export const webhookSchema = Type.Object(
   {
     url,
     events: Type.Array(Type.String()),

@@ -1,4 +1,5 @@
 /** Notarizing, superseding, revoking and sealing with JSON and a token. */
+
 import {
   AttestryError,
   checkSealable,
@@ -9,9 +10,11 @@ import {
   sha256,
 } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
+import type { Static, TSchema } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import { formatByteRate, formatCount } from "../../../platform/http/format-limits.ts";
 import { toRefusal } from "../../../platform/http/problem.ts";
+import type { ReplyOf } from "../../../platform/http/route-types.ts";
 import { createTrafficLimiter } from "../../../platform/http/traffic-limiter.ts";
 import type { ApiClientRequest, FileDescription, NotarizeResult } from "../api-client-signing.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
@@ -19,14 +22,13 @@ import {
   acceptOnlyJson,
   apiClientLimits,
   batchBody,
+  type batchResultSchema,
   batchResultsSchema,
   idempotencyHeader,
-  type NotarizeBody,
   notarizeBody,
   notarizedSchema,
   parsePdf,
   pdfLimitNote,
-  type RevokeEntryBody,
   revokeBody,
   sealBody,
   sealedPdfSchema,
@@ -35,13 +37,16 @@ import {
 
 const config = { permission: "entry:notarize", skipsRateLimit: true, countsStatements: true } as const;
 
-function createRouteSchema(
+type NotarizedJson = ReplyOf<typeof notarizedSchema>;
+type BatchResult = ReplyOf<typeof batchResultSchema>;
+
+function createRouteSchema<Body extends TSchema, Reply extends TSchema>(
   operationId: string,
   summary: string,
-  body: object,
-  responseSchema: object = notarizedSchema,
+  body: Body,
+  responseSchema: Reply,
   limits: readonly string[] = [],
-): FastifySchema {
+): Omit<FastifySchema, "body" | "response"> & { body: Body; response: { 200: Reply } } {
   const manual = { headers: idempotencyHeader, limits };
   return { operationId, summary, body, manual, response: { 200: responseSchema } };
 }
@@ -71,9 +76,9 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
     return guardRequestKey(keyedRequest, () => act({ program, idempotencyKey }));
   }
 
-  app.post<{ Body: NotarizeBody }>("/v1/notarize", {
+  app.post("/v1/notarize", {
     config,
-    schema: createRouteSchema("notarize", "Notarize a file by its hash", notarizeBody),
+    schema: createRouteSchema("notarize", "Notarize a file by its hash", notarizeBody, notarizedSchema),
     handler: async (request) =>
       toNotarizedJson(
         await asApiClient(request, (apiClientRequest) =>
@@ -82,7 +87,7 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
       ),
   });
 
-  app.post<{ Body: { readonly files: readonly NotarizeBody[] } }>("/v1/notarize/batch", {
+  app.post("/v1/notarize/batch", {
     config,
     bodyLimit: 2048 * apiClientLimits.maxBatchFiles,
     schema: {
@@ -93,7 +98,7 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
     },
     async handler(request) {
       const { files } = request.body;
-      const notarizeAll = (apiClientRequest: ApiClientRequest): Promise<object[]> =>
+      const notarizeAll = (apiClientRequest: ApiClientRequest): Promise<BatchResult[]> =>
         Promise.all(
           files.map((file) =>
             signing.notarize(apiClientRequest, toFileDescription(file)).then(toNotarizedJson, toRefusalResult),
@@ -104,10 +109,10 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
   });
 
   async function endEntry(
-    request: FastifyRequest<{ Body: RevokeEntryBody }>,
+    request: FastifyRequest,
+    { entry, reason }: Static<typeof revokeBody>,
     replacement?: FileDescription,
-  ): Promise<object> {
-    const { entry, reason } = request.body;
+  ): Promise<NotarizedJson> {
     const result = await asApiClient(request, (apiClientRequest) =>
       signing.endEntry(apiClientRequest, entry, reason, replacement),
     );
@@ -115,22 +120,30 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
     return toNotarizedJson(result);
   }
 
-  app.post<{ Body: RevokeEntryBody }>("/v1/revoke", {
+  app.post("/v1/revoke", {
     config,
-    schema: createRouteSchema("revoke", "Revoke one of the program's entries", revokeBody),
-    handler: (request) => endEntry(request),
+    schema: createRouteSchema("revoke", "Revoke one of the program's entries", revokeBody, notarizedSchema),
+    handler: (request) => endEntry(request, request.body),
   });
 
-  app.post<{ Body: RevokeEntryBody & NotarizeBody }>("/v1/supersede", {
+  app.post("/v1/supersede", {
     config,
-    schema: createRouteSchema("supersede", "Replace one of the program's entries with a new file", supersedeBody),
-    handler: (request) => endEntry(request, toFileDescription(request.body)),
+    schema: createRouteSchema(
+      "supersede",
+      "Replace one of the program's entries with a new file",
+      supersedeBody,
+      notarizedSchema,
+    ),
+    handler(request) {
+      const { entry, reason, ...file } = request.body;
+      return endEntry(request, { entry, reason }, toFileDescription(file));
+    },
   });
 
   const maxBytesInFlight = 4 * apiClientLimits.maxPdfBodyBytes;
   const byteRate = { perSecond: maxBytesInFlight, burst: maxBytesInFlight };
   const meter = createTrafficLimiter({ byteRate, maxInFlightBytes: maxBytesInFlight });
-  app.post<{ Body: { readonly pdf: string; readonly subject?: string } }>("/v1/seal", {
+  app.post("/v1/seal", {
     config,
     bodyLimit: apiClientLimits.maxPdfBodyBytes,
     preParsing: async (request, reply, body) => meter(request, reply, body),
@@ -149,19 +162,19 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
   });
 }
 
-function toFileDescription({ sha256: hash, subject, contentType }: NotarizeBody): FileDescription {
+function toFileDescription({ sha256: hash, subject, contentType }: Static<typeof notarizeBody>): FileDescription {
   return { digest: Buffer.from(hash, "hex"), subject, contentType };
 }
 
 const toBase64 = (bytes: Uint8Array): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("base64");
 
-function toNotarizedJson({ index, proof }: NotarizeResult): { entry: number; proof: string } {
+function toNotarizedJson({ index, proof }: NotarizeResult): NotarizedJson {
   return { entry: index, proof: toBase64(proof) };
 }
 
 /** A fault of the notary fails the whole request, so that the program repeats it. */
-function toRefusalResult(error: unknown): object {
+function toRefusalResult(error: unknown): BatchResult {
   if (isAttestryError(error) && /^(MALFORMED|POLICY)_/.test(error.code)) return { error: toRefusal(error) };
   throw error;
 }

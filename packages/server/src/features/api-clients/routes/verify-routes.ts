@@ -1,11 +1,14 @@
 /** The notary's own verdict, for programs. The caller's credentials count only for the registers. */
+
 import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { describeResult, reportToJson } from "@attestry/core/internal/report";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { Static } from "typebox";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { judgeAsCaller } from "../../../notary/routes/judge-as-caller.ts";
+import type { ReplyOf } from "../../../platform/http/route-types.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import {
   acceptOnlyJson,
@@ -18,20 +21,23 @@ import {
 } from "./api-client-schemas.ts";
 import { verifyLimits } from "./verify-limits.ts";
 
-type ProofBody = { readonly proof?: string };
+type ProofBody = Pick<Static<typeof verifyBody | typeof verifyPdfBody>, "proof">;
 
 const internalReadsNote =
   "What the notary reads for a verdict also counts toward the general rate: usually four requests.";
 const commonSchema = {
   manual: { limits: [internalReadsNote] },
-  description: "It is the notary's word: docs/vendors.md says how to check without it.",
+  description: "It is the notary's word: docs/develop/vendors.md#what-this-proves says how to check without it.",
   response: { 200: verdictSchema },
 };
 
 export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: ApiClientRouteContext): Promise<void> {
   acceptOnlyJson(app);
 
-  async function verifyExhibit(request: FastifyRequest<{ Body: ProofBody }>, exhibit: Exhibit): Promise<object> {
+  async function verifyExhibit(
+    request: FastifyRequest<{ Body: ProofBody }>,
+    exhibit: Exhibit,
+  ): Promise<ReplyOf<typeof verdictSchema>> {
     const proofText = request.body.proof;
     const proof = proofText === undefined ? undefined : decodeSavedProof(parseBase64(proofText, "proof"));
     const viewer = credentialHeadersOf(request);
@@ -45,13 +51,13 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
     return reportToJson(undefined, { ...report, hash: exhibit.digest });
   }
 
-  app.post<{ Body: ProofBody & { readonly sha256: string } }>("/v1/verify", {
+  app.post("/v1/verify", {
     config: { limit: verifyLimits.verify, whileClosed: "served" },
     schema: { ...commonSchema, operationId: "verify", summary: "The verdict on a file, by its hash", body: verifyBody },
     handler: (request) => verifyExhibit(request, { digest: new Uint8Array(Buffer.from(request.body.sha256, "hex")) }),
   });
 
-  app.post<{ Body: ProofBody & { readonly pdf: string } }>("/v1/verify/pdf", {
+  app.post("/v1/verify/pdf", {
     config: { limit: verifyLimits.verifyPdf, whileClosed: "served" },
     schema: {
       ...commonSchema,

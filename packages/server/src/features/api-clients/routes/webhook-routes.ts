@@ -6,7 +6,7 @@ import type { Principal } from "../../../access/roles.ts";
 import { formatRate } from "../../../platform/http/format-limits.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { createRateLimiter } from "../../../platform/http/rate-limit.ts";
-import { type EventType, eventTypes } from "../event-feeds.ts";
+import { eventTypes } from "../event-feeds.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import { acceptOnlyJson, webhookBody, webhookSchema } from "./api-client-schemas.ts";
 
@@ -27,7 +27,7 @@ export async function webhookRoutes(app: FastifyInstance, { apiClients }: ApiCli
     return principalOf(request);
   }
 
-  app.post<{ Body: { readonly url: string; readonly events?: readonly EventType[] } }>("/v1/webhook", {
+  app.post("/v1/webhook", {
     config,
     schema: {
       operationId: "subscribe",

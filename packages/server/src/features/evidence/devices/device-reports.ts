@@ -2,6 +2,7 @@
 import { v } from "@attestry/core/internal/schema";
 import type { Logger } from "pino";
 import type { SealedNotes } from "../../../notary/peers/sealed-notes.ts";
+import { openKeyedNotes } from "../../../notary/peers/state-store.ts";
 import { createJsonSaver, readSavedJson } from "../../../platform/system/saved-file.ts";
 import { continueReports, daySeconds, defaultSilenceSecondsOf, isBrief, type ReceivedReport } from "./device-health.ts";
 
@@ -13,7 +14,6 @@ export interface DeviceReports {
   close(): Promise<void>;
 }
 
-const notePrefix = "device ";
 const count = v.number();
 const fileSchema = v.array(
   v.tuple([
@@ -62,11 +62,12 @@ function summarize(received: ReceivedReport): string {
 
 export function loadDeviceReports(
   path: string,
-  notes: Pick<SealedNotes, "list" | "write"> | undefined,
+  notes: SealedNotes | undefined,
   logger: Pick<Logger, "error">,
 ): DeviceReports {
   const reports = new Map(readSavedJson<[string, ReceivedReport][]>(path, fileSchema));
   const save = createJsonSaver(path, () => [...reports], logger);
+  const shared = openKeyedNotes<ReceivedReport>(notes, "device ");
   let hasUnsaved = false;
 
   /** A fleet reports many times a second, so only news is saved at once. */
@@ -80,16 +81,11 @@ export function loadDeviceReports(
   return {
     async add(name, received) {
       const continued = continueReports(reports.get(name), received);
-      await Promise.all([notes?.write(notePrefix + name, continued), keep(name, continued)]);
+      await Promise.all([shared.write(name, continued), keep(name, continued)]);
     },
     async list() {
-      const shared = [...((await notes?.list<ReceivedReport>(notePrefix)) ?? [])];
-      await Promise.all(
-        shared.map(([noteName, received]) => {
-          const name = noteName.slice(notePrefix.length);
-          return received !== undefined && received.at >= (reports.get(name)?.at ?? 0) && keep(name, received);
-        }),
-      );
+      const newer = [...(await shared.list())].filter(([name, { at }]) => at >= (reports.get(name)?.at ?? 0));
+      await Promise.all(newer.map(([name, received]) => keep(name, received)));
       return reports;
     },
     close: async () => (hasUnsaved ? save() : undefined),

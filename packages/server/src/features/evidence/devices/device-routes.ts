@@ -1,7 +1,7 @@
 /** Recording devices: enrollment codes, status reports, and the device list. */
 
 import { AttestryError, decodeBase64Url, parseCoseKey } from "@attestry/core";
-import { type DeviceReport, type DeviceRun, type DeviceState, tokenName } from "@attestry/core/client";
+import { type DeviceState, tokenName } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
@@ -16,7 +16,6 @@ import type { VaultRouteContext } from "../../vault/routes/vault-route-context.t
 import { trackDeviceErasures } from "./device-erasures.ts";
 import { deviceHealths, maxProblems, maxSilenceSecondsOf } from "./device-health.ts";
 import type { Device, Devices } from "./devices.ts";
-import type { MaxSilence } from "./stated-silences.ts";
 
 export interface DeviceRouteContext extends VaultRouteContext {
   readonly devices?: Devices | undefined;
@@ -127,7 +126,7 @@ export async function deviceRoutes(
     handler: async () => ({ devices: await Array.fromAsync(await devices.list(), describeDevice) }),
   });
 
-  app.post<{ Body: { readonly name: string; readonly recordClass?: string } }>("/v1/devices/codes", {
+  app.post("/v1/devices/codes", {
     config: { permission: "access:manage" },
     schema: {
       summary: "Create a one-time enrollment code for a device, valid for a day",
@@ -141,7 +140,7 @@ export async function deviceRoutes(
     },
   });
 
-  app.post<{ Body: { readonly name: string; readonly recordClass: string } }>("/v1/devices/class", {
+  app.post("/v1/devices/class", {
     config: { permission: "vault:manage" },
     schema: {
       operationId: "setDeviceClass",
@@ -158,7 +157,7 @@ export async function deviceRoutes(
     },
   });
 
-  app.post<{ Body: { readonly code: string; readonly key: string } }>("/v1/devices", {
+  app.post("/v1/devices", {
     config: { limit: commonLimits.small, whileClosed: "served-once-access-confirmed" },
     schema: {
       summary: "Enroll a device's key with a code",
@@ -175,7 +174,7 @@ export async function deviceRoutes(
     handler: (request) => devices.enroll(request.body.code, parseCoseKey(decodeBase64Url(request.body.key))),
   });
 
-  app.post<{ Body: { readonly name: string; readonly maxSilence: MaxSilence } }>("/v1/devices/silence", {
+  app.post("/v1/devices/silence", {
     config: { permission: "access:manage" },
     schema: {
       operationId: "setDeviceSilence",
@@ -189,7 +188,7 @@ export async function deviceRoutes(
     },
   });
 
-  app.post<{ Body: DeviceReport; Querystring: DeviceRun }>("/v1/devices/report", {
+  app.post("/v1/devices/report", {
     config: { permission: "device:report" },
     schema: {
       summary: "Report this device's status",
@@ -204,7 +203,7 @@ export async function deviceRoutes(
   });
 
   const erasures = trackDeviceErasures(access, vault, app.log);
-  app.get<{ Querystring: { readonly after?: string } }>("/v1/devices/erasures", {
+  app.get("/v1/devices/erasures", {
     config: { permission: "device:report" },
     schema: {
       operationId: "listDeviceErasures",

@@ -38,6 +38,8 @@ export interface Disclosures {
 
 type CustodyAction = Extract<CustodyAct, { recipient: string }>["action"];
 
+type Ending = NonNullable<Disclosure["ending"]>;
+
 const activeStates: readonly string[] = ["packed", "delivered", "confirmed", "received"];
 /** Who acts where no member of staff does. No token can have this name. */
 const systemPrincipal: Principal = createLocalPrincipal("notary (disclosure)");
@@ -89,7 +91,7 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
     principal: Principal = systemPrincipal,
   ) => updateRow(principal, id, (row) => row && fromStates.includes(row.state) && { ...row, ...update });
 
-  const endDisclosure = (id: string, reason: string, principal: Principal = systemPrincipal) =>
+  const endDisclosure = (id: string, reason: Ending, principal: Principal = systemPrincipal) =>
     transition(
       id,
       ["packing", ...activeStates],
@@ -142,7 +144,7 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
   async function findEndReason(
     row: Disclosure,
     isPacking: (id: string) => Promise<boolean>,
-  ): Promise<string | undefined> {
+  ): Promise<Ending | undefined> {
     if (activeStates.includes(row.state) && !isActive(row)) return isUnderOldKey(row) ? "interrupted" : "expired";
     return row.state === "packing" && !(await isPacking(row.id)) ? "interrupted" : undefined;
   }

@@ -2,6 +2,7 @@
  * The notary renders a recipe for a member of the staff, signs the result, and files it in the vault beside its source.
  * The redacted copy becomes an object in the last step; until then it is an encrypted upload that nobody sees.
  */
+
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -21,6 +22,8 @@ import {
 } from "@attestry/core";
 import { isHiddenFileSubject, isPublicFileSubject, parseFileSubject } from "@attestry/core/file-subject";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
+import { standingSubjects } from "@attestry/core/internal/proofs";
 import { withBlockCache } from "@attestry/core/internal/rendering";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import { encodeUnprovenSource, type RedactedCopy, render } from "../../../media/render.ts";
@@ -149,8 +152,11 @@ async function fileCopy(
       const subject = createRedactedCopyName(source, redactedCopy);
       await vault.addLabel(fileUpload.id, { file: { name: subject.slice(subject.indexOf("/") + 1) } });
       const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
+      const marks = proof.statement.issuer === storedFileIssuer && {
+        also: standingSubjects({ isCopyOfStored: true }, fileUpload.content.hash),
+      };
       const { index } = await issuer.submit(
-        await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe }),
+        await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe, ...marks }),
       );
       const registeredProof = parseProofFile(await notary.proofFile(index));
       const receipts = registeredProof.receipts.map((receipt) => withTreeEvidence(receipt, {}));

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { actorOf } from "../../vault/routes/object-routes.ts";
-import { type RefParams, refParams, refSchema, strict } from "../../vault/routes/vault-schemas.ts";
+import { refParams, refSchema, strict } from "../../vault/routes/vault-schemas.ts";
 import type { Vault } from "../../vault/vault.ts";
 import { pageNumberSchema, purposeSchema, turnsSchema } from "./redaction-schemas.ts";
 import type { StoredPapers } from "./stored-papers.ts";
@@ -13,7 +13,7 @@ const config = { permission: "object:read", allowsCaseScope: true } as const;
 const description = "The access is added to the custody record.";
 
 export function addPaperRoutes(app: FastifyInstance, vault: Vault, papers: StoredPapers): void {
-  app.get<{ Params: RefParams; Querystring: { purpose: string } }>("/v1/objects/:ref/paper", {
+  app.get("/v1/objects/:ref/paper", {
     config,
     schema: {
       operationId: "describePaper",
@@ -29,25 +29,22 @@ export function addPaperRoutes(app: FastifyInstance, vault: Vault, papers: Store
     },
   });
 
-  app.get<{ Params: RefParams & { page: number }; Querystring: { purpose: string; turns?: number } }>(
-    "/v1/objects/:ref/paper/:page",
-    {
-      config,
-      schema: {
-        operationId: "getPaperPage",
-        summary: "A picture of a page of a stored PDF or scan",
-        description,
-        produces: ["image/png"],
-        params: Type.Object({ ref: refSchema, page: pageNumberSchema }, strict),
-        querystring: Type.Object({ purpose: purposeSchema, turns: Type.Optional(turnsSchema) }, strict),
-      },
-      async handler(request, reply) {
-        const { ref, page } = request.params;
-        const { pdf } = await papers.open(await readUnerased(vault, ref), actorOf(request, request.query.purpose));
-        const png = await papers.pdfWorker.run("picture", pdf, page, request.query.turns);
-        if (png === undefined) throw new AttestryError("NOT_FOUND", `The file has no page ${page}.`);
-        return reply.type("image/png").send(Buffer.from(png));
-      },
+  app.get("/v1/objects/:ref/paper/:page", {
+    config,
+    schema: {
+      operationId: "getPaperPage",
+      summary: "A picture of a page of a stored PDF or scan",
+      description,
+      produces: ["image/png"],
+      params: Type.Object({ ref: refSchema, page: pageNumberSchema }, strict),
+      querystring: Type.Object({ purpose: purposeSchema, turns: Type.Optional(turnsSchema) }, strict),
     },
-  );
+    async handler(request, reply) {
+      const { ref, page } = request.params;
+      const { pdf } = await papers.open(await readUnerased(vault, ref), actorOf(request, request.query.purpose));
+      const png = await papers.pdfWorker.run("picture", pdf, page, request.query.turns);
+      if (png === undefined) throw new AttestryError("NOT_FOUND", `The file has no page ${page}.`);
+      return reply.type("image/png").send(Buffer.from(png));
+    },
+  });
 }

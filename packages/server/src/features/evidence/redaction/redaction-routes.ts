@@ -1,10 +1,11 @@
 /** Renders a redaction of one of the vault's objects, while its client waits or without it, and keeps its draft. */
+
 import { tmpdir } from "node:os";
 import { PassThrough } from "node:stream";
-import { AttestryError, checkCustodyText, type Recipe } from "@attestry/core";
+import { AttestryError, checkCustodyText } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import type { PageChanges } from "@attestry/core/internal/redaction";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { Static } from "typebox";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import { principalOfPerson } from "../../../access/people/person.ts";
@@ -25,15 +26,7 @@ import { createStoredPapers } from "./stored-papers.ts";
 import { createWorkQueue, type Work } from "./work-queue.ts";
 import { type RedactionRouteContext, readUnerased } from "./working-copy-routes.ts";
 
-interface RedactionRoute {
-  readonly Params: RefParams;
-  readonly Body: {
-    readonly purpose: string;
-    readonly recipe?: Recipe;
-    readonly pages?: PageChanges;
-    readonly elsewhere?: { readonly file: string; readonly reason: string };
-  };
-}
+type RedactionRequest = FastifyRequest<{ Params: RefParams; Body: Static<typeof redactionBody> }>;
 
 const config = { permission: "object:export", allowsCaseScope: true } as const;
 const bodyLimit = 512 * 1024;
@@ -83,7 +76,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   const idOf = async ({ params }: { readonly params: RefParams }) => (await readUnerased(vault, params.ref)).id;
 
   /** Checks the request, and returns a function that queues its rendering. */
-  async function prepare(request: FastifyRequest<RedactionRoute>): Promise<() => Work<FiledCopy>> {
+  async function prepare(request: RedactionRequest): Promise<() => Work<FiledCopy>> {
     const actor = actorOf(request, request.body.purpose);
     checkCustodyText(actor.purpose, "purpose");
     const source = await readUnerased(deps.vault, request.params.ref);
@@ -124,7 +117,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
       editQueue.add((signal, onProgress) => createEditedCopy(deps, { ...editing, signal, onProgress }, plan));
   }
 
-  app.post<RedactionRoute>("/v1/objects/:ref/redactions", {
+  app.post("/v1/objects/:ref/redactions", {
     config,
     bodyLimit,
     schema: {
@@ -157,7 +150,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     },
   });
 
-  app.post<RedactionRoute>("/v1/objects/:ref/redaction-job", {
+  app.post("/v1/objects/:ref/redaction-job", {
     config,
     bodyLimit,
     schema: {
@@ -170,7 +163,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     handler: async (request) => jobs.start(await idOf(request), workNameOf(request, "job"), await prepare(request)),
   });
 
-  app.get<{ Params: RefParams }>("/v1/objects/:ref/redaction-job", {
+  app.get("/v1/objects/:ref/redaction-job", {
     config,
     schema: {
       operationId: "getRedactionJob",
@@ -181,7 +174,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     handler: async (request) => jobs.read(await idOf(request), workNameOf(request, "job")),
   });
 
-  app.post<{ Params: RefParams }>("/v1/objects/:ref/redaction-job/end", {
+  app.post("/v1/objects/:ref/redaction-job/end", {
     config,
     schema: {
       operationId: "endRedactionJob",
@@ -191,11 +184,11 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     },
     async handler(request) {
       await jobs.clear(await idOf(request), workNameOf(request, "job"));
-      return { state: "none" };
+      return { state: "none" } as const;
     },
   });
 
-  app.get<{ Params: RefParams }>("/v1/objects/:ref/redaction-draft", {
+  app.get("/v1/objects/:ref/redaction-draft", {
     config,
     schema: {
       operationId: "getRedactionDraft",
@@ -209,7 +202,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     },
   });
 
-  app.post<{ Params: RefParams; Body: { revision: number; text?: string } }>("/v1/objects/:ref/redaction-draft", {
+  app.post("/v1/objects/:ref/redaction-draft", {
     config,
     bodyLimit,
     schema: {

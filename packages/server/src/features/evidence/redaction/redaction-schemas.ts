@@ -1,5 +1,5 @@
 /** The schemas that the routes of working copies and redactions share. */
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { maxScanPages } from "../../../pdf/scan/scan-error.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { refSchema, strict } from "../../vault/routes/vault-schemas.ts";
@@ -15,7 +15,7 @@ const moments = Type.Array(
     strict,
   ),
 );
-const fill = Type.Optional(Type.String({ enum: ["solid", "blur"], description: "Default: solid" }));
+const fill = Type.Optional(Type.Enum(["solid", "blur"], { type: "string", description: "Default: solid" }));
 const channels = Type.Optional(Type.Array(Type.Integer({ minimum: 1, maximum: 64 })));
 const recipeSchema = Type.Object(
   {
@@ -33,10 +33,10 @@ const recipeSchema = Type.Object(
   strict,
 );
 
-export const purposeSchema: TSchema = Type.String({ minLength: 1, maxLength: 512 });
+export const purposeSchema = Type.String({ minLength: 1, maxLength: 512 });
 
-export const pageNumberSchema: TSchema = Type.Integer({ minimum: 1, maximum: maxScanPages });
-export const turnsSchema: TSchema = Type.Integer({ minimum: 0, maximum: 3, description: "Quarter turns, clockwise" });
+export const pageNumberSchema = Type.Integer({ minimum: 1, maximum: maxScanPages });
+export const turnsSchema = Type.Integer({ minimum: 0, maximum: 3, description: "Quarter turns, clockwise" });
 
 const page = pageNumberSchema;
 const offsetSchema = Type.Number({ minimum: 0, maximum: 1, description: "Share of the page as it is turned" });
@@ -58,7 +58,7 @@ const elsewhereSchema = Type.Object(
   { ...strict, description: "A stored file that was redacted elsewhere, and is filed on your word" },
 );
 
-export const redactionBody: TSchema = Type.Object(
+export const redactionBody = Type.Object(
   {
     purpose: purposeSchema,
     recipe: Type.Optional(recipeSchema),
@@ -68,11 +68,11 @@ export const redactionBody: TSchema = Type.Object(
   { ...strict, description: "It has one of `recipe`, `pages` and `elsewhere`" },
 );
 
-export const progressSchema: TSchema = Type.Optional(
+export const progressSchema = Type.Optional(
   Type.Number({ description: "From 0 to 1. Missing while others come first" }),
 );
 
-export const failureSchema: TSchema = Type.Optional(
+export const failureSchema = Type.Optional(
   defineResource("MediaFailure", "Why a file was not decoded or rendered", {
     code: Type.String(),
     message: Type.String(),

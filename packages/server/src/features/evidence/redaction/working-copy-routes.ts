@@ -1,13 +1,14 @@
 /** Tells what a recording or photo holds, and makes and serves its working copies. */
+
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { AttestryError, checkCustodyText, decodeHex } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { hasCode } from "@attestry/core/internal/fallback";
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { Static } from "typebox";
 import { Type } from "typebox";
-import type { TrackChoice } from "../../../media/working-copy.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { parseRange } from "../../../platform/http/range.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
@@ -26,9 +27,7 @@ export interface RedactionRouteContext extends VaultRouteContext {
   readonly dataFolder?: string | undefined;
 }
 
-type CopyRequest = TrackChoice & { readonly purpose: string };
-type PartQuery = CopyRequest & { readonly digest: string };
-type PartRequest = FastifyRequest<{ Params: RefParams; Querystring: PartQuery }>;
+type PartRequest = FastifyRequest<{ Params: RefParams; Querystring: Static<typeof partQuery> }>;
 
 const config = { permission: "object:read", allowsCaseScope: true } as const;
 const channelSchema = Type.Integer({ minimum: 0, maximum: 1000, description: "A track's `channel`, or 0 for none" });
@@ -89,7 +88,7 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
   sweeper.wake(1000);
   app.addHook("onClose", () => Promise.all([queue.close(), sweeper.stop()]));
 
-  app.get<{ Params: RefParams }>("/v1/objects/:ref/media", {
+  app.get("/v1/objects/:ref/media", {
     config,
     schema: {
       operationId: "describeMedia",
@@ -107,7 +106,7 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
     },
   });
 
-  app.post<{ Params: RefParams; Body: CopyRequest }>("/v1/objects/:ref/working-copy", {
+  app.post("/v1/objects/:ref/working-copy", {
     config,
     schema: {
       operationId: "makeWorkingCopy",
@@ -143,7 +142,7 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
     throw new AttestryError("NOT_FOUND", "There is no such working copy. Ask for it again.");
   }
 
-  app.get<{ Params: RefParams; Querystring: PartQuery }>("/v1/objects/:ref/working-copy/content", {
+  app.get("/v1/objects/:ref/working-copy/content", {
     config: { ...config, skipsRateLimit: true },
     schema: {
       operationId: "getWorkingCopy",
@@ -172,7 +171,7 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
     },
   });
 
-  app.get<{ Params: RefParams; Querystring: PartQuery }>("/v1/objects/:ref/working-copy/index", {
+  app.get("/v1/objects/:ref/working-copy/index", {
     config,
     schema: {
       operationId: "getWorkingCopyIndex",
@@ -181,7 +180,8 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
       querystring: partQuery,
       response: { 200: indexSchema },
     },
-    async handler(request, reply) {
+    // The index is stored as JSON, and is sent as it is.
+    async handler(request, reply: FastifyReply) {
       const { index, original } = await openCopy(request);
       await logAccess(request, original);
       return reply.type("application/json").send(Readable.from(index.read(0, index.size), { objectMode: false }));

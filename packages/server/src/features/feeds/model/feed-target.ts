@@ -47,6 +47,11 @@ export interface ItemToWrite extends FeedItem {
   readonly storedFiles?: string | undefined;
 }
 
+/** `storedFiles` names the files in a form that only their target reads. It is a text, since an alarm stores it. */
+export type StoreResult =
+  | { readonly storedFiles: string; readonly refusal?: undefined }
+  | { readonly storedFiles?: undefined; readonly refusal: FeedRefusal };
+
 export type Comparison =
   /** The target has no such record. */
   | { readonly kind: "absent" }
@@ -137,7 +142,7 @@ export interface FeedTarget {
    * Stores an item's files, where they count for nothing until `add` or `change` names them. Many calls run at once.
    * @param read throws if the content is not that of the file's hash
    */
-  storeFiles(item: FeedItem, read: (file: ExportFile) => AsyncIterable<Uint8Array>): Promise<string | FeedRefusal>;
+  storeFiles(item: FeedItem, read: (file: ExportFile) => AsyncIterable<Uint8Array>): Promise<StoreResult>;
   /**
    * Adds records that were absent. One answer for each item.
    * @param backlog set if the records are the office's past, and so are no news to those who follow the whole target

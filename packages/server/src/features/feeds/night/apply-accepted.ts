@@ -22,8 +22,8 @@ async function changeRecord(
   const { version, differences } = comparison;
   const pattern = findPattern(candidate);
   if (pattern === undefined || hashText(pattern) !== group.pattern) return false;
-  const storedFiles = hasFileDifference(differences) ? await storeFiles(context, item) : undefined;
-  if (typeof storedFiles === "object") return false;
+  const { storedFiles, refusal } = hasFileDifference(differences) ? await storeFiles(context, item) : {};
+  if (refusal !== undefined) return false;
   const keepsEarlierFiles = storedFiles !== undefined;
   if (await target.change({ item: { ...item, storedFiles }, version, acceptedBy, keepsEarlierFiles })) return false;
   const { number } = item.record;

@@ -107,8 +107,9 @@ async function addRecords(
     for (const [index, result] of results.entries()) {
       const candidate = group[index] as Candidate;
       if (result.status === "rejected") throw result.reason;
-      if (typeof result.value === "object") refuse(context, candidate, result.value);
-      else ready.push({ ...candidate, item: { ...candidate.item, storedFiles: result.value } });
+      const { storedFiles, refusal } = result.value;
+      if (refusal !== undefined) refuse(context, candidate, refusal);
+      else ready.push({ ...candidate, item: { ...candidate.item, storedFiles } });
     }
     progress?.addStored(group.length);
   }
@@ -132,11 +133,9 @@ async function addRecords(
 async function changeRecord(context: NightContext, candidate: ComparedCandidate): Promise<boolean> {
   const { item, comparison } = candidate;
   context.signal.throwIfAborted();
-  const stored = comparison.refusal ?? (comparison.isFirstFile ? await storeFiles(context, item) : undefined);
-  const refusal =
-    typeof stored === "object"
-      ? stored
-      : await context.target.change({ item: { ...item, storedFiles: stored }, version: comparison.version });
+  const stored = comparison.refusal === undefined && comparison.isFirstFile ? await storeFiles(context, item) : {};
+  const change = { item: { ...item, storedFiles: stored.storedFiles }, version: comparison.version };
+  const refusal = comparison.refusal ?? stored.refusal ?? (await context.target.change(change));
   if (refusal === undefined) context.scratch.follow(item.record.number, toCached(candidate, comparison));
   else refuse(context, candidate, refusal);
   return refusal === undefined;

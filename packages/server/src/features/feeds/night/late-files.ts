@@ -62,8 +62,8 @@ async function complete(context: NightContext, item: FeedItem): Promise<FeedRefu
     const hasOtherValues = comparison.differences.some(({ part }) => part !== "file");
     if (!comparison.isFirstFile || comparison.obstacle !== undefined || hasOtherValues) return "waits";
   }
-  const storedFiles = await storeFiles(context, item);
-  if (typeof storedFiles === "object") return storedFiles;
+  const { storedFiles, refusal } = await storeFiles(context, item);
+  if (refusal !== undefined) return refusal;
   if (comparison.kind === "absent") return (await target.add([{ ...item, storedFiles }], undefined))[0];
   return target.change({ item: { ...item, storedFiles }, version: comparison.version });
 }

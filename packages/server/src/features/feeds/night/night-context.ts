@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FeedDifference, FeedRefusal } from "@attestry/core/client";
 import type { FeedDefinition } from "../model/feed-definition.ts";
-import type { ExportFile, FeedItem, FeedTarget } from "../model/feed-target.ts";
+import type { ExportFile, FeedItem, FeedTarget, StoreResult } from "../model/feed-target.ts";
 import type { ExportSource } from "../sources/export-source.ts";
 import type { FeedStore } from "../store/feed-store.ts";
 import type { ProgressReporter } from "./night-progress.ts";
@@ -82,16 +82,13 @@ export async function* readChecked(
     throw new AttestryError("USAGE_FILE", `${path} has changed while it was read.`);
 }
 
-/** As `FeedTarget.storeFiles`; undefined if the item has none. */
-export async function storeFiles(
-  { target, source }: NightContext,
-  item: FeedItem,
-): Promise<string | FeedRefusal | undefined> {
-  if (item.files.length === 0) return undefined;
+/** As `FeedTarget.storeFiles`; empty if the item has none. */
+export async function storeFiles({ target, source }: NightContext, item: FeedItem): Promise<Partial<StoreResult>> {
+  if (item.files.length === 0) return {};
   try {
     return await target.storeFiles(item, (file) => readChecked(source, file));
   } catch (error) {
-    if (isAttestryError(error) && error.code === "USAGE_FILE") return { code: "file_unreadable" };
+    if (isAttestryError(error) && error.code === "USAGE_FILE") return { refusal: { code: "file_unreadable" } };
     throw error;
   }
 }

@@ -80,9 +80,9 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     if (obstacle !== undefined && isWithheld(comparison)) return { ...facts, obstacle: { code: obstacle } };
     if (!item.isRemoved && precedesSeal(candidate)) return { ...facts, obstacle: { code: "erased" } };
     const bringsFiles = hasFileDifference(differences) || comparison.isFirstFile;
-    const storedFiles = bringsFiles ? await storeFiles(context, item) : undefined;
+    const { storedFiles, refusal } = bringsFiles ? await storeFiles(context, item) : {};
     // A file that was swapped for something unreadable is an alarm too.
-    if (typeof storedFiles === "object") return { ...facts, obstacle: { code: "rules" } };
+    if (refusal !== undefined) return { ...facts, obstacle: { code: "rules" } };
     return { ...facts, storedFiles, item: { ...item, storedFiles } };
   }
 

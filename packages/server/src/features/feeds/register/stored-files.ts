@@ -1,7 +1,6 @@
 /** Stores a feed's files for a register: as a counter's scan, or else as documents of the record's step. */
 
 import { concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
-import type { FeedRefusal } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { feedStepKindOf, hasCounterSteps, paperHashesOf } from "@attestry/core/internal/register";
 import type { Hash, Rules } from "@attestry/core/register";
@@ -17,7 +16,7 @@ import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
 import type { NewClaim } from "../../vault/papers/vault-papers.ts";
-import type { ExportFile, FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
+import type { ExportFile, FeedItem, FeedTarget, ItemToWrite, StoreResult } from "../model/feed-target.ts";
 import { feedPrincipal } from "../store/feed-store.ts";
 
 export interface StoredScan {
@@ -108,7 +107,7 @@ async function readWhole(file: ExportFile, read: ReadFile): Promise<Uint8Array<A
 }
 
 export interface FileStore {
-  store(rules: Rules, item: FeedItem, read: ReadFile): Promise<string | FeedRefusal>;
+  store(rules: Rules, item: FeedItem, read: ReadFile): Promise<StoreResult>;
   close(): Promise<void>;
 }
 
@@ -168,7 +167,7 @@ export function createFileStore({ context, recordChanges }: Registers["keeper"],
       const { register } = rules;
       const isScan = hasCounterSteps(rules);
       if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes || (!isScan && files.length > maxDocuments))
-        return { code: "file_unreadable", detail: "The files are too large, or too many." };
+        return { refusal: { code: "file_unreadable", detail: "The files are too large, or too many." } };
       const storeAll = async (): Promise<StoredFiles> =>
         isScan
           ? storeScan(register, files, read)
@@ -181,10 +180,10 @@ export function createFileStore({ context, recordChanges }: Registers["keeper"],
       const storing = underWay.get(key) ?? storeAll().finally(() => underWay.delete(key));
       underWay.set(key, storing);
       try {
-        return JSON.stringify(await storing);
+        return { storedFiles: JSON.stringify(await storing) };
       } catch (error) {
         if (isAttestryError(error) && ["MALFORMED_REQUEST", "POLICY_ERASED"].includes(error.code))
-          return { code: "file_unreadable", detail: error.message };
+          return { refusal: { code: "file_unreadable", detail: error.message } };
         throw error;
       }
     },

@@ -1,9 +1,7 @@
-/** Feeds: setting one up, its nights, and its alarms. */
-import type { FeedAlarm, FeedSettings } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
-import type { Decision, Feeds } from "../feeds.ts";
+import type { Feeds } from "../feeds.ts";
 import {
   alarmSchema,
   feedItemParams,
@@ -17,14 +15,6 @@ import {
 
 export interface FeedRouteContext {
   readonly feeds?: Feeds | undefined;
-}
-
-interface FeedParams {
-  readonly feed: string;
-}
-
-interface ItemParams extends FeedParams {
-  readonly id: string;
 }
 
 const reading = { permission: "feed:read" } as const;
@@ -49,13 +39,13 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     handler: async () => ({ feeds: await feeds.list(), hasFolder: feeds.hasFolder }),
   });
 
-  app.get<{ Params: FeedParams }>("/v1/feeds/:feed", {
+  app.get("/v1/feeds/:feed", {
     config: reading,
     schema: { summary: "Get a feed", params: feedParams, response: { 200: feedSchema } },
     handler: ({ params }) => feeds.read(params.feed),
   });
 
-  app.put<{ Params: FeedParams; Body: FeedSettings }>("/v1/feeds/:feed", {
+  app.put("/v1/feeds/:feed", {
     bodyLimit: 256 * 1024,
     config: settingUp,
     schema: {
@@ -69,7 +59,7 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     handler: (request) => feeds.propose(principalOf(request), request.params.feed, request.body),
   });
 
-  app.post<{ Params: FeedParams; Body: { readonly proposal: string } }>("/v1/feeds/:feed/approval", {
+  app.post("/v1/feeds/:feed/approval", {
     config: { permission: "object:classify" },
     schema: {
       summary: "Approve the settings of a feed for cases",
@@ -84,7 +74,7 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     handler: (request) => feeds.approve(principalOf(request), request.params.feed, request.body.proposal),
   });
 
-  app.delete<{ Params: FeedParams }>("/v1/feeds/:feed", {
+  app.delete("/v1/feeds/:feed", {
     config: settingUp,
     schema: {
       summary: "Stop a feed",
@@ -95,7 +85,7 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     handler: (request) => feeds.stop(principalOf(request), request.params.feed),
   });
 
-  app.get<{ Params: FeedParams; Querystring: { readonly before?: string } }>("/v1/feeds/:feed/nights", {
+  app.get("/v1/feeds/:feed/nights", {
     config: reading,
     schema: {
       summary: "List a feed's nights, newest first, 100 at a time",
@@ -106,7 +96,7 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     handler: async ({ params, query }) => ({ nights: await feeds.listNights(params.feed, query.before) }),
   });
 
-  app.post<{ Params: FeedParams }>("/v1/feeds/:feed/nights", {
+  app.post("/v1/feeds/:feed/nights", {
     config: { ...settingUp, isLongWork: true },
     schema: {
       summary: "Take the exports in a feed's folder now",
@@ -118,32 +108,29 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     handler: ({ params }) => feeds.takeNow(params.feed),
   });
 
-  app.get<{ Params: ItemParams }>("/v1/feeds/:feed/nights/:id", {
+  app.get("/v1/feeds/:feed/nights/:id", {
     config: reading,
     schema: { summary: "Get a night with its lists", params: feedItemParams, response: { 200: nightReportSchema } },
     handler: (request) => feeds.readNight(principalOf(request), request.params.feed, request.params.id),
   });
 
-  app.get<{ Params: FeedParams; Querystring: { readonly state?: FeedAlarm["state"]; readonly before?: string } }>(
-    "/v1/feeds/:feed/alarms",
-    {
-      config: reading,
-      schema: {
-        summary: "List a feed's alarms, newest first, 100 at a time",
-        params: feedParams,
-        querystring: Type.Object(
-          { state: Type.Optional(Type.Enum(["open", "accepted", "rejected"])), before: beforeSchema },
-          strict,
-        ),
-        response: { 200: Type.Object({ alarms: Type.Array(alarmSchema) }) },
-      },
-      handler: async (request) => ({
-        alarms: await feeds.listAlarms(principalOf(request), request.params.feed, request.query),
-      }),
+  app.get("/v1/feeds/:feed/alarms", {
+    config: reading,
+    schema: {
+      summary: "List a feed's alarms, newest first, 100 at a time",
+      params: feedParams,
+      querystring: Type.Object(
+        { state: Type.Optional(Type.Enum(["open", "accepted", "rejected"])), before: beforeSchema },
+        strict,
+      ),
+      response: { 200: Type.Object({ alarms: Type.Array(alarmSchema) }) },
     },
-  );
+    handler: async (request) => ({
+      alarms: await feeds.listAlarms(principalOf(request), request.params.feed, request.query),
+    }),
+  });
 
-  app.post<{ Params: ItemParams; Body: Decision }>("/v1/feeds/:feed/alarms/:id/decision", {
+  app.post("/v1/feeds/:feed/alarms/:id/decision", {
     config: { permission: "feed:decide", isLongWork: true },
     schema: {
       summary: "Accept or reject an alarm, with a reason that is logged",

@@ -1,7 +1,8 @@
 /** The schemas of the feeds' routes. */
 
 import { badRowCodes, tableFaultCodes } from "@attestry/intake/feed";
-import { type TSchema, Type } from "typebox";
+import type { TInteger } from "typebox";
+import { Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { ledgerWaitSchema } from "../../registers/routes/ledger-wait-schema.ts";
 import { unreadCodes } from "../sources/export-source.ts";
@@ -9,7 +10,7 @@ import { progressSchema } from "./progress-schema.ts";
 
 export const strict = { additionalProperties: false } as const;
 const countSchema = Type.Integer({ minimum: 0 });
-const count = (description: string): TSchema => ({ ...countSchema, description });
+const count = (description: string): TInteger => Type.With(countSchema, { description });
 const timeSchema = Type.String({ description: "ISO 8601" });
 const nameSchema = Type.String({
   pattern: "^[a-z0-9]+([- ][a-z0-9]+)*$",
@@ -18,10 +19,10 @@ const nameSchema = Type.String({
 });
 const idSchema = Type.String({ pattern: "^[0-9a-f]{32}$", description: "An id of 32 hexadecimal digits" });
 
-export const feedParams: TSchema = Type.Object({ feed: nameSchema }, strict);
-export const feedItemParams: TSchema = Type.Object({ feed: nameSchema, id: idSchema }, strict);
+export const feedParams = Type.Object({ feed: nameSchema }, strict);
+export const feedItemParams = Type.Object({ feed: nameSchema, id: idSchema }, strict);
 
-export const settingsSchema: TSchema = defineResource(
+export const settingsSchema = defineResource(
   "FeedSettings",
   "Where a feed's exports come from, and how they are read",
   {
@@ -92,7 +93,7 @@ const openRefusalSchema = defineResource(
   },
 );
 
-export const refusalPageSchema: TSchema = defineResource("FeedRefusalPage", "A page of a feed's open refusals", {
+export const refusalPageSchema = defineResource("FeedRefusalPage", "A page of a feed's open refusals", {
   refusals: Type.Array(openRefusalSchema),
   count: count("How many are open in all"),
   version: Type.String({ description: "Changes whenever the list does" }),
@@ -108,7 +109,7 @@ const countsSchema = defineResource("FeedCounts", "What has become of an export'
   outdated: count("Rows of an older export that later versions have replaced"),
 });
 
-export const nightSchema: TSchema = defineResource("FeedNight", "One export, and what has become of it", {
+export const nightSchema = defineResource("FeedNight", "One export, and what has become of it", {
   id: idSchema,
   name: Type.String({ description: "The name of the export's folder" }),
   state: Type.Enum(["running", "taken", "older", "unreadable"], {
@@ -130,7 +131,7 @@ const lineSchema = defineResource("FeedLine", "A record of a night that was not 
   alarm: Type.Optional(idSchema),
 });
 
-export const nightReportSchema: TSchema = defineResource("FeedNightReport", "A night with its lists", {
+export const nightReportSchema = defineResource("FeedNightReport", "A night with its lists", {
   night: nightSchema,
   lines: Type.Optional(
     Type.Array(lineSchema, {
@@ -162,7 +163,7 @@ const newScanSchema = Type.Optional(
   ),
 );
 
-export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference that a person must accept or reject", {
+export const alarmSchema = defineResource("FeedAlarm", "A difference that a person must accept or reject", {
   id: idSchema,
   kind: Type.Enum(["changed", "file", "vanished"]),
   state: Type.Enum(["open", "accepted", "rejected"]),
@@ -212,7 +213,7 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
   decided: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time: timeSchema })),
 });
 
-export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
+export const feedSchema = defineResource("FeedState", "A feed", {
   name: Type.String(),
   settings: Type.Optional(settingsSchema),
   proposed: Type.Optional(

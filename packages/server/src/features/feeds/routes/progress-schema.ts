@@ -1,8 +1,8 @@
 /** The schema of a running night's progress. */
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 
-export const progressSchema: TSchema = defineResource("FeedProgress", "How far a notary is with a feed's export", {
+export const progressSchema = defineResource("FeedProgress", "How far a notary is with a feed's export", {
   phase: Type.Enum(["reading", "taking", "finishing"], {
     description: "It reads the export, then takes the new records, and last makes corrections and raises alarms",
   }),

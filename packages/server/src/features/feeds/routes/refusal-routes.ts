@@ -2,13 +2,8 @@
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
-import type { Dismissal } from "../feed-refusals.ts";
 import type { FeedRouteContext } from "./feed-routes.ts";
 import { feedParams, feedSchema, refusalPageSchema, strict } from "./feed-schemas.ts";
-
-interface FeedRequest {
-  readonly Params: { readonly feed: string };
-}
 
 const optionalText = (description: string) => Type.Optional(Type.String({ maxLength: 64, description }));
 
@@ -16,7 +11,7 @@ export async function refusalRoutes(app: FastifyInstance, { feeds }: FeedRouteCo
   if (feeds === undefined) return;
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
-  app.get<FeedRequest & { Querystring: { readonly before?: string } }>("/v1/feeds/:feed/refusals", {
+  app.get("/v1/feeds/:feed/refusals", {
     config: { permission: "feed:read" },
     schema: {
       summary: "List what a feed has not taken and nobody has dismissed, 100 at a time",
@@ -27,7 +22,7 @@ export async function refusalRoutes(app: FastifyInstance, { feeds }: FeedRouteCo
     handler: (request) => feeds.listRefusals(principalOf(request), request.params.feed, request.query.before),
   });
 
-  app.post<FeedRequest & { Body: Dismissal }>("/v1/feeds/:feed/refusals/dismissal", {
+  app.post("/v1/feeds/:feed/refusals/dismissal", {
     config: { permission: "feed:decide" },
     schema: {
       summary: "Dismiss one open refusal or all, with a reason that is logged",

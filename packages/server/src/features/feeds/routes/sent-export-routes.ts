@@ -1,5 +1,5 @@
 /** An export that a command sends from another machine (docs/format/feed.md). */
-import { PassThrough, type Readable } from "node:stream";
+import { PassThrough } from "node:stream";
 import { isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
@@ -14,25 +14,19 @@ const config = { permission: "object:store" } as const;
 /** Proxies close a connection that is silent for a minute. */
 const keepAliveMs = 10_000;
 
-interface SendRequest {
-  readonly Params: { readonly feed: string };
-  readonly Querystring: { readonly name: string; readonly plan?: boolean };
-  readonly Body: Readable;
-}
-
 export async function sentExportRoutes(app: FastifyInstance, { feeds }: FeedRouteContext): Promise<void> {
   if (feeds === undefined) return;
   app.removeAllContentTypeParsers();
   app.addContentTypeParser(exportType, (_request, payload, done) => done(null, payload));
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
-  app.get<Pick<SendRequest, "Params">>("/v1/feeds/:feed/settings", {
+  app.get("/v1/feeds/:feed/settings", {
     config,
     schema: { summary: "Get a feed's settings, as its sender", params: feedParams, response: { 200: settingsSchema } },
     handler: (request) => feeds.readAsSender(principalOf(request), request.params.feed),
   });
 
-  app.post<SendRequest>("/v1/feeds/:feed/exports", {
+  app.post("/v1/feeds/:feed/exports", {
     config: { ...config, isLongWork: true, allowsSlowBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {

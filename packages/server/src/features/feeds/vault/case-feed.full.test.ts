@@ -66,7 +66,11 @@ async function startDepartment(t: TestContext) {
   const vault = createVaultClient({ url, token });
   let nightCount = 0;
   return {
-    ...{ server, admin, registrar, custodian, vault },
+    server,
+    admin,
+    registrar,
+    custodian,
+    vault,
     staff: createStaffClient({ url, token: server.token }),
     setUp: async () => custodian.approve(feed, (await admin.propose(feed, settings)).proposed?.proposal ?? ""),
     async deliver(rows: readonly Row[]) {

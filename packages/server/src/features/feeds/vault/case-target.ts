@@ -8,7 +8,7 @@ import { listLoggedPeople } from "../../../access/people/logged-people.ts";
 import { can, labelOf } from "../../../access/roles.ts";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { Actor, Vault } from "../../vault/vault.ts";
-import type { FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
+import type { FeedItem, FeedTarget, ItemToWrite, StoreResult } from "../model/feed-target.ts";
 import { type FeedStore, feedPrincipal } from "../store/feed-store.ts";
 import { compareRecording, hashFileList } from "./compare-recording.ts";
 import { fileBeside, fileRecording } from "./file-recording.ts";
@@ -58,15 +58,15 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
       ({ roles, left_at }) => left_at === null && roles.split(" ").some((role) => role.endsWith(`:${caseNumber}`)),
     );
 
-  /** Returns the objects' ids, with spaces between them. */
-  async function storeObjects(request: Omit<StoreRequest, "feed">): Promise<string | FeedRefusal> {
+  /** `storedFiles` has the objects' ids, with spaces between them. */
+  async function storeObjects(request: Omit<StoreRequest, "feed">): Promise<StoreResult> {
     const hashText = await store.loadHasher();
     const objects = await storeRecordings({ vault, issuer, hashText, now }, { ...request, feed });
     const isErased = objects.some(({ state }) => state === "erased");
     // An acceptance that was cut off has stored the exhibits, and has erased their copies.
     if (isErased && !(request.trailer !== undefined && (await hasAllContent(vault, request.item.files))))
-      return { code: "erased" };
-    return objects.map(({ id }) => id).join(" ");
+      return { refusal: { code: "erased" } };
+    return { storedFiles: objects.map(({ id }) => id).join(" ") };
   }
 
   const storeExhibits = (item: FeedItem, read: StoreRequest["read"], actor: Actor) =>
@@ -139,7 +139,7 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
     },
     async storeFiles(item, read) {
       if (listMainFiles(item.files).some(({ size }) => size === 0))
-        return { code: "file_unreadable", detail: "The file is empty." };
+        return { refusal: { code: "file_unreadable", detail: "The file is empty." } };
       const followed = await recordings.read(item.record.number);
       if (followed === undefined) return storeExhibits(item, read, takingActor);
       const trailer = encodeTrailer((await store.loadHasher())(`the trailer of a swap after ${followed.entryIndex}`));
@@ -166,12 +166,12 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
       const actor = actorFor("accepted a change in the office's own system", labelOf(acceptedBy));
       const copyIds = item.storedFiles?.split(" ");
       if (copyIds === undefined) return write(item, previous, actor, undefined);
-      const storedFiles = await storeExhibits(item, createCopyReader(vault, item.files, copyIds, actor), actor).catch(
-        fallbackIf(hasCode("POLICY_ERASED"), { code: "erased" } as const),
+      const stored = await storeExhibits(item, createCopyReader(vault, item.files, copyIds, actor), actor).catch(
+        fallbackIf(hasCode("POLICY_ERASED"), { refusal: { code: "erased" } } as const),
       );
-      if (typeof storedFiles === "object") return storedFiles;
+      if (stored.refusal !== undefined) return stored.refusal;
       await eraseCopies(vault, copyIds, actor);
-      return write({ ...item, storedFiles }, previous, actor, undefined);
+      return write({ ...item, storedFiles: stored.storedFiles }, previous, actor, undefined);
     },
     readInsights: async (principal, numbers) => numbers.map(() => (can(principal, "object:read") ? "values" : "none")),
     mayDecide: (principal) => can(principal, "object:classify"),

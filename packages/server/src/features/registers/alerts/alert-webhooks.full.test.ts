@@ -135,7 +135,11 @@ async function startFraud(t: TestContext, urls: readonly string[]) {
   const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: thief.party }, share: [1, 1] }];
   const { data } = stage.server;
   return {
-    ...{ stage, clock, follows, data, database: join(data, "registers.db") },
+    stage,
+    clock,
+    follows,
+    data,
+    database: join(data, "registers.db"),
     apply: () => stage.apply({ record: "1", name: "transfer", change }, thief),
     restart: () => startTestServer(t, { data, ...options }),
   };

@@ -42,7 +42,12 @@ test("a parent can check the commitment to a hidden report, and a wrong number g
     ["B1", 1, "registered"],
   ] as const) {
     const draft: Step = {
-      ...{ register: "births", rules: rules.hash, record, version, name: "declare", instruments: [] },
+      register: "births",
+      rules: rules.hash,
+      record,
+      version,
+      name: "declare",
+      instruments: [],
       change: [...(version === 0 ? [opening] : []), { verb: "add", kind: "entitled", party: mother.party }],
       applicant: mother.party,
       at: { number: 0, time: 0 },

@@ -31,7 +31,10 @@ export function correctFee(counter: CounterContext, number: string, correction: 
     const day = recorded.slice(0, 10);
     const charged = parseBill(chargedJson);
     const instrument = {
-      ...{ day, price, exemptions, pages: Number(values["pages"] ?? 0) },
+      day,
+      price,
+      exemptions,
+      pages: Number(values["pages"] ?? 0),
       lines: record.entries.map(({ kind }) => ({ role: kind })),
       refers: referencesOf(record.links, values["counter-wrong"]),
       fieldValues: Object.fromEntries(Object.entries(values).map(([field, value = ""]) => [field, value])),

@@ -16,7 +16,8 @@ const recording = { label: "Recording", for: ["record"], amount: 1000 };
 const rate = { unit: 10_000, rounding: "up", brackets: [{ amount: 70 }] };
 const tax = { label: "Tax", for: ["record"], amount: 0, rate, when: { kind: ["deed"] }, waivedBy: ["gift"] };
 const fees = {
-  ...{ currency: "USD", items: [recording] },
+  currency: "USD",
+  items: [recording],
   later: [{ from: "2027-01-01", items: [{ ...recording, amount: 1200 }, tax], exemptions: { gift: "Gift" } }],
 };
 

@@ -1,4 +1,4 @@
-/** Records an instrument that a restore has lost, under its old number and time (docs/lost-numbers.md). */
+/** Records an instrument that a restore has lost, under its old number and time (docs/operate/restore.md). */
 
 import { AttestryError, decodeBase64Url, encodeBase64Url, parseTrustFile } from "@attestry/core";
 import type { CounterAnswer, NewInstrument, ScanAnswer } from "@attestry/core/client";

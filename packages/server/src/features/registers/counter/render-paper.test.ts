@@ -24,7 +24,11 @@ const feeLines = [
 ];
 const recorded = { recorded: "2031-03-04T10:00:00+00:00", clerk: "Cleo" };
 const instrument: Values = {
-  ...{ ...recorded, kind: "deed", pages: "2", copy: "redacted", protected: "ZORN, AL" },
+  ...recorded,
+  kind: "deed",
+  pages: "2",
+  copy: "redacted",
+  protected: "ZORN, AL",
   "counter-scan": "5".repeat(64),
   "counter-hidden": JSON.stringify(areas),
   "counter-bill": JSON.stringify({ currency: "USD", lines: feeLines, total: 2700, stampFormat: 2 }),
@@ -59,13 +63,22 @@ test("papers", async (t) => {
       return { pdf: testPdf("Scan"), pages: 2 };
     }
     const order = {
-      ...{ rules, profile, fieldValues, register: "instruments", number: "7", language: "en", clerk: "Ben" },
+      rules,
+      profile,
+      fieldValues,
+      register: "instruments",
+      number: "7",
+      language: "en",
+      clerk: "Ben",
       versions: [],
       listPublicParties: async () => [],
       recordedValues: fieldValues,
       context: { issuer: access.notaryIssuer, now: () => Date.parse("2031-05-06T10:00:00Z") / 1000, timeZone: "UTC" },
       notary: { origin: "notary.example", proofFile: notary.proofFile, signPdf: async () => signed },
-      ...{ pdfWorker: { run }, scans: { load }, redrawnScans: { redraw }, ...change },
+      pdfWorker: { run },
+      scans: { load },
+      redrawnScans: { redraw },
+      ...change,
     } as unknown as PaperRequest;
     return { order, stamps, slips, readers };
   }

@@ -77,7 +77,12 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
     await registerCounterStep(
       tx,
       {
-        ...{ register, record: number, version, name: rescanStepName, clerk, fieldValues },
+        register,
+        record: number,
+        version,
+        name: rescanStepName,
+        clerk,
+        fieldValues,
         instruments: [scan.saltedHash],
         alertedNames: isAlerted ? await readIndexedNames(tx, record) : [],
       },

@@ -17,7 +17,7 @@ import type {
   Requester,
 } from "../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../vault/vault.ts";
-import { accountViewerFor, type Viewer } from "../records/audience/viewer.ts";
+import { accountViewerFor, type KeyProof, type Viewer } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { isDamaged } from "../records/erase-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -40,7 +40,7 @@ export interface RegisterPapers extends PaperOwner {
 export interface RegisterPaperDeps {
   readonly vault: Pick<Vault, "papers" | "readObject" | "erasePaper" | "checkPaperErasable" | "readCustodyEvents">;
   readonly actions: Pick<AccessControl["actions"], "record">;
-  checkPass(register: string, pass: string, account: Viewer): Promise<Viewer>;
+  identifyViewer(register: string, proof: KeyProof, account: Viewer): Promise<Viewer>;
 }
 
 const createUpgradeError = () =>
@@ -51,15 +51,13 @@ const accountIn = (register: string, principal: Principal): Viewer =>
 
 export function createRegisterPapers(
   context: ReadContext,
-  { vault, actions, checkPass }: RegisterPaperDeps,
+  { vault, actions, identifyViewer }: RegisterPaperDeps,
 ): RegisterPapers {
   const { ruleBook } = context;
   const rulesOf = (register: string) => ruleBook.current(register).rules;
 
-  async function viewerIn(register: string, requester: Requester): Promise<Viewer> {
-    const account = accountIn(register, requester);
-    return requester.pass === undefined ? account : checkPass(register, requester.pass, account);
-  }
+  const viewerIn = (register: string, requester: Requester): Promise<Viewer> =>
+    identifyViewer(register, requester, accountIn(register, requester));
 
   /** Whether that holds in the registers of these records. Without a record, in all that may have stored the paper. */
   function holdsInRegisters(

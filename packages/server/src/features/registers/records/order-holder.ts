@@ -27,5 +27,8 @@ export async function isHashPublished(context: ReadContext, hash: Hash): Promise
       ruleBook.history(register).some(({ rules }) => isPublicRegister(rules)) &&
       searchIndex.find([[exactRange(documentKey(register, hash))]], { maxCount: 1 }).length > 0,
   );
-  return isInRegister || (await findNewestEntry(entryFinder, { digest: decodeHex(hash) })) !== undefined;
+  return (
+    isInRegister ||
+    (await findNewestEntry(entryFinder, { digest: decodeHex(hash), includesStored: true })) !== undefined
+  );
 }

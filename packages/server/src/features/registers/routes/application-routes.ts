@@ -1,33 +1,27 @@
 /** Applications to registers: everybody may apply, and sign with their own key. */
 
 import { decodeBase64Url } from "@attestry/core";
-import type { ApplicationQuery } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { maxOutlineDepth } from "../fields/place-fields.ts";
 import type { Registers } from "../registers.ts";
-import type { StoredApproval } from "../store/register-store.ts";
 import {
-  type ApplicationParams,
   applicationPageSchema,
   applicationParams,
   applicationSchema,
   applicationsQuery,
-  type LodgeBody,
   lodgeBody,
-  type SignedResponseBody,
   signedResponseBody,
   stepApprovalBody,
 } from "./application-schemas.ts";
 import { describeQuotas } from "./describe-quotas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
-import { type RegisterParams, registerParams } from "./value-schemas.ts";
+import { registerParams } from "./value-schemas.ts";
 
 export function addApplicationRoutes(app: FastifyInstance, registers: Registers): void {
   const quotas = describeQuotas(registers.strangerLimits);
-  type SubmitBody = LodgeBody & { readonly assign?: boolean };
-  app.post<{ Params: RegisterParams; Body: SubmitBody }>("/v1/registers/:register/applications", {
+  app.post("/v1/registers/:register/applications", {
     config: { limit: registerLimits.apply },
     schema: {
       summary: "Apply for a step",
@@ -50,7 +44,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
     },
   });
 
-  app.get<{ Params: RegisterParams; Querystring: ApplicationQuery }>("/v1/registers/:register/applications", {
+  app.get("/v1/registers/:register/applications", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List applications, newest first",
@@ -63,7 +57,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
       registers.listApplications(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: ApplicationParams }>("/v1/registers/:register/applications/:application", {
+  app.get("/v1/registers/:register/applications/:application", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "An application and what it is waiting for",
@@ -74,49 +68,43 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
       registers.getApplication(request.params.register, request.params.application, await viewerOf(registers, request)),
   });
 
-  app.post<{ Params: ApplicationParams; Body: StoredApproval & { readonly answer?: string } }>(
-    "/v1/registers/:register/applications/:application/approvals",
-    {
-      config: { limit: registerLimits.sign },
-      schema: {
-        summary: "Approve an application",
-        description: "Takes a signature over the step. The last required approval registers the step.",
-        params: applicationParams,
-        body: stepApprovalBody,
-        response: { 200: applicationSchema },
-      },
-      async handler(request) {
-        const { register, application } = request.params;
-        const { answer, ...approval } = request.body;
-        return registers.approve(register, application, approval, await viewerOf(registers, request), answer);
-      },
+  app.post("/v1/registers/:register/applications/:application/approvals", {
+    config: { limit: registerLimits.sign },
+    schema: {
+      summary: "Approve an application",
+      description: "Takes a signature over the step. The last required approval registers the step.",
+      params: applicationParams,
+      body: stepApprovalBody,
+      response: { 200: applicationSchema },
     },
-  );
+    async handler(request) {
+      const { register, application } = request.params;
+      const { answer, ...approval } = request.body;
+      return registers.approve(register, application, approval, await viewerOf(registers, request), answer);
+    },
+  });
 
   for (const [path, summary, description, respond] of [
     ["objections", "Object to an application", "The application waits until it is resolved.", registers.fileObjection],
     ["withdrawal", "Withdraw an application or an objection", "Signed by its author.", registers.withdraw],
   ] as const) {
-    app.post<{ Params: ApplicationParams; Body: SignedResponseBody }>(
-      `/v1/registers/:register/applications/:application/${path}`,
-      {
-        config: { limit: path === "objections" ? registerLimits.object : registerLimits.sign },
-        schema: {
-          summary,
-          description: `${description} Takes a signature over the answer (docs/format/register.md).`,
-          params: applicationParams,
-          body: signedResponseBody,
-          manual: { limits: path === "objections" ? quotas.object : quotas.withdraw },
-          response: { 200: applicationSchema },
-        },
-        async handler(request) {
-          const { params } = request;
-          const { reason, ...signed } = request.body;
-          const viewer = await viewerOf(registers, request);
-          const sender = { clientIp: request.ip, isByRegistrar: viewer.roles.includes("officers") };
-          return respond(params.register, params.application, { reason, signed, ...sender }, viewer);
-        },
+    app.post(`/v1/registers/:register/applications/:application/${path}`, {
+      config: { limit: path === "objections" ? registerLimits.object : registerLimits.sign },
+      schema: {
+        summary,
+        description: `${description} Takes a signature over the answer (docs/format/register.md).`,
+        params: applicationParams,
+        body: signedResponseBody,
+        manual: { limits: path === "objections" ? quotas.object : quotas.withdraw },
+        response: { 200: applicationSchema },
       },
-    );
+      async handler(request) {
+        const { params } = request;
+        const { reason, ...signed } = request.body;
+        const viewer = await viewerOf(registers, request);
+        const sender = { clientIp: request.ip, isByRegistrar: viewer.roles.includes("officers") };
+        return respond(params.register, params.application, { reason, signed, ...sender }, viewer);
+      },
+    });
   }
 }

@@ -1,6 +1,8 @@
 /** JSON schemas of applications and court orders. */
 
+import type { Static } from "typebox";
 import { type TSchema, Type } from "typebox";
+import { oneOf } from "../../../platform/http/common-schemas.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import type { StoredApproval } from "../store/register-store.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
@@ -10,24 +12,17 @@ import {
   hashSchema,
   nameSchema,
   positiveIntSchema,
-  type RegisterParams,
   recordNumberSchema,
   strict,
   textSchema,
   timeSchema,
 } from "./value-schemas.ts";
 
-export interface ApplicationParams extends RegisterParams {
-  readonly application: number;
-}
-export const applicationParams: TSchema = Type.Object({ register: nameSchema, application: positiveIntSchema }, strict);
+export const applicationParams = Type.Object({ register: nameSchema, application: positiveIntSchema }, strict);
+export type ApplicationParams = Static<typeof applicationParams>;
 
-export interface LodgeBody {
-  readonly step: string;
-  readonly values?: readonly { readonly salt: string; readonly field: string; readonly value: string }[];
-}
 const draftProperties = {
-  step: Type.String({ maxLength: 400_000, description: "The step (docs/registers.md), base64url" }),
+  step: Type.String({ maxLength: 400_000, description: "The step (docs/format/register.md#step), base64url" }),
   values: Type.Optional(
     Type.Array(
       Type.Object(
@@ -41,7 +36,7 @@ const draftProperties = {
 const assignSchema = Type.Boolean({
   description: "The office numbers the records that the step calls new, new-1, new-2, …",
 });
-export const lodgeBody: TSchema = Type.Object({ ...draftProperties, assign: Type.Optional(assignSchema) }, strict);
+export const lodgeBody = Type.Object({ ...draftProperties, assign: Type.Optional(assignSchema) }, strict);
 
 const approvalProperties = {
   key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }),
@@ -57,9 +52,9 @@ const approvalProperties = {
     }),
   ),
 } satisfies Record<keyof StoredApproval, TSchema>;
-export const approvalBody: TSchema = Type.Object(approvalProperties, strict);
+export const approvalBody = Type.Object(approvalProperties, strict);
 
-export const stepApprovalBody: TSchema = Type.Object(
+export const stepApprovalBody = Type.Object(
   {
     ...approvalProperties,
     answer: Type.Optional({ ...textSchema, description: "An official's answer to the question of `POLICY_QUESTION`" }),
@@ -67,26 +62,15 @@ export const stepApprovalBody: TSchema = Type.Object(
   strict,
 );
 
-export interface SignedResponseBody extends StoredApproval {
-  readonly reason: string;
-}
-export const signedResponseBody: TSchema = Type.Object({ reason: textSchema, ...approvalProperties }, strict);
+export const signedResponseBody = Type.Object({ reason: textSchema, ...approvalProperties }, strict);
 
 /** Signed by a party, or unsigned where the caller's role is sufficient. */
-export interface RefusalBody extends Partial<StoredApproval> {
-  readonly reason: string;
-}
-export const refusalBody: TSchema = Type.Object(
+export const refusalBody = Type.Object(
   { reason: textSchema, ...Type.Partial(Type.Object(approvalProperties)).properties },
   strict,
 );
 
-export interface OrderBody {
-  readonly order: string;
-  readonly approvals: readonly StoredApproval[];
-  readonly applications?: readonly LodgeBody[];
-}
-export const orderBody: TSchema = Type.Object(
+export const orderBody = Type.Object(
   {
     order: Type.String({ maxLength: 100_000, description: "The order (docs/format/register.md), base64url" }),
     approvals: Type.Array(approvalBody, { minItems: 1, maxItems: 16 }),
@@ -100,23 +84,14 @@ export const orderBody: TSchema = Type.Object(
   strict,
 );
 
-export interface ObjectionParams extends ApplicationParams {
-  readonly party: string;
-}
-export const objectionParams: TSchema = Type.Object(
+export const objectionParams = Type.Object(
   { register: nameSchema, application: positiveIntSchema, party: hashSchema },
   strict,
 );
 
-export interface OrderParams extends RegisterParams {
-  readonly number: string;
-}
-export const orderParams: TSchema = Type.Object({ register: nameSchema, number: recordNumberSchema }, strict);
+export const orderParams = Type.Object({ register: nameSchema, number: recordNumberSchema }, strict);
 
-export interface ReasonBody {
-  readonly reason: string;
-}
-export const reasonBody: TSchema = Type.Object({ reason: textSchema }, strict);
+export const reasonBody = Type.Object({ reason: textSchema }, strict);
 
 const summaryProperties = {
   application: positiveIntSchema,
@@ -127,7 +102,7 @@ const summaryProperties = {
       description: "In lists, while it is pending: the names, places and dates that the caller may see of it",
     }),
   ),
-  state: Type.Union(["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state))),
+  state: oneOf(["received", "waiting", "registered", "refused"]),
   reason: Type.Optional(Type.String({ description: "Why it waits or was refused: a code that never changes" })),
   message: Type.String({ description: "The same for people" }),
   missing: Type.Optional(
@@ -175,21 +150,14 @@ const summaryProperties = {
   warnings: Type.Optional(
     Type.Array(
       defineResource("ApplicationWarning", "Something to check before approval", {
-        code: Type.String({
-          enum: [
-            "DUPLICATE",
-            "REPEATED",
-            "CHARGE",
-            "RUNS_OUT",
-            "LATE",
-            "IDENTITY",
-            "REPRESENTED",
-            "REMAINDER",
-            "UNCOMPARED",
-          ],
-          description:
-            "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. UNCOMPARED: the search for duplicates could not cover every record",
-        }),
+        code: Type.Enum(
+          ["DUPLICATE", "REPEATED", "CHARGE", "RUNS_OUT", "LATE", "IDENTITY", "REPRESENTED", "REMAINDER", "UNCOMPARED"],
+          {
+            type: "string",
+            description:
+              "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. UNCOMPARED: the search for duplicates could not cover every record",
+          },
+        ),
         message: Type.String(),
         records: Type.Optional(Type.Array(Type.String(), { description: "Possible duplicates" })),
       }),
@@ -200,13 +168,13 @@ const summaryProperties = {
   ),
 };
 
-export const applicationSummarySchema: TSchema = defineResource(
+export const applicationSummarySchema = defineResource(
   "ApplicationSummary",
   "An application; one that is only received has no needed approval yet, and holds up nothing",
   summaryProperties,
 );
 
-export const applicationSchema: TSchema = defineResource("ApplicationState", "An application with its step", {
+export const applicationSchema = defineResource("ApplicationState", "An application with its step", {
   ...summaryProperties,
   behind: behindSchema,
   answers: Type.Optional(
@@ -230,8 +198,8 @@ export const applicationSchema: TSchema = defineResource("ApplicationState", "An
     }),
   ),
   nameAccess: Type.Optional(
-    Type.String({
-      enum: ["all", "affected", "after-owner", "after-official", "none"],
+    Type.Enum(["all", "affected", "after-owner", "after-official", "none"], {
+      type: "string",
       description:
         "Which names in its records a party is shown while it is pending. affected: of those whose rights change. after-owner, after-official: the others follow once an owner, or an official who decides it, has signed. none: the rules show none",
     }),
@@ -256,11 +224,11 @@ export const applicationSchema: TSchema = defineResource("ApplicationState", "An
   ),
 });
 
-export const orderSchema: TSchema = defineResource("CourtOrder", "A court's order; `hash` is what was signed", {
+export const orderSchema = defineResource("CourtOrder", "A court's order; `hash` is what was signed", {
   number: recordNumberSchema,
   hash: hashSchema,
   order: Type.Optional(Type.String({ description: "The order's bytes, base64url; for the office court" })),
-  state: Type.Union(["in force", "stayed", "ended"].map((state) => Type.Literal(state))),
+  state: oneOf(["in force", "stayed", "ended"]),
   records: Type.Array(Type.String()),
   until: Type.Optional(timeSchema),
   reason: Type.Optional(Type.String({ description: "Why it ended" })),
@@ -271,17 +239,16 @@ export const orderSchema: TSchema = defineResource("CourtOrder", "A court's orde
   behind: behindSchema,
 });
 
-export const applicationsQuery: TSchema = defineResource(
+export const applicationsQuery = defineResource(
   "ApplicationQuery",
   "Which applications to list",
   {
     record: Type.Optional(recordNumberSchema),
     party: Type.Optional({ ...hashSchema, description: "Key thumbprint: only applications that await this person" }),
     state: Type.Optional(
-      Type.Union(
-        ["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state)),
-        { description: "`received`: signed, but not listed yet; for registrars and office holders" },
-      ),
+      oneOf(["received", "waiting", "registered", "refused"], {
+        description: "`received`: signed, but not listed yet; for registrars and office holders",
+      }),
     ),
     with: Type.Optional({
       ...positiveIntSchema,
@@ -297,7 +264,7 @@ export const applicationsQuery: TSchema = defineResource(
   },
   strict,
 );
-export const applicationPageSchema: TSchema = defineResource(
+export const applicationPageSchema = defineResource(
   "ApplicationPage",
   "Applications, newest first; the last page has no `next`",
   {

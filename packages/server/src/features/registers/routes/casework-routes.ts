@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { labelOf } from "../../../access/roles.ts";
-import { optionalTokenSecurity } from "../../../platform/http/common-schemas.ts";
+import { oneOf, optionalTokenSecurity } from "../../../platform/http/common-schemas.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { logSecurityEvent } from "../../../platform/http/security-hook.ts";
@@ -21,8 +21,6 @@ import {
   incompleteSchema,
   nameSchema,
   positiveIntSchema,
-  type RecordParams,
-  type RegisterParams,
   recordParams,
   registerParams,
   strict,
@@ -59,10 +57,7 @@ const documentListSchema = Type.Object({
       size: uintSchema,
       addedAt: timeSchema,
       signed: Type.Boolean({ description: "The step names it, so the approvals cover it" }),
-      state: Type.Union(
-        ["readable", "withheld", "erased"].map((state) => Type.Literal(state)),
-        { description: "withheld: the caller may not read it" },
-      ),
+      state: oneOf(["readable", "withheld", "erased"], { description: "withheld: the caller may not read it" }),
       name: Type.Optional(Type.String()),
       object: Type.Optional(Type.String({ description: "The id of the vault's object" })),
     }),
@@ -98,7 +93,7 @@ async function toCaseworkRequest(
 }
 
 export async function addCaseworkRoutes(app: FastifyInstance, registers: Registers, casework: Casework): Promise<void> {
-  app.get<{ Params: RegisterParams; Querystring: { name: string; key?: "lost" } }>("/v1/registers/:register/parties", {
+  app.get("/v1/registers/:register/parties", {
     config: { permission: "register:read" },
     schema: {
       summary: "Find the titles and charges of somebody who has no key yet",
@@ -122,7 +117,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
       ),
   });
 
-  app.get<{ Params: RecordParams; Querystring: { name: string } }>("/v1/registers/:register/records/:number/holders", {
+  app.get("/v1/registers/:register/records/:number/holders", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Find which of a record's holders has a name",
@@ -142,7 +137,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
     },
   });
 
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/declared", {
+  app.get("/v1/registers/:register/declared", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List the declared births for whose registration nobody has applied",
@@ -154,7 +149,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
       casework.listDeclaredBirths(request.params.register, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: ApplicationParams }>(`${applicationPath}/documents`, {
+  app.get(`${applicationPath}/documents`, {
     config: { limit: commonLimits.general },
     schema: {
       summary: "An application's documents",
@@ -167,7 +162,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
     }),
   });
 
-  app.get<{ Params: ApplicationParams & { sha256: string } }>(`${applicationPath}/documents/:sha256`, {
+  app.get(`${applicationPath}/documents/:sha256`, {
     config: { limit: registerLimits.attach },
     schema: {
       operationId: "readApplicationDocument",
@@ -188,7 +183,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
     },
   });
 
-  app.post<{ Params: ApplicationParams; Body: { text: string } }>(`${applicationPath}/requests`, {
+  app.post(`${applicationPath}/requests`, {
     config: { limit: registerLimits.sign },
     schema: {
       summary: "Ask for more, without refusing",
@@ -210,32 +205,29 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
 function addUploadRoute(app: FastifyInstance, registers: Registers, casework: Casework): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_, body, done) => done(null, body));
-  app.post<{ Params: ApplicationParams; Querystring: { name?: string }; Body: Buffer | undefined }>(
-    `${applicationPath}/documents`,
-    {
-      config: { limit: registerLimits.attach },
-      schema: {
-        consumes: ["application/octet-stream"],
-        summary: "Add a document to an application",
-        description:
-          "Body: the file. Whoever has one that the step names may add it; parties and registrars add others.",
-        manual: { limits: describeQuotas(registers.strangerLimits).attach },
-        security: optionalTokenSecurity,
-        params: applicationParams,
-        querystring: Type.Object({ name: Type.Optional(fileNameSchema) }, strict),
-        response: { 200: documentListSchema },
-      },
-      async handler(request) {
-        const { body, query } = request;
-        if (!body?.length) throw new AttestryError("MALFORMED_REQUEST", "The document is empty.");
-        return {
-          documents: await casework.addDocument(
-            await toCaseworkRequest(registers, request),
-            body,
-            query.name ?? "document",
-          ),
-        };
-      },
+  app.post(`${applicationPath}/documents`, {
+    config: { limit: registerLimits.attach },
+    schema: {
+      consumes: ["application/octet-stream"],
+      summary: "Add a document to an application",
+      description: "Body: the file. Whoever has one that the step names may add it; parties and registrars add others.",
+      manual: { limits: describeQuotas(registers.strangerLimits).attach },
+      security: optionalTokenSecurity,
+      params: applicationParams,
+      querystring: Type.Object({ name: Type.Optional(fileNameSchema) }, strict),
+      response: { 200: documentListSchema },
     },
-  );
+    async handler(request) {
+      const { body, query } = request;
+      if (!(body instanceof Uint8Array) || body.length === 0)
+        throw new AttestryError("MALFORMED_REQUEST", "The document is empty.");
+      return {
+        documents: await casework.addDocument(
+          await toCaseworkRequest(registers, request),
+          body,
+          query.name ?? "document",
+        ),
+      };
+    },
+  });
 }

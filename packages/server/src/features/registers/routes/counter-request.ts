@@ -14,13 +14,17 @@ export function toCounterRequest(request: FastifyRequest<{ Params: RegisterParam
   };
 }
 
-export function clerkRouteOptions(
+interface ClerkRouteOptions<Params, Body, Reply> extends Required<Pick<RouteShorthandOptions, "config" | "bodyLimit">> {
+  readonly schema: { readonly params: Params; readonly body: Body; readonly response: { readonly 200: Reply } };
+}
+
+export function clerkRouteOptions<Params extends TSchema, Body extends TSchema, Reply extends TSchema>(
   summary: string,
   description: string,
-  params: TSchema,
-  body: TSchema,
-  responseSchema: TSchema,
-): Required<Pick<RouteShorthandOptions, "config" | "bodyLimit" | "schema">> {
+  params: Params,
+  body: Body,
+  responseSchema: Reply,
+): ClerkRouteOptions<Params, Body, Reply> {
   const schema = { summary, description, params, body, response: { 200: responseSchema } };
   return { config: { permission: "register:decide" }, bodyLimit: 1024 * 1024, schema };
 }

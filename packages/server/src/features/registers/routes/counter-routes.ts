@@ -1,12 +1,10 @@
 /** Routes of a register's counter. Recording needs a registrar, and anybody gets a certified copy. */
 
 import { AttestryError } from "@attestry/core";
-import type { ImageRelease, IndexCorrection, NewInstrument, NewRejection, Shielding } from "@attestry/core/client";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import { isLoopback } from "../../../platform/system/loopback.ts";
 import type { Counter } from "../counter/counter.ts";
 import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
@@ -30,7 +28,6 @@ import {
   hashSchema,
   nameSchema,
   positiveIntSchema,
-  type RecordParams,
   type RegisterParams,
   recordNumberSchema,
   recordParams,
@@ -64,7 +61,7 @@ export async function addCounterRoutes(
   publicUrl: string | undefined,
 ): Promise<void> {
   app.addHook("onClose", () => counter.close());
-  app.post<{ Params: RegisterParams; Body: NewInstrument }>(`${registerPath}/instruments`, {
+  app.post(`${registerPath}/instruments`, {
     ...clerkRouteOptions(
       "Record a scan",
       "It gets the next number. A scan is recorded only once: with other details, the answer is 409. A name like a protected one is refused, unless it is protected here too, or in `publicNames`.",
@@ -75,7 +72,7 @@ export async function addCounterRoutes(
     handler: (request) => counter.recordInstrument(toCounterRequest(request), request.body),
   });
 
-  app.post<{ Params: RegisterParams; Body: NewRejection }>(`${registerPath}/rejections`, {
+  app.post(`${registerPath}/rejections`, {
     ...clerkRouteOptions(
       "Reject a paper",
       "It uses up the next number. The same `request` with another reason gets 409.",
@@ -86,7 +83,7 @@ export async function addCounterRoutes(
     handler: (request) => counter.reject(toCounterRequest(request), request.body),
   });
 
-  app.post<{ Params: RecordParams; Body: IndexCorrection }>(`${registerPath}/records/:number/corrections`, {
+  app.post(`${registerPath}/records/:number/corrections`, {
     ...clerkRouteOptions(
       "Correct an instrument's index",
       "The wrong lines stay visible.",
@@ -98,7 +95,7 @@ export async function addCounterRoutes(
       counter.correctIndex(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
   });
 
-  app.post<{ Params: RegisterParams; Body: { names: string[] } }>(`${registerPath}/unshielded`, {
+  app.post(`${registerPath}/unshielded`, {
     ...clerkRouteOptions(
       "Find the instruments that still show a person's name",
       "It changes nothing. The names are in the body, so that no log of addresses has them.",
@@ -109,7 +106,7 @@ export async function addCounterRoutes(
     handler: (request) => counter.findUnshielded(toCounterRequest(request), request.body.names),
   });
 
-  app.post<{ Params: RecordParams; Body: Shielding }>(`${registerPath}/records/:number/shielding`, {
+  app.post(`${registerPath}/records/:number/shielding`, {
     ...clerkRouteOptions(
       "Shield names, or black out parts of an instrument",
       "A newly protected name withholds the image until it is released. If only a part was saved, the error has the fault `half_shielded`: send the request again.",
@@ -121,7 +118,7 @@ export async function addCounterRoutes(
       counter.shieldNames(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
   });
 
-  app.post<{ Params: RecordParams; Body: ImageRelease }>(`${registerPath}/records/:number/release`, {
+  app.post(`${registerPath}/records/:number/release`, {
     ...clerkRouteOptions(
       "Release a withheld image",
       "The public then gets a copy with the black areas.",
@@ -134,30 +131,26 @@ export async function addCounterRoutes(
   });
 
   for (const [kind, path, summary] of paperRoutes)
-    app.post<{ Params: RecordParams; Body: { language?: CertificateLanguage } }>(
-      `${registerPath}/records/:number/${path}`,
-      {
-        config: kind === "certified" ? { limit: registerLimits.document } : config,
-        schema: {
-          summary,
-          produces: ["application/pdf"],
-          params: recordParams,
-          body: languageBody,
-        },
-        async handler(request, reply) {
-          const pdf = await counter.renderPaper(
-            { ...toCounterRequest(request), baseUrl: publicUrl ?? trustedOriginOf(request) },
-            request.params.number,
-            kind,
-            request.body.language ?? "en",
-          );
-          return reply.type("application/pdf").header("content-disposition", "attachment").send(Buffer.from(pdf));
-        },
+    app.post(`${registerPath}/records/:number/${path}`, {
+      config: kind === "certified" ? { limit: registerLimits.document } : config,
+      schema: {
+        summary,
+        produces: ["application/pdf"],
+        params: recordParams,
+        body: languageBody,
       },
-    );
+      async handler(request, reply) {
+        const pdf = await counter.renderPaper(
+          { ...toCounterRequest(request), baseUrl: publicUrl ?? trustedOriginOf(request) },
+          request.params.number,
+          kind,
+          request.body.language ?? "en",
+        );
+        return reply.type("application/pdf").header("content-disposition", "attachment").send(Buffer.from(pdf));
+      },
+    });
 
-  type PageRoute = { Params: RegisterParams & { scan: string; page: number }; Querystring: { turns?: number } };
-  app.get<PageRoute>(`${registerPath}/scans/:scan/pages/:page`, {
+  app.get(`${registerPath}/scans/:scan/pages/:page`, {
     config,
     schema: {
       summary: "A picture of a scan's page",
@@ -172,7 +165,7 @@ export async function addCounterRoutes(
     },
   });
 
-  app.get<{ Params: RecordParams & { page: number } }>(`${registerPath}/records/:number/pages/:page`, {
+  app.get(`${registerPath}/records/:number/pages/:page`, {
     config: { limit: registerLimits.page },
     schema: {
       summary: "A picture of what is public of an instrument's page",
@@ -194,25 +187,24 @@ export async function addCounterRoutes(
 function addScanUploadRoute(app: FastifyInstance, counter: Counter): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_, body, done) => done(null, body));
-  app.post<{ Params: RegisterParams; Querystring: { lost?: boolean }; Body: Buffer | undefined }>(
-    `${registerPath}/scans`,
-    {
-      config,
-      bodyLimit: maxScanBytes,
-      schema: {
-        consumes: ["application/octet-stream"],
-        summary: "Store a scan, to record it",
-        description: "Body: a PDF or TIFF of at most 48 MiB and 500 pages.",
-        params: registerParams,
-        querystring: Type.Object({
-          lost: Type.Optional(Type.Boolean({ description: "Refuses all but the stamped copy of a lost instrument" })),
-        }),
-        response: { 200: scanResponse },
-      },
-      async handler(request) {
-        if (!request.body?.length) throw new AttestryError("MALFORMED_REQUEST", "The scan is empty.");
-        return counter.uploadScan(toCounterRequest(request), request.body, request.query.lost);
-      },
+  app.post(`${registerPath}/scans`, {
+    config,
+    bodyLimit: maxScanBytes,
+    schema: {
+      consumes: ["application/octet-stream"],
+      summary: "Store a scan, to record it",
+      description: "Body: a PDF or TIFF of at most 48 MiB and 500 pages.",
+      params: registerParams,
+      querystring: Type.Object({
+        lost: Type.Optional(Type.Boolean({ description: "Refuses all but the stamped copy of a lost instrument" })),
+      }),
+      response: { 200: scanResponse },
     },
-  );
+    async handler(request) {
+      const { body, query } = request;
+      if (!(body instanceof Uint8Array) || body.length === 0)
+        throw new AttestryError("MALFORMED_REQUEST", "The scan is empty.");
+      return counter.uploadScan(toCounterRequest(request), body, query.lost);
+    },
+  });
 }

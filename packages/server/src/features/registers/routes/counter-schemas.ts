@@ -1,5 +1,5 @@
 /** JSON schemas of a register's counter. */
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { maxShieldedTogether } from "../counter/find-unshielded.ts";
 import {
@@ -26,7 +26,7 @@ const hiddenAreas = Type.Optional(
   ),
 );
 
-export const turnsSchema: TSchema = Type.Integer({ minimum: 0, maximum: 3, description: "Quarter turns, clockwise" });
+export const turnsSchema = Type.Integer({ minimum: 0, maximum: 3, description: "Quarter turns, clockwise" });
 
 const keptPageSchema = defineResource(
   "KeptPage",
@@ -97,7 +97,7 @@ const chargeProperties = {
   }),
 };
 
-export const scanResponse: TSchema = defineResource("ScanAnswer", "A scan that the counter has stored", {
+export const scanResponse = defineResource("ScanAnswer", "A scan that the counter has stored", {
   scan: hashSchema,
   pages: positiveIntSchema,
   number: Type.Optional(Type.String({ description: "The instrument that it is recorded as already" })),
@@ -114,7 +114,7 @@ export const scanResponse: TSchema = defineResource("ScanAnswer", "A scan that t
   ),
 });
 
-export const newInstrumentSchema: TSchema = defineResource(
+export const newInstrumentSchema = defineResource(
   "NewInstrument",
   "A scan to record, with its lines of the index",
   {
@@ -140,7 +140,7 @@ export const newInstrumentSchema: TSchema = defineResource(
   strict,
 );
 
-export const newRejectionSchema: TSchema = defineResource(
+export const newRejectionSchema = defineResource(
   "NewRejection",
   "A paper that is not recorded",
   {
@@ -150,12 +150,12 @@ export const newRejectionSchema: TSchema = defineResource(
   strict,
 );
 
-export const counterResponse: TSchema = defineResource("CounterAnswer", "The number that a paper has got", {
+export const counterResponse = defineResource("CounterAnswer", "The number that a paper has got", {
   number: Type.String(),
   isRepeated: Type.Boolean({ description: "An earlier request has got it, and this one has changed nothing" }),
 });
 
-export const indexCorrectionSchema: TSchema = defineResource(
+export const indexCorrectionSchema = defineResource(
   "IndexCorrection",
   "A correction of an instrument's index",
   {
@@ -175,7 +175,7 @@ export const indexCorrectionSchema: TSchema = defineResource(
   strict,
 );
 
-export const rescanSchema: TSchema = defineResource(
+export const rescanSchema = defineResource(
   "Rescan",
   "A stored scan that takes the place of an instrument's image. The earlier black areas do not apply to it",
   {
@@ -189,7 +189,7 @@ export const rescanSchema: TSchema = defineResource(
   strict,
 );
 
-export const feeCorrectionSchema: TSchema = defineResource(
+export const feeCorrectionSchema = defineResource(
   "FeeCorrection",
   "An instrument's right price and exemptions. The table of fees is that of its day of recording",
   { version: seenVersion, note: { ...textSchema, description: "Why" }, ...chargeProperties },
@@ -198,7 +198,7 @@ export const feeCorrectionSchema: TSchema = defineResource(
 
 const shieldedNames = Type.Array(textSchema, { minItems: 1, maxItems: 500 });
 
-export const shieldingSchema: TSchema = defineResource(
+export const shieldingSchema = defineResource(
   "Shielding",
   "What the public no longer sees of an instrument. `hidden`, if given, replaces the earlier areas",
   {
@@ -218,7 +218,7 @@ export const shieldingSchema: TSchema = defineResource(
   strict,
 );
 
-export const unshieldedSearchSchema: TSchema = Type.Object({ names: shieldedNames }, strict);
+export const unshieldedSearchSchema = Type.Object({ names: shieldedNames }, strict);
 
 const unshieldedTextSchema = defineResource(
   "UnshieldedText",
@@ -241,16 +241,12 @@ const unshieldedInstrumentSchema = defineResource("UnshieldedInstrument", "An in
   canBeShielded: Type.Boolean({ description: "Whether the register's rules allow it in this state" }),
 });
 
-export const unshieldedResponse: TSchema = defineResource(
-  "UnshieldedInstruments",
-  "The instruments that show a person's name",
-  {
-    instruments: Type.Array(unshieldedInstrumentSchema),
-    isComplete: Type.Boolean({ description: "False if there are too many to check, or if a record is damaged" }),
-  },
-);
+export const unshieldedResponse = defineResource("UnshieldedInstruments", "The instruments that show a person's name", {
+  instruments: Type.Array(unshieldedInstrumentSchema),
+  isComplete: Type.Boolean({ description: "False if there are too many to check, or if a record is damaged" }),
+});
 
-export const imageReleaseSchema: TSchema = defineResource(
+export const imageReleaseSchema = defineResource(
   "ImageRelease",
   "A clerk's word that the black areas cover all that is protected. `hidden`, if given, replaces the earlier areas",
   { version: seenVersion, hidden: hiddenAreas },
@@ -259,7 +255,7 @@ export const imageReleaseSchema: TSchema = defineResource(
 
 const labelSchema = Type.Object({ en: Type.String(), es: Type.Optional(Type.String()) });
 
-export const billSchema: TSchema = defineResource(
+export const billSchema = defineResource(
   "CounterBill",
   "The fees of an instrument as they were charged, in the currency's smallest unit",
   {
@@ -277,7 +273,7 @@ export const billSchema: TSchema = defineResource(
   },
 );
 
-export const instrumentVersionsSchema: TSchema = Type.Object({
+export const instrumentVersionsSchema = Type.Object({
   versions: Type.Array(
     defineResource(
       "InstrumentVersion",
@@ -296,7 +292,7 @@ export const instrumentVersionsSchema: TSchema = Type.Object({
   ),
 });
 
-export const counterTermsSchema: TSchema = defineResource(
+export const counterTermsSchema = defineResource(
   "CounterTerms",
   "The members `fees` and `access` of a profile (docs/format/register.md)",
   {

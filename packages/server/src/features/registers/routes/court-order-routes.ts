@@ -3,21 +3,13 @@ import { decodeBase64Url } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
-import {
-  type OrderBody,
-  type OrderParams,
-  orderBody,
-  orderParams,
-  orderSchema,
-  type SignedResponseBody,
-  signedResponseBody,
-} from "./application-schemas.ts";
+import { orderBody, orderParams, orderSchema, signedResponseBody } from "./application-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
-import { type RegisterParams, registerParams } from "./value-schemas.ts";
+import { registerParams } from "./value-schemas.ts";
 
 export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers): void {
-  app.post<{ Params: RegisterParams; Body: OrderBody }>("/v1/registers/:register/orders", {
+  app.post("/v1/registers/:register/orders", {
     config: { limit: registerLimits.apply },
     schema: {
       summary: "Submit a court order",
@@ -35,7 +27,7 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
     },
   });
 
-  app.get<{ Params: OrderParams }>("/v1/registers/:register/orders/:number", {
+  app.get("/v1/registers/:register/orders/:number", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "A court order and whether it is in force",
@@ -46,7 +38,7 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
       registers.readOrder(request.params.register, request.params.number, await viewerOf(registers, request)),
   });
 
-  app.post<{ Params: OrderParams; Body: SignedResponseBody }>("/v1/registers/:register/orders/:number/withdrawal", {
+  app.post("/v1/registers/:register/orders/:number/withdrawal", {
     config: { limit: registerLimits.sign },
     schema: {
       summary: "End a court order",

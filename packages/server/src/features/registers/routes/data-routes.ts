@@ -8,11 +8,8 @@ import { createSharedValues } from "../../../access/shared-values.ts";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Registers } from "../registers.ts";
 import {
-  type CredentialBody,
   credentialBody,
   credentialResponse,
-  type ErasureBody,
-  type ExportQuery,
   erasureBody,
   erasureResponse,
   exportPageSchema,
@@ -20,7 +17,7 @@ import {
 } from "./data-schemas.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger } from "./request-viewer.ts";
-import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./value-schemas.ts";
+import { recordParams, registerParams } from "./value-schemas.ts";
 
 /** An export that pauses for longer is recorded again. */
 const maxPauseSeconds = 86_400;
@@ -33,7 +30,7 @@ export function addDataRoutes(
   /** Where each account's export of each register continues. A request for any other page begins a new export. */
   const nextPages = access && createSharedValues("export page", access);
 
-  app.get<{ Params: RegisterParams; Querystring: ExportQuery }>("/v1/registers/:register/export", {
+  app.get("/v1/registers/:register/export", {
     config: { permission: "register:read", isLongWork: true },
     schema: {
       summary: "Export all records, page by page",
@@ -55,7 +52,7 @@ export function addDataRoutes(
     },
   });
 
-  app.post<{ Params: RecordParams; Body: CredentialBody }>("/v1/registers/:register/records/:number/credentials", {
+  app.post("/v1/registers/:register/records/:number/credentials", {
     config: { permission: "register:read" },
     schema: {
       summary: "Issue a credential for the holder's wallet",
@@ -81,7 +78,7 @@ export function addDataRoutes(
     },
   });
 
-  app.post<{ Params: RecordParams; Body: ErasureBody }>("/v1/registers/:register/records/:number/erasures", {
+  app.post("/v1/registers/:register/records/:number/erasures", {
     config: { permission: "object:erase" },
     schema: {
       summary: "Permanently erase names and values, or a paper, on a lawful order",

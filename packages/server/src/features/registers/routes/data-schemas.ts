@@ -1,6 +1,4 @@
-/** JSON schemas of records, credentials and erasures. */
-import type { CredentialRequest, ErasureRequest } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 import {
   behindSchema,
@@ -18,7 +16,7 @@ const personProperties = {
   key: Type.Optional({ ...hashSchema, description: "Thumbprint of the person's key; for an erased name, the party" }),
 };
 
-export const oldRecordSchema: TSchema = defineResource(
+export const oldRecordSchema = defineResource(
   "OldRecord",
   "A record in the import and export format",
   {
@@ -30,7 +28,7 @@ export const oldRecordSchema: TSchema = defineResource(
         "A holder in the import and export format",
         {
           ...personProperties,
-          share: Type.Array(positiveIntSchema, { minItems: 2, maxItems: 2 }),
+          share: Type.Unsafe<[number, number]>(Type.Array(positiveIntSchema, { minItems: 2, maxItems: 2 })),
           joint: Type.Optional({ ...uintSchema, description: "Joint holders have the same number" }),
         },
         strict,
@@ -68,11 +66,7 @@ export const oldRecordSchema: TSchema = defineResource(
   strict,
 );
 
-export interface ExportQuery {
-  readonly after?: string;
-  readonly skipDamaged?: boolean;
-}
-export const exportQuery: TSchema = Type.Object(
+export const exportQuery = Type.Object(
   {
     after: Type.Optional(recordNumberSchema),
     skipDamaged: Type.Optional(
@@ -81,7 +75,7 @@ export const exportQuery: TSchema = Type.Object(
   },
   strict,
 );
-export const exportPageSchema: TSchema = defineResource(
+export const exportPageSchema = defineResource(
   "ExportPage",
   "Records in the order of their numbers; the last page has no `next`",
   {
@@ -95,8 +89,7 @@ export const exportPageSchema: TSchema = defineResource(
   },
 );
 
-export type CredentialBody = CredentialRequest;
-export const credentialBody: TSchema = defineResource(
+export const credentialBody = defineResource(
   "CredentialRequest",
   "What a credential says, and whose wallet it is bound to",
   {
@@ -115,13 +108,12 @@ export const credentialBody: TSchema = defineResource(
   },
   strict,
 );
-export const credentialResponse: TSchema = Type.Object({
+export const credentialResponse = Type.Object({
   credential: Type.String({ description: "SD-JWT VC (RFC 9901) with all disclosures" }),
   proof: Type.String({ description: "Proof file of the signed part, base64" }),
 });
 
-export type ErasureBody = ErasureRequest;
-export const erasureBody: TSchema = defineResource(
+export const erasureBody = defineResource(
   "ErasureRequest",
   "What to erase; without `fields`, `holders` and `paper`, all names and values of the record",
   {
@@ -138,7 +130,7 @@ export const erasureBody: TSchema = defineResource(
   },
   strict,
 );
-export const erasureResponse: TSchema = defineResource(
+export const erasureResponse = defineResource(
   "ErasureAnswer",
   "How many values were erased, and the log's entry that says so",
   { erased: uintSchema, entryIndex: uintSchema },

@@ -1,4 +1,4 @@
-/** The strangers' quotas in words, for the descriptions of the routes that they limit (docs/limits.md). */
+/** The strangers' quotas in words, for the descriptions of the routes that they limit (docs/reference/limits.md). */
 import { formatCount, formatSize } from "../../../platform/http/format-limits.ts";
 import { minDocumentBytes, type StrangerLimits } from "../store/state/stranger-quota.ts";
 

@@ -1,6 +1,9 @@
 /** JSON schemas of what is found through a register's history: searches, links, the day book, counts and papers. */
+
 import { endReasons } from "@attestry/core/internal/proofs";
-import { type TSchema, Type } from "typebox";
+import type { TBoolean, TOptional, TString } from "typebox";
+import { Type } from "typebox";
+import { oneOf } from "../../../platform/http/common-schemas.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { nameMatches } from "../fields/names/compare-names.ts";
 import { billSchema } from "./counter-schemas.ts";
@@ -22,8 +25,8 @@ const daySchema = Type.String({
   description: "A day in the agency's time zone: 2026-12-31",
 });
 const dayRangeProperties = { from: Type.Optional(daySchema), to: Type.Optional(daySchema) };
-const optionalText = (description: string): TSchema => Type.Optional(Type.String({ description }));
-const optionalFlag = (description: string): TSchema => Type.Optional(Type.Boolean({ description }));
+const optionalText = (description: string): TOptional<TString> => Type.Optional(Type.String({ description }));
+const optionalFlag = (description: string): TOptional<TBoolean> => Type.Optional(Type.Boolean({ description }));
 
 const filterProperties = {
   role: Type.Optional({ ...nameSchema, description: "`holder`, a kind of entry, or a searchable field" }),
@@ -38,7 +41,7 @@ defineResource(
   strict,
 );
 
-export const searchQuery: TSchema = Type.Object(
+export const searchQuery = Type.Object(
   {
     q: Type.Optional({
       ...textSchema,
@@ -49,7 +52,7 @@ export const searchQuery: TSchema = Type.Object(
   { ...strict, minProperties: 1 },
 );
 
-export const lostNumbersSchema: TSchema = Type.Array(
+export const lostNumbersSchema = Type.Array(
   defineResource("LostNumbers", "Record numbers that a restore has lost. Some may have been recorded again since", {
     first: Type.String(),
     last: Type.String(),
@@ -81,7 +84,7 @@ const unclearSchema = optionalFlag(
   "Only a reader of `laterInstruments` can tell whether it holds. `incomplete` is set too",
 );
 
-export const searchResponse: TSchema = Type.Object({
+export const searchResponse = Type.Object({
   lost: Type.Optional(lostNumbersSchema),
   records: Type.Array(
     defineResource("FoundRecord", "A record that a search found", {
@@ -107,13 +110,10 @@ export const searchResponse: TSchema = Type.Object({
         ),
       ),
       matchedBy: Type.Optional(
-        Type.Union(
-          nameMatches.map((match) => Type.Literal(match)),
-          {
-            description:
-              "How the closest name or value matches: exactly, in another spelling, by initials or a middle name, by some of its words, or by their beginnings",
-          },
-        ),
+        oneOf(nameMatches, {
+          description:
+            "How the closest name or value matches: exactly, in another spelling, by initials or a middle name, by some of its words, or by their beginnings",
+        }),
       ),
       kind: optionalText("Its field `kind`"),
       day: optionalText("The day in its field `recorded`"),
@@ -131,9 +131,9 @@ export const searchResponse: TSchema = Type.Object({
 
 const nameListProperties = { from: { ...textSchema, description: "A name, or its beginning" } };
 defineResource("NameListQuery", "A place in the alphabet", nameListProperties, strict);
-export const nameListQuery: TSchema = Type.Object(nameListProperties, strict);
+export const nameListQuery = Type.Object(nameListProperties, strict);
 
-export const nameListSchema: TSchema = defineResource("NameList", "The names around a place in the alphabet", {
+export const nameListSchema = defineResource("NameList", "The names around a place in the alphabet", {
   before: Type.Array(Type.String()),
   after: Type.Array(Type.String(), { description: "Beginning with the name itself, if the register has it" }),
   incomplete: incompleteSchema,
@@ -142,7 +142,7 @@ export const nameListSchema: TSchema = defineResource("NameList", "The names aro
 
 const indexChangeSchema = Type.Object({ entryIndex: uintSchema, at: timeSchema });
 
-export const parcelInstrumentsResponse: TSchema = Type.Object({
+export const parcelInstrumentsResponse = Type.Object({
   indexes: Type.Array(
     defineResource("ParcelIndex", "What a recorder's index has on a record's land. An empty list proves nothing", {
       register: Type.String(),
@@ -174,7 +174,7 @@ export const parcelInstrumentsResponse: TSchema = Type.Object({
   behind: behindSchema,
 });
 
-export const linksResponse: TSchema = Type.Object({
+export const linksResponse = Type.Object({
   linkedFrom: Type.Array(
     defineResource("LinkingRecord", "A record that links to another", {
       register: Type.String(),
@@ -187,12 +187,11 @@ export const linksResponse: TSchema = Type.Object({
   behind: behindSchema,
 });
 
-export const stepChangesSchema: TSchema = Type.Array(
+export const stepChangesSchema = Type.Array(
   defineResource("StepChange", "One change that a step made. Names and values are there for those who may see them", {
-    verb: Type.Union(
-      ["add", "end", "move", "rekey", "set"].map((verb) => Type.Literal(verb)),
-      { description: "move: a share or a charge went from one to another. rekey: a party got a key, or a new one" },
-    ),
+    verb: oneOf(["add", "end", "move", "rekey", "set"], {
+      description: "move: a share or a charge went from one to another. rekey: a party got a key, or a new one",
+    }),
     role: Type.String({ description: "`holder`, the kind of entry, or the field's name" }),
     from: optionalText("Who gave it up"),
     to: optionalText("Who got it"),
@@ -206,68 +205,60 @@ export const stepChangesSchema: TSchema = Type.Array(
 
 const periodProperties = { from: daySchema, to: daySchema, timeZone: Type.String() };
 
-export const dayBookQuery: TSchema = defineResource(
+export const dayBookQuery = defineResource(
   "DayBookQuery",
   "Which days to list; default: today",
   { ...dayRangeProperties, after: Type.Optional({ ...uintSchema, description: "`next` of the page before" }) },
   strict,
 );
-export const dayBookSchema: TSchema = defineResource(
-  "DayBook",
-  "The registered steps of some days, in the order of the log",
-  {
-    ...periodProperties,
-    lost: Type.Optional(lostNumbersSchema),
-    lines: Type.Array(
-      defineResource("DayBookLine", "A registered step", {
-        application: uintSchema,
-        record: Type.String(),
-        name: Type.String(),
-        kind: Type.String({ description: "The value that it gave the field `kind`, or else its name" }),
-        registeredAt: timeSchema,
-        day: daySchema,
-        entryIndex: uintSchema,
-        changes: stepChangesSchema,
-        bill: Type.Optional(billSchema),
-        previousBill: Type.Optional(billSchema),
-        isUnderReview: underReviewSchema,
-        previousFee: Type.Optional(Type.String({ description: "For a correction of the price: the fee before it" })),
-      }),
-    ),
-    next: Type.Optional({ ...uintSchema, description: "Set if there is another page" }),
-    incomplete: incompleteSchema,
-    behind: behindSchema,
-  },
-);
+export const dayBookSchema = defineResource("DayBook", "The registered steps of some days, in the order of the log", {
+  ...periodProperties,
+  lost: Type.Optional(lostNumbersSchema),
+  lines: Type.Array(
+    defineResource("DayBookLine", "A registered step", {
+      application: uintSchema,
+      record: Type.String(),
+      name: Type.String(),
+      kind: Type.String({ description: "The value that it gave the field `kind`, or else its name" }),
+      registeredAt: timeSchema,
+      day: daySchema,
+      entryIndex: uintSchema,
+      changes: stepChangesSchema,
+      bill: Type.Optional(billSchema),
+      previousBill: Type.Optional(billSchema),
+      isUnderReview: underReviewSchema,
+      previousFee: Type.Optional(Type.String({ description: "For a correction of the price: the fee before it" })),
+    }),
+  ),
+  next: Type.Optional({ ...uintSchema, description: "Set if there is another page" }),
+  incomplete: incompleteSchema,
+  behind: behindSchema,
+});
 
-export const countsQuery: TSchema = defineResource(
+export const countsQuery = defineResource(
   "StepCountsQuery",
   "Which days to count; default: today",
-  { ...dayRangeProperties, per: Type.Optional(Type.Union(["day", "month", "year"].map((per) => Type.Literal(per)))) },
+  { ...dayRangeProperties, per: Type.Optional(oneOf(["day", "month", "year"])) },
   strict,
 );
-export const stepCountsSchema: TSchema = defineResource(
-  "StepCounts",
-  "How many steps were registered, by period and kind",
-  {
-    ...periodProperties,
-    imported: Type.Optional({
-      ...uintSchema,
-      description: "At a counter: imported records, which `counts` leaves out",
+export const stepCountsSchema = defineResource("StepCounts", "How many steps were registered, by period and kind", {
+  ...periodProperties,
+  imported: Type.Optional({
+    ...uintSchema,
+    description: "At a counter: imported records, which `counts` leaves out",
+  }),
+  counts: Type.Array(
+    Type.Object({
+      period: Type.String({ description: "2026, 2026-12 or 2026-12-31" }),
+      kind: Type.String({ description: "As in the day book" }),
+      count: uintSchema,
     }),
-    counts: Type.Array(
-      Type.Object({
-        period: Type.String({ description: "2026, 2026-12 or 2026-12-31" }),
-        kind: Type.String({ description: "As in the day book" }),
-        count: uintSchema,
-      }),
-    ),
-    incomplete: incompleteSchema,
-    behind: behindSchema,
-  },
-);
+  ),
+  incomplete: incompleteSchema,
+  behind: behindSchema,
+});
 
-const endReasonSchema = Type.Union(endReasons.map((reason) => Type.Literal(reason)));
+const endReasonSchema = oneOf(endReasons);
 const instrumentSchema = optionalText("The number under which the release or the court's order is recorded");
 const endingSchema = defineResource("RecordEnding", "Why, when and by whom, as far as the caller may see that", {
   reason: endReasonSchema,
@@ -278,15 +269,14 @@ const endingSchema = defineResource("RecordEnding", "Why, when and by whom, as f
   lastDay: Type.Optional(daySchema),
 });
 
-const optionalDay = (description: string): TSchema => Type.Optional({ ...daySchema, description });
+const optionalDay = (description: string): TOptional<TString> => Type.Optional({ ...daySchema, description });
 const orderStatusSchema = defineResource(
   "OrderStatus",
   "What the holder of a court order's paper learns of the order",
   {
-    service: Type.Union(
-      ["none", "served", "served_before_change"].map((service) => Type.Literal(service)),
-      { description: "Whether service is on record, and whether the court has changed the order since" },
-    ),
+    service: oneOf(["none", "served", "served_before_change"], {
+      description: "Whether service is on record, and whether the court has changed the order since",
+    }),
     servedOn: optionalDay("The day of the last service"),
     lastDay: optionalDay("The order's last day in force, as the court last set it"),
     extendedOn: optionalDay("The day of the last extension after this paper"),
@@ -296,7 +286,7 @@ const orderStatusSchema = defineResource(
   },
 );
 
-export const recordStandingSchema: TSchema = defineResource("RecordStanding", "What has become of a record", {
+export const recordStandingSchema = defineResource("RecordStanding", "What has become of a record", {
   record: Type.String(),
   ended: Type.Optional(endingSchema),
   disputed: Type.Optional(endingSchema),
@@ -319,13 +309,13 @@ export const recordStandingSchema: TSchema = defineResource("RecordStanding", "W
 
 const registeredStepFields = { application: uintSchema, name: Type.String(), registeredAt: timeSchema, day: daySchema };
 
-export const paperParams: TSchema = Type.Object({ sha256: hashSchema }, strict);
-export const paperQuery: TSchema = Type.Object({
+export const paperParams = Type.Object({ sha256: hashSchema }, strict);
+export const paperQuery = Type.Object({
   key: Type.Optional(
     Type.String({ pattern: "^[0-9a-f]{32}$", description: "32 hexadecimal digits, from an order's certified copy" }),
   ),
 });
-export const paperResponse: TSchema = Type.Object({
+export const paperResponse = Type.Object({
   steps: Type.Array(
     defineResource("PaperStep", "A registered step that has a paper among its documents", {
       register: Type.String(),

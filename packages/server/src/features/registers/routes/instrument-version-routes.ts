@@ -1,16 +1,14 @@
-/** Routes for new versions of a recorded instrument: another scan, or a corrected price. They need a registrar. */
-import type { FeeCorrection, Rescan } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Counter } from "../counter/counter.ts";
 import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
 import { feeCorrectionSchema, instrumentVersionsSchema, rescanSchema } from "./counter-schemas.ts";
-import { type RecordParams, recordParams } from "./value-schemas.ts";
+import { recordParams } from "./value-schemas.ts";
 
 const recordPath = "/v1/registers/:register/records/:number";
 
 export function addInstrumentVersionRoutes(app: FastifyInstance, counter: Counter): void {
-  app.post<{ Params: RecordParams; Body: Rescan }>(`${recordPath}/rescans`, {
+  app.post(`${recordPath}/rescans`, {
     ...clerkRouteOptions(
       "Replace an instrument's scan",
       "The earlier scan is kept, and earlier copies are superseded. If anything was hidden, the image is withheld until it is released.",
@@ -22,7 +20,7 @@ export function addInstrumentVersionRoutes(app: FastifyInstance, counter: Counte
       counter.rescan(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
   });
 
-  app.post<{ Params: RecordParams; Body: FeeCorrection }>(`${recordPath}/fee-corrections`, {
+  app.post(`${recordPath}/fee-corrections`, {
     ...clerkRouteOptions(
       "Correct an instrument's price or exemptions",
       "Only the fees that depend on them change. The earlier bill is kept.",
@@ -34,7 +32,7 @@ export function addInstrumentVersionRoutes(app: FastifyInstance, counter: Counte
       counter.correctFee(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
   });
 
-  app.get<{ Params: RecordParams }>(`${recordPath}/scans-and-bills`, {
+  app.get(`${recordPath}/scans-and-bills`, {
     config: { permission: "register:decide" },
     schema: {
       summary: "The scans and bills that an instrument has had",

@@ -1,8 +1,8 @@
 /** The API's form of a wait for a ledger's other members. */
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 
-export const ledgerWaitSchema: TSchema = defineResource(
+export const ledgerWaitSchema = defineResource(
   "LedgerWait",
   "The members of a register's ledger that have yet to approve its rules and officers",
   {

@@ -2,12 +2,11 @@
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
-import type { MailRequest } from "../alerts/mail-alerts.ts";
 import type { Registers } from "../registers.ts";
 import { describeQuotas } from "./describe-quotas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
-import { type RegisterParams, recordNumberSchema, registerParams, strict } from "./value-schemas.ts";
+import { recordNumberSchema, registerParams, strict } from "./value-schemas.ts";
 
 const requestBody = Type.Object(
   {
@@ -33,29 +32,26 @@ const emptyResponse = { 200: Type.Object({}) };
 export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): void {
   const { mailAlerts } = registers;
   const quotas = describeQuotas(registers.strangerLimits);
-  app.post<{ Params: RegisterParams; Body: Partial<MailRequest> & Pick<MailRequest, "address"> }>(
-    "/v1/registers/:register/mail-alerts",
-    {
-      config: { limit: registerLimits.follow },
-      schema: {
-        summary: "Ask for alerts by mail",
-        description:
-          "Mails a link that confirms the address. Follows one public record, one `name` or, without either, whatever concerns the key in the header `x-attestry-pass`, in every register.",
-        manual: { limits: quotas.mail },
-        params: registerParams,
-        body: requestBody,
-        response: emptyResponse,
-      },
-      async handler(request) {
-        const { language = "en", ...body } = request.body;
-        const viewer = await viewerOf(registers, request);
-        await mailAlerts.request(request.params.register, { ...body, language }, viewer, request.ip);
-        return {};
-      },
+  app.post("/v1/registers/:register/mail-alerts", {
+    config: { limit: registerLimits.follow },
+    schema: {
+      summary: "Ask for alerts by mail",
+      description:
+        "Mails a link that confirms the address. Follows one public record, one `name` or, without either, whatever concerns the key in the header `x-attestry-pass`, in every register.",
+      manual: { limits: quotas.mail },
+      params: registerParams,
+      body: requestBody,
+      response: emptyResponse,
     },
-  );
+    async handler(request) {
+      const { language = "en", ...body } = request.body;
+      const viewer = await viewerOf(registers, request);
+      await mailAlerts.request(request.params.register, { ...body, language }, viewer, request.ip);
+      return {};
+    },
+  });
 
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/mail-alerts", {
+  app.get("/v1/registers/:register/mail-alerts", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List the caller's own alerts by mail",
@@ -69,7 +65,7 @@ export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): 
     }),
   });
 
-  app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/confirmation", {
+  app.post("/v1/mail-alerts/confirmation", {
     config: { limit: registerLimits.follow },
     schema: {
       summary: "Confirm an address for alerts by mail",
@@ -83,7 +79,7 @@ export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): 
     },
   });
 
-  app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/end", {
+  app.post("/v1/mail-alerts/end", {
     config: { limit: registerLimits.sign },
     schema: { summary: "Stop alerts by mail", body: tokenBody, response: emptyResponse },
     async handler({ body }) {

@@ -1,9 +1,10 @@
 /** Public application events: as JSON, as Atom feeds, and through webhooks. */
 
-import type { NewsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { type TSchema, Type } from "typebox";
+import type { Static } from "typebox";
+import { Type } from "typebox";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
+import { oneOf } from "../../../platform/http/common-schemas.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { renderAtomFeed } from "../alerts/atom-feed.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
@@ -17,8 +18,6 @@ import { findListStaleReason } from "./stale-responses.ts";
 import {
   behindSchema,
   nameSchema,
-  type RecordParams,
-  type RegisterParams,
   recordNumberSchema,
   recordParams,
   registerParams,
@@ -38,7 +37,7 @@ const feedQuery = Type.Object({ before: Type.Optional(idSchema) }, strict);
 
 const newsItemSchema = defineResource("RegisterNews", "What has become of an application; ids count up", {
   id: idSchema,
-  type: Type.Union(["lodged", "registered", "refused"].map((type) => Type.Literal(type))),
+  type: oneOf(["lodged", "registered", "refused"]),
   register: Type.String(),
   record: Type.String(),
   application: idSchema,
@@ -47,12 +46,8 @@ const newsItemSchema = defineResource("RegisterNews", "What has become of an app
   time: timeSchema,
   link: Type.String(),
 });
-const newsList: TSchema = Type.Object({ news: Type.Array(newsItemSchema), behind: behindSchema });
+const newsList = Type.Object({ news: Type.Array(newsItemSchema), behind: behindSchema });
 
-interface FollowBody {
-  readonly url: string;
-  readonly record?: string;
-}
 const followBody = Type.Object(
   {
     url: Type.String({ maxLength: 2000, pattern: "^https?://", description: "https://…" }),
@@ -65,9 +60,6 @@ const newFollowSchema = defineResource("NewFollow", "A new subscription to event
   secret: Type.String({ description: "The secret that signs the messages (Standard Webhooks 1.0)" }),
 });
 
-interface FollowParams extends RegisterParams {
-  readonly follow: string;
-}
 const followParams = Type.Object({ register: nameSchema, follow: nameSchema }, strict);
 
 export function addNewsRoutes(
@@ -77,7 +69,7 @@ export function addNewsRoutes(
 ): void {
   const baseUrlOf = (request: FastifyRequest): string => publicUrl ?? requestOriginOf(request);
 
-  app.get<{ Params: RegisterParams; Querystring: NewsQuery }>("/v1/registers/:register/news", {
+  app.get("/v1/registers/:register/news", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List application events, newest first",
@@ -95,13 +87,13 @@ export function addNewsRoutes(
   });
 
   async function sendFeed(
-    request: FastifyRequest,
+    request: FastifyRequest<{ Querystring: Static<typeof feedQuery> }>,
     reply: FastifyReply,
     register: string,
     record?: string,
   ): Promise<FastifyReply> {
     const baseUrl = baseUrlOf(request);
-    const { before } = request.query as { readonly before?: number };
+    const { before } = request.query;
     const news = await registers.listNews(register, { record, before }, baseUrl, anonymousViewer);
     const behindReason = await findListStaleReason({ notary, registers }, register);
     const title = registers.titleOf(register);
@@ -117,7 +109,7 @@ export function addNewsRoutes(
       origin: notary.origin,
       selfUrl: feedUrl.href,
       pageUrl,
-      nextUrl: news.length < maxNewsItems ? undefined : `${feedUrl.href}?before=${news.at(-1)?.id}`,
+      nextUrl: news.length < maxNewsItems() ? undefined : `${feedUrl.href}?before=${news.at(-1)?.id}`,
       news,
       staleReason: behindReason,
     });
@@ -127,7 +119,7 @@ export function addNewsRoutes(
     return reply.type("application/atom+xml; charset=utf-8").send(feed);
   }
 
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/feed.atom", {
+  app.get("/v1/registers/:register/feed.atom", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Application events as an Atom feed",
@@ -138,7 +130,7 @@ export function addNewsRoutes(
     handler: async (request, reply) => sendFeed(request, reply, request.params.register),
   });
 
-  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/feed.atom", {
+  app.get("/v1/registers/:register/records/:number/feed.atom", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "An Atom feed of one record",
@@ -149,7 +141,7 @@ export function addNewsRoutes(
     handler: async (request, reply) => sendFeed(request, reply, request.params.register, request.params.number),
   });
 
-  app.post<{ Params: RegisterParams; Body: FollowBody }>("/v1/registers/:register/follows", {
+  app.post("/v1/registers/:register/follows", {
     config: { limit: registerLimits.follow },
     schema: {
       summary: "Subscribe a webhook to application events",
@@ -167,7 +159,7 @@ export function addNewsRoutes(
     },
   });
 
-  app.post<{ Params: FollowParams; Body: { readonly secret: string } }>("/v1/registers/:register/follows/:follow/end", {
+  app.post("/v1/registers/:register/follows/:follow/end", {
     config: { limit: registerLimits.sign },
     schema: {
       summary: "Unsubscribe a webhook",

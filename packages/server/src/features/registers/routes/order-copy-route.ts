@@ -5,32 +5,29 @@ import { Type } from "typebox";
 import { labelOf } from "../../../access/roles.ts";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Court } from "../court/court.ts";
-import { type ExtractBody, languageSchema } from "./record-schemas.ts";
+import { languageSchema } from "./record-schemas.ts";
 import { accountViewerOf } from "./request-viewer.ts";
-import { hashSchema, type RecordParams, recordParams, strict } from "./value-schemas.ts";
+import { hashSchema, recordParams, strict } from "./value-schemas.ts";
 
 const documentSchema = { ...hashSchema, description: "SHA-256 of one of the order's documents. Default: the newest" };
 
 export function addOrderCopyRoute(app: FastifyInstance, court: Court, publicUrl: string | undefined): void {
   app.addHook("onClose", () => court.close());
-  app.post<{ Params: RecordParams; Body: ExtractBody & { readonly document?: string } }>(
-    "/v1/registers/:register/records/:number/order-copy",
-    {
-      config: { permission: "register:decide" },
-      schema: {
-        summary: "Issue a certified copy of a court's order",
-        description: "The judge's stored document, behind a certificate whose QR code says whether the order holds.",
-        params: recordParams,
-        body: Type.Object({ language: languageSchema, document: Type.Optional(documentSchema) }, strict),
-        response: { 200: Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" }) },
-      },
-      async handler(request) {
-        const { language = "en", document } = request.body;
-        const baseUrl = publicUrl ?? requestOriginOf(request);
-        const clerk = request.principal === undefined ? "" : labelOf(request.principal);
-        const copy = { ...request.params, document, language, baseUrl, clerk };
-        return { pdf: encodeBase64(await court.issueCopy(copy, accountViewerOf(request))) };
-      },
+  app.post("/v1/registers/:register/records/:number/order-copy", {
+    config: { permission: "register:decide" },
+    schema: {
+      summary: "Issue a certified copy of a court's order",
+      description: "The judge's stored document, behind a certificate whose QR code says whether the order holds.",
+      params: recordParams,
+      body: Type.Object({ language: languageSchema, document: Type.Optional(documentSchema) }, strict),
+      response: { 200: Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" }) },
     },
-  );
+    async handler(request) {
+      const { language = "en", document } = request.body;
+      const baseUrl = publicUrl ?? requestOriginOf(request);
+      const clerk = request.principal === undefined ? "" : labelOf(request.principal);
+      const copy = { ...request.params, document, language, baseUrl, clerk };
+      return { pdf: encodeBase64(await court.issueCopy(copy, accountViewerOf(request))) };
+    },
+  });
 }

@@ -5,50 +5,28 @@ import { Type } from "typebox";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Registers } from "../registers.ts";
 import { searchResponse } from "./history-schemas.ts";
-import { type ExtractBody, extractBody, languageSchema } from "./record-schemas.ts";
+import { extractBody, languageSchema } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { viewerOf } from "./request-viewer.ts";
-import {
-  nameSchema,
-  type RecordParams,
-  type RegisterParams,
-  recordParams,
-  registerParams,
-  strict,
-} from "./value-schemas.ts";
+import { nameSchema, recordParams, registerParams, strict } from "./value-schemas.ts";
 
 const pdfResponse = Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" });
 
-const documentRoutes = [
+const certificateBody = Type.Object(
   {
-    path: "own-extract",
-    operation: "issueOwnExtract",
-    summary: "Issue an extract to somebody with a right in the record",
-    description:
-      "In a public register, to the key in the header `x-attestry-pass`. It has their own name, and what the rule file shows them.",
+    language: languageSchema,
+    kind: Type.Optional({ ...nameSchema, description: "Default: the first that the caller may get" }),
   },
-  {
-    path: "certificate",
-    operation: "issueCertificate",
-    summary: "Issue a certificate",
-    body: Type.Object(
-      {
-        language: languageSchema,
-        kind: Type.Optional({ ...nameSchema, description: "Default: the first that the caller may get" }),
-      },
-      strict,
-    ),
-    description: "When and to whom the rule file says (header `x-attestry-pass`), and to registrars and auditors.",
-  },
-] as const;
+  strict,
+);
 
 export function addOwnRecordRoutes(
   app: FastifyInstance,
   registers: Registers,
   { publicUrl }: RegisterRouteContext,
 ): void {
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/own-records", {
+  app.get("/v1/registers/:register/own-records", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List the caller's own records",
@@ -59,19 +37,40 @@ export function addOwnRecordRoutes(
     handler: async (request) => registers.listOwnRecords(request.params.register, await viewerOf(registers, request)),
   });
 
-  for (const { path, operation, ...routeSchema } of documentRoutes)
-    app.post<{ Params: RecordParams; Body: ExtractBody & { readonly kind?: string } }>(
-      `/v1/registers/:register/records/:number/${path}`,
-      {
-        config: { limit: registerLimits.document },
-        schema: { body: extractBody, ...routeSchema, params: recordParams, response: { 200: pdfResponse } },
-        async handler(request) {
-          const { register, number } = request.params;
-          const { language = "en", kind } = request.body;
-          const options = { language, kind, baseUrl: publicUrl ?? requestOriginOf(request) };
-          const pdf = await registers[operation](register, number, options, await viewerOf(registers, request));
-          return { pdf: encodeBase64(pdf) };
-        },
-      },
-    );
+  app.post("/v1/registers/:register/records/:number/own-extract", {
+    config: { limit: registerLimits.document },
+    schema: {
+      summary: "Issue an extract to somebody with a right in the record",
+      description:
+        "In a public register, to the key in the header `x-attestry-pass`. It has their own name, and what the rule file shows them.",
+      params: recordParams,
+      body: extractBody,
+      response: { 200: pdfResponse },
+    },
+    async handler(request) {
+      const { register, number } = request.params;
+      const { language = "en" } = request.body;
+      const options = { language, baseUrl: publicUrl ?? requestOriginOf(request) };
+      const pdf = await registers.issueOwnExtract(register, number, options, await viewerOf(registers, request));
+      return { pdf: encodeBase64(pdf) };
+    },
+  });
+
+  app.post("/v1/registers/:register/records/:number/certificate", {
+    config: { limit: registerLimits.document },
+    schema: {
+      summary: "Issue a certificate",
+      description: "When and to whom the rule file says (header `x-attestry-pass`), and to registrars and auditors.",
+      params: recordParams,
+      body: certificateBody,
+      response: { 200: pdfResponse },
+    },
+    async handler(request) {
+      const { register, number } = request.params;
+      const { language = "en", kind } = request.body;
+      const options = { language, kind, baseUrl: publicUrl ?? requestOriginOf(request) };
+      const pdf = await registers.issueCertificate(register, number, options, await viewerOf(registers, request));
+      return { pdf: encodeBase64(pdf) };
+    },
+  });
 }

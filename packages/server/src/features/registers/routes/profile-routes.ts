@@ -1,6 +1,5 @@
 /** Profiles, templates, and the preview of a certificate. */
 import { encodeBase64 } from "@attestry/core";
-import type { CertificateDraft, CounterTerms } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
@@ -12,15 +11,7 @@ import { loadTemplatesWithFormerNames } from "../store/state/templates.ts";
 import { counterTermsSchema } from "./counter-schemas.ts";
 import { previewCertificate } from "./preview-certificate.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
-import {
-  hashSchema,
-  nameSchema,
-  type RegisterParams,
-  registerParams,
-  strict,
-  textSchema,
-  uintSchema,
-} from "./value-schemas.ts";
+import { hashSchema, nameSchema, registerParams, strict, textSchema, uintSchema } from "./value-schemas.ts";
 
 const rulesTextSchema = Type.String({ description: "A rule file (docs/format/register.md)" });
 const profileTextSchema = Type.String({ description: "A profile (docs/format/register.md)" });
@@ -55,7 +46,7 @@ const draftSchema = Type.Object(
 const config = { permission: "register:appoint" } as const;
 
 export function addProfileRoutes(app: FastifyInstance, registers: Registers, context: RegisterRouteContext): void {
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/profile", {
+  app.get("/v1/registers/:register/profile", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Get a register's profile",
@@ -65,7 +56,7 @@ export function addProfileRoutes(app: FastifyInstance, registers: Registers, con
     handler: ({ params }) => registers.getProfile(params.register),
   });
 
-  app.post<{ Params: RegisterParams; Body: { readonly text: string } }>("/v1/registers/:register/profile", {
+  app.post("/v1/registers/:register/profile", {
     bodyLimit: 512 * 1024,
     config,
     schema: {
@@ -78,7 +69,7 @@ export function addProfileRoutes(app: FastifyInstance, registers: Registers, con
     handler: (request) => registers.proposeProfile(request.params.register, request.body.text, principalOf(request)),
   });
 
-  app.post<{ Params: RegisterParams; Body: CounterTerms }>("/v1/registers/:register/counter-terms", {
+  app.post("/v1/registers/:register/counter-terms", {
     bodyLimit: 128 * 1024,
     config: { permission: "register:configure" },
     schema: {
@@ -105,7 +96,7 @@ export function addProfileRoutes(app: FastifyInstance, registers: Registers, con
     handler: async () => ({ templates: [...loadTemplatesWithFormerNames().values()] }),
   });
 
-  app.post<{ Body: CertificateDraft }>("/v1/register-previews", {
+  app.post("/v1/register-previews", {
     bodyLimit: 2 * 1024 * 1024,
     config,
     schema: {

@@ -5,13 +5,10 @@ import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import {
-  type ExtractBody,
-  type ExtractParams,
   extractBody,
   extractParams,
   extractResponse,
   extractStatusSchema,
-  type FindQuery,
   findQuerySchema,
   foundRecordsSchema,
   mapResponse,
@@ -19,8 +16,6 @@ import {
   registerListSchema,
   rulesQuery,
   rulesSchema,
-  type VersionParams,
-  type VersionQuery,
   versionParams,
   versionQuery,
   versionStatusSchema,
@@ -28,7 +23,7 @@ import {
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
-import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./value-schemas.ts";
+import { recordParams, registerParams } from "./value-schemas.ts";
 
 export function addRecordRoutes(app: FastifyInstance, registers: Registers, { publicUrl }: RegisterRouteContext): void {
   app.get("/v1/registers", {
@@ -42,7 +37,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     },
   });
 
-  app.get<{ Params: RegisterParams; Querystring: { readonly before?: number } }>("/v1/registers/:register/rules", {
+  app.get("/v1/registers/:register/rules", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The rule file in force",
@@ -54,7 +49,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     handler: async ({ params, query }) => registers.getRules(params.register, query.before),
   });
 
-  app.get<{ Params: RegisterParams; Querystring: FindQuery }>("/v1/registers/:register/records", {
+  app.get("/v1/registers/:register/records", {
     config: { permission: "register:read" },
     schema: {
       summary: "Find records by holder or parcel",
@@ -70,7 +65,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     },
   });
 
-  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number", {
+  app.get("/v1/registers/:register/records/:number", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "A record's current state and history",
@@ -83,7 +78,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
       registers.getRecord(request.params.register, request.params.number, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/map", {
+  app.get("/v1/registers/:register/records/:number/map", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "The land around a record",
@@ -100,7 +95,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     }),
   });
 
-  app.get<{ Params: ExtractParams }>("/v1/extracts/:sha256", {
+  app.get("/v1/extracts/:sha256", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "An extract's current status",
@@ -112,32 +107,29 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     handler: async (request) => registers.extractStatus(request.params.sha256, accountViewerOf(request)),
   });
 
-  app.get<{ Params: VersionParams; Querystring: VersionQuery }>(
-    "/v1/registers/:register/records/:number/extracts/:version",
-    {
-      config: { limit: commonLimits.general, whileClosed: "served" },
-      schema: {
-        summary: "Whether extracts of one version are still current",
-        description:
-          "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
-        params: versionParams,
-        querystring: versionQuery,
-        response: { 200: versionStatusSchema },
-      },
-      async handler(request) {
-        const { register, number, version } = request.params;
-        return registers.versionStatus(
-          register,
-          number,
-          version,
-          await viewerOf(registers, request),
-          request.query.paper,
-        );
-      },
+  app.get("/v1/registers/:register/records/:number/extracts/:version", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
+    schema: {
+      summary: "Whether extracts of one version are still current",
+      description:
+        "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
+      params: versionParams,
+      querystring: versionQuery,
+      response: { 200: versionStatusSchema },
     },
-  );
+    async handler(request) {
+      const { register, number, version } = request.params;
+      return registers.versionStatus(
+        register,
+        number,
+        version,
+        await viewerOf(registers, request),
+        request.query.paper,
+      );
+    },
+  });
 
-  app.post<{ Params: RecordParams; Body: ExtractBody }>("/v1/registers/:register/records/:number/extracts", {
+  app.post("/v1/registers/:register/records/:number/extracts", {
     config: { permission: "register:read" },
     schema: {
       summary: "Issue a certified extract",

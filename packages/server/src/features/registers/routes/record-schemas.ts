@@ -1,7 +1,7 @@
 /** JSON schemas of registers and their records. */
 
-import type { OldRecord } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
+import { oneOf } from "../../../platform/http/common-schemas.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { applicationSummarySchema } from "./application-schemas.ts";
 import { oldRecordSchema } from "./data-schemas.ts";
@@ -20,25 +20,16 @@ import {
   underReviewSchema,
 } from "./value-schemas.ts";
 
-export interface FindQuery {
-  readonly holder?: string;
-  readonly parcel?: string;
-}
-export const findQuerySchema: TSchema = Type.Object(
+export const findQuerySchema = Type.Object(
   {
     holder: Type.Optional({ ...textSchema, description: "A name; case, accents and punctuation are ignored" }),
     parcel: Type.Optional(recordNumberSchema),
   },
   { ...strict, minProperties: 1, maxProperties: 1 },
 );
-export const foundRecordsSchema: TSchema = Type.Object({ records: Type.Array(Type.String()), behind: behindSchema });
+export const foundRecordsSchema = Type.Object({ records: Type.Array(Type.String()), behind: behindSchema });
 
-export interface ImportBody {
-  readonly records: readonly OldRecord[];
-  readonly source?: string;
-  readonly dryRun?: boolean;
-}
-export const importBody: TSchema = Type.Object(
+export const importBody = Type.Object(
   {
     records: Type.Array(oldRecordSchema, { maxItems: 4096 }),
     source: Type.Optional({ ...hashSchema, description: "SHA-256 of the file that the records come from" }),
@@ -48,7 +39,7 @@ export const importBody: TSchema = Type.Object(
   },
   strict,
 );
-export const importResponse: TSchema = defineResource("ImportAnswer", "What became of imported records", {
+export const importResponse = defineResource("ImportAnswer", "What became of imported records", {
   imported: uintSchema,
   unchanged: { ...uintSchema, description: "In the register already, and the same" },
   refused: Type.Array(
@@ -63,35 +54,26 @@ export const importResponse: TSchema = defineResource("ImportAnswer", "What beca
   ),
 });
 
-export interface ExtractBody {
-  readonly language?: "en" | "es";
-}
-export const languageSchema: TSchema = Type.Optional(
+export const languageSchema = Type.Optional(
   Type.Union([Type.Literal("en"), Type.Literal("es")], {
     default: "en",
     description: "`es` adds a Spanish translation after the English pages",
   }),
 );
-export const extractBody: TSchema = Type.Object({ language: languageSchema }, strict);
-export const extractResponse: TSchema = Type.Object(
+export const extractBody = Type.Object({ language: languageSchema }, strict);
+export const extractResponse = Type.Object(
   { pdf: Type.String(), proof: Type.String() },
   { description: "The extract and its proof file, base64" },
 );
 
-export interface ExtractParams {
-  readonly sha256: string;
-}
-export const extractParams: TSchema = Type.Object({ sha256: hashSchema }, strict);
-const standingSchema = Type.Union(
-  ["current", "outdated", "revoked", "expired", "unknown"].map((standing) => Type.Literal(standing)),
-  {
-    description: "unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger",
-  },
-);
+export const extractParams = Type.Object({ sha256: hashSchema }, strict);
+const standingSchema = oneOf(["current", "outdated", "revoked", "expired", "unknown"], {
+  description: "unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger",
+});
 const laterStepsSchema = Type.Array(
   Type.Object({ version: positiveIntSchema, name: Type.String(), registeredAt: timeSchema }),
 );
-export const extractStatusSchema: TSchema = defineResource(
+export const extractStatusSchema = defineResource(
   "ExtractStatus",
   "Whether an extract is still current; an outdated one was right when it was issued",
   {
@@ -106,22 +88,14 @@ export const extractStatusSchema: TSchema = defineResource(
   },
 );
 
-export interface VersionParams {
-  readonly register: string;
-  readonly number: string;
-  readonly version: number;
-}
-export const versionParams: TSchema = Type.Object(
+export const versionParams = Type.Object(
   { register: nameSchema, number: recordNumberSchema, version: positiveIntSchema },
   strict,
 );
-export interface VersionQuery {
-  readonly paper?: string;
-}
-export const versionQuery: TSchema = Type.Object({
+export const versionQuery = Type.Object({
   paper: Type.Optional({ ...hashSchema, description: "SHA-256 of the signed facts in an extract's QR code" }),
 });
-export const versionStatusSchema: TSchema = defineResource(
+export const versionStatusSchema = defineResource(
   "VersionStatus",
   "Whether extracts of one version of a record are still current",
   {
@@ -135,7 +109,7 @@ export const versionStatusSchema: TSchema = defineResource(
   },
 );
 
-export const registerSummariesSchema: TSchema = Type.Array(
+export const registerSummariesSchema = Type.Array(
   defineResource("RegisterSummary", "A register", {
     name: nameSchema,
     title: Type.String(),
@@ -150,20 +124,20 @@ export const registerSummariesSchema: TSchema = Type.Array(
     mailsAlerts: Type.Optional(Type.Boolean({ description: "Whether the notary sends alerts by mail" })),
   }),
 );
-export const registerListSchema: TSchema = Type.Object({ registers: registerSummariesSchema });
+export const registerListSchema = Type.Object({ registers: registerSummariesSchema });
 
-export const rulesQuery: TSchema = Type.Object({
+export const rulesQuery = Type.Object({
   before: Type.Optional(Type.Integer({ minimum: 1, description: "Gets the rule file that precedes this version" })),
 });
 
-export const rulesSchema: TSchema = defineResource("RegisterRules", "The rule file in force", {
+export const rulesSchema = defineResource("RegisterRules", "The rule file in force", {
   register: Type.String(),
   version: positiveIntSchema,
   hash: hashSchema,
   text: Type.String({ description: "The rule file (JSON); its SHA-256 is the hash" }),
 });
 
-export const mapResponse: TSchema = Type.Object({
+export const mapResponse = Type.Object({
   records: Type.Array(
     defineResource("MappedRecord", "A record on the index map", {
       number: Type.String(),
@@ -174,7 +148,7 @@ export const mapResponse: TSchema = Type.Object({
   behind: behindSchema,
 });
 
-export const recordSchema: TSchema = defineResource(
+export const recordSchema = defineResource(
   "RegisterRecord",
   "A record as it is now; names and values are there for those who may see them",
   {
@@ -262,13 +236,10 @@ export const recordSchema: TSchema = defineResource(
         {
           chainId: positiveIntSchema,
           contract: Type.String(),
-          state: Type.Union(
-            ["in force", "absent", "ahead", "different", "unreachable"].map((state) => Type.Literal(state)),
-            {
-              description:
-                "absent: the record gets there with its next step or extract. ahead: the ledger has later steps",
-            },
-          ),
+          state: oneOf(["in force", "absent", "ahead", "different", "unreachable"], {
+            description:
+              "absent: the record gets there with its next step or extract. ahead: the ledger has later steps",
+          }),
           block: Type.Optional({
             ...uintSchema,
             description: "In which the contract took this version, if the node still knows",

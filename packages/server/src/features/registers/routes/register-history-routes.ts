@@ -1,7 +1,6 @@
 /** Routes that search and count the registers' histories. The rule file says who sees what. */
 
 import { isAttestryError } from "@attestry/core";
-import type { DayBookQuery, NameListQuery, SearchFilter, StepCountsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
@@ -10,7 +9,7 @@ import type { Registers } from "../registers.ts";
 import * as schemas from "./history-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
-import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./value-schemas.ts";
+import { recordParams, registerParams } from "./value-schemas.ts";
 
 const audienceNote = "For those who may see every record and step of the register.";
 
@@ -22,7 +21,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       throw error;
     });
 
-  app.get<{ Params: RegisterParams; Querystring: SearchFilter & { q?: string } }>("/v1/registers/:register/search", {
+  app.get("/v1/registers/:register/search", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Search records",
@@ -40,7 +39,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
     },
   });
 
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/lost-numbers", {
+  app.get("/v1/registers/:register/lost-numbers", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "The numbers that a restore has lost",
@@ -53,7 +52,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
     }),
   });
 
-  app.get<{ Params: RegisterParams; Querystring: NameListQuery }>("/v1/registers/:register/names", {
+  app.get("/v1/registers/:register/names", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Browse names in the alphabet",
@@ -66,7 +65,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       registers.browseNames(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/instruments", {
+  app.get("/v1/registers/:register/records/:number/instruments", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "The recorded instruments that name a record's land",
@@ -82,7 +81,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       ),
   });
 
-  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/links", {
+  app.get("/v1/registers/:register/records/:number/links", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "The records that link to a record",
@@ -96,7 +95,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
     },
   });
 
-  app.get<{ Params: RegisterParams; Querystring: DayBookQuery }>("/v1/registers/:register/day-book", {
+  app.get("/v1/registers/:register/day-book", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "The day book",
@@ -109,7 +108,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       registers.readDayBook(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: RegisterParams; Querystring: StepCountsQuery }>("/v1/registers/:register/counts", {
+  app.get("/v1/registers/:register/counts", {
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Count steps by kind and period",
@@ -122,7 +121,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       registers.countSteps(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: { sha256: string }; Querystring: { key?: string } }>("/v1/papers/:sha256", {
+  app.get("/v1/papers/:sha256", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The registered steps behind which a paper stands",

@@ -10,26 +10,22 @@ import { optionalTokenSecurity } from "../../../platform/http/common-schemas.ts"
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store/register-store.ts";
 import {
-  type ApplicationParams,
   applicationParams,
   applicationSchema,
-  type ObjectionParams,
   objectionParams,
-  type ReasonBody,
-  type RefusalBody,
   reasonBody,
   refusalBody,
 } from "./application-schemas.ts";
-import { type ImportBody, importBody, importResponse } from "./record-schemas.ts";
+import { importBody, importResponse } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger, viewerOf } from "./request-viewer.ts";
-import { type RegisterParams, registerParams } from "./value-schemas.ts";
+import { registerParams } from "./value-schemas.ts";
 
 const maxImportBytes = 8 * 1024 * 1024;
 
 export function addRegistrarRoutes(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
-  app.post<{ Params: RegisterParams; Body: ImportBody }>("/v1/registers/:register/import", {
+  app.post("/v1/registers/:register/import", {
     bodyLimit: maxImportBytes,
     config: { permission: "register:decide", isLongWork: true },
     schema: {
@@ -55,59 +51,48 @@ export function addRegistrarRoutes(app: FastifyInstance, registers: Registers, {
     },
   });
 
-  app.post<{ Params: ApplicationParams; Body: RefusalBody }>(
-    "/v1/registers/:register/applications/:application/refusal",
-    {
-      config: { limit: registerLimits.sign },
-      schema: {
-        summary: "Refuse an application",
-        description: "Requires the registrar role, or the signature of a required approver.",
-        security: optionalTokenSecurity,
-        params: applicationParams,
-        body: refusalBody,
-        response: { 200: applicationSchema },
-      },
-      async handler(request) {
-        const { register, application } = request.params;
-        const { reason, ...approval } = request.body;
-        if (isSigned(approval))
-          return registers.refuseAsParty(
-            register,
-            application,
-            { reason, signed: approval },
-            await viewerOf(registers, request),
-          );
-        if (!can(principalOf(request), "register:decide")) throw new AttestryError("POLICY_FORBIDDEN");
-        const announce = createActionLogger(access, request, "application-refused", { register, application });
-        return registers.refuse(register, application, reason, announce, accountViewerOf(request));
-      },
+  app.post("/v1/registers/:register/applications/:application/refusal", {
+    config: { limit: registerLimits.sign },
+    schema: {
+      summary: "Refuse an application",
+      description: "Requires the registrar role, or the signature of a required approver.",
+      security: optionalTokenSecurity,
+      params: applicationParams,
+      body: refusalBody,
+      response: { 200: applicationSchema },
     },
-  );
-
-  app.post<{ Params: ObjectionParams; Body: ReasonBody }>(
-    "/v1/registers/:register/applications/:application/objections/:party/dismissal",
-    {
-      config: { permission: "register:decide" },
-      schema: {
-        summary: "Dismiss an objection",
-        description: "For an objection that is unfounded or resolved. The application continues.",
-        params: objectionParams,
-        body: reasonBody,
-        response: { 200: applicationSchema },
-      },
-      async handler(request) {
-        const { register, application, party } = request.params;
-        const { reason } = request.body;
-        const logAction = createActionLogger(access, request, "objection-set-aside", { register, application, party });
-        return registers.dismissObjection(
+    async handler(request) {
+      const { register, application } = request.params;
+      const { reason, ...approval } = request.body;
+      if (isSigned(approval))
+        return registers.refuseAsParty(
           register,
           application,
-          { party, reason, logAction },
-          accountViewerOf(request),
+          { reason, signed: approval },
+          await viewerOf(registers, request),
         );
-      },
+      if (!can(principalOf(request), "register:decide")) throw new AttestryError("POLICY_FORBIDDEN");
+      const announce = createActionLogger(access, request, "application-refused", { register, application });
+      return registers.refuse(register, application, reason, announce, accountViewerOf(request));
     },
-  );
+  });
+
+  app.post("/v1/registers/:register/applications/:application/objections/:party/dismissal", {
+    config: { permission: "register:decide" },
+    schema: {
+      summary: "Dismiss an objection",
+      description: "For an objection that is unfounded or resolved. The application continues.",
+      params: objectionParams,
+      body: reasonBody,
+      response: { 200: applicationSchema },
+    },
+    async handler(request) {
+      const { register, application, party } = request.params;
+      const { reason } = request.body;
+      const logAction = createActionLogger(access, request, "objection-set-aside", { register, application, party });
+      return registers.dismissObjection(register, application, { party, reason, logAction }, accountViewerOf(request));
+    },
+  });
 }
 
 function isSigned(approval: Partial<StoredApproval>): approval is StoredApproval {

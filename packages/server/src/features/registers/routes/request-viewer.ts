@@ -31,7 +31,7 @@ function principalInOtherRegister(principal: Principal, urlRegister: string | un
 }
 
 /**
- * Identifies the viewer by account and by pass.
+ * Identifies the viewer by their account, and by their pass or the passkey that opened their session.
  * @throws NOT_FOUND, POLICY_UNAUTHORISED for a pass that is not valid
  */
 export async function viewerOf(
@@ -41,7 +41,13 @@ export async function viewerOf(
 ): Promise<Viewer> {
   const pass = request.headers["x-attestry-pass"];
   const account = accountViewerOf(request, register);
-  return typeof pass === "string" ? registers.checkPass(register, pass, account) : account;
+  const proof = { pass: typeof pass === "string" ? pass : undefined, sessionParty: request.principal?.sessionParty };
+  return registers.identifyViewer(register, proof, account);
+}
+
+/** Whether `viewerOf` has a key to check. */
+export function hasKeyProof({ headers, principal }: FastifyRequest): boolean {
+  return headers["x-attestry-pass"] !== undefined || principal?.sessionParty !== undefined;
 }
 
 /**

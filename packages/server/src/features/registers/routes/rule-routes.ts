@@ -4,32 +4,27 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import { compareRules, parseRules, type RegisterParty } from "@attestry/core/register";
+import { compareRules, parseRules } from "@attestry/core/register";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import type { Static } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import type { StaffDirectory } from "../../../access/people/staff-directory.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
-import type { StoredApproval } from "../store/register-store.ts";
 import { approvalBody } from "./application-schemas.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
 import { registerSummariesSchema, rulesSchema } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger } from "./request-viewer.ts";
-import { hashSchema, nameSchema, type RegisterParams, registerParams, strict, timeSchema } from "./value-schemas.ts";
+import { hashSchema, nameSchema, registerParams, strict, timeSchema } from "./value-schemas.ts";
 
-interface OfficeParams extends RegisterParams {
-  readonly office: string;
-}
 const officeParams = Type.Object({ register: nameSchema, office: nameSchema }, strict);
 
-interface ProposalParams extends RegisterParams {
-  readonly proposal: string;
-}
 const proposalParams = Type.Object({ register: nameSchema, proposal: hashSchema }, strict);
+type ProposalParams = Static<typeof proposalParams>;
 
 const partiesSchema = Type.Array(
   Type.String({ pattern: "^[0-9a-f]{64}$", description: "Thumbprint of a key (RFC 9679)" }),
@@ -38,10 +33,6 @@ const partiesSchema = Type.Array(
   },
 );
 const partiesBody = Type.Object({ parties: partiesSchema }, strict);
-interface OfficialsBody {
-  readonly officials: Readonly<Record<string, readonly RegisterParty[]>>;
-  readonly names?: Readonly<Record<RegisterParty, string>>;
-}
 const namesSchema = Type.Record(Type.String(), Type.String({ maxLength: 128 }), {
   description: "Officials' public names, by their keys, for certificates",
 });
@@ -83,8 +74,8 @@ const proposalSchema = defineResource(
     until: timeSchema,
   },
 );
-const proposalList: TSchema = Type.Object({ proposals: Type.Array(proposalSchema) });
-export const rulesChangeSchema: TSchema = defineResource(
+const proposalList = Type.Object({ proposals: Type.Array(proposalSchema) });
+export const rulesChangeSchema = defineResource(
   "RulesChange",
   "Has no proposal when what was asked for is in force already",
   {
@@ -114,7 +105,7 @@ const approvalNote =
   "The change takes effect once holders of the offices listed under `amend` have signed it, or immediately until those offices are filled.";
 
 export function addRuleRoutes(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/proposals", {
+  app.get("/v1/registers/:register/rules/proposals", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "List rule changes awaiting approval",
@@ -124,33 +115,30 @@ export function addRuleRoutes(app: FastifyInstance, registers: Registers, { acce
     handler: async ({ params }) => ({ proposals: await registers.listProposals(params.register) }),
   });
 
-  app.post<{ Params: RegisterParams; Body: { readonly text: string; readonly profile?: string } }>(
-    "/v1/registers/:register/rules/proposals",
-    {
-      bodyLimit: 2 * 1024 * 1024,
-      config,
-      schema: {
-        summary: "Propose a rule file, or create a register from one",
-        description: approvalNote,
-        params: registerParams,
-        body: textBody,
-        response: responses,
-      },
-      async handler(request) {
-        const { register } = request.params;
-        const announce = createActionLogger(access, request, "rules-proposed", { register });
-        const { text, profile } = request.body;
-        return registers.proposeRules(
-          register,
-          text,
-          announce,
-          profile === undefined ? undefined : { text: profile, principal: principalOf(request) },
-        );
-      },
+  app.post("/v1/registers/:register/rules/proposals", {
+    bodyLimit: 2 * 1024 * 1024,
+    config,
+    schema: {
+      summary: "Propose a rule file, or create a register from one",
+      description: approvalNote,
+      params: registerParams,
+      body: textBody,
+      response: responses,
     },
-  );
+    async handler(request) {
+      const { register } = request.params;
+      const announce = createActionLogger(access, request, "rules-proposed", { register });
+      const { text, profile } = request.body;
+      return registers.proposeRules(
+        register,
+        text,
+        announce,
+        profile === undefined ? undefined : { text: profile, principal: principalOf(request) },
+      );
+    },
+  });
 
-  app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/update", {
+  app.get("/v1/registers/:register/rules/update", {
     config: { limit: commonLimits.general },
     schema: {
       summary: "Get the new rules of a register's template",
@@ -161,7 +149,7 @@ export function addRuleRoutes(app: FastifyInstance, registers: Registers, { acce
     handler: async ({ params }) => ({ update: await registers.findRulesUpdate(params.register) }),
   });
 
-  app.post<{ Params: RegisterParams }>("/v1/registers/:register/rules/update", {
+  app.post("/v1/registers/:register/rules/update", {
     config: { permission: "register:configure" },
     schema: {
       summary: "Propose the new rules of a register's template",
@@ -178,25 +166,22 @@ export function addRuleRoutes(app: FastifyInstance, registers: Registers, { acce
     },
   });
 
-  app.post<{ Params: ProposalParams; Body: StoredApproval }>(
-    "/v1/registers/:register/rules/proposals/:proposal/approvals",
-    {
-      config: { limit: registerLimits.sign },
-      schema: {
-        summary: "Approve a rule change",
-        description: "Takes an office holder's signature over the change's id.",
-        params: proposalParams,
-        body: approvalBody,
-        response: responses,
-      },
-      async handler({ params, body }) {
-        if (access !== undefined) await checkNoFormerPasskeys(registers, access.people, params);
-        return registers.approveRules(params.register, params.proposal, body);
-      },
+  app.post("/v1/registers/:register/rules/proposals/:proposal/approvals", {
+    config: { limit: registerLimits.sign },
+    schema: {
+      summary: "Approve a rule change",
+      description: "Takes an office holder's signature over the change's id.",
+      params: proposalParams,
+      body: approvalBody,
+      response: responses,
     },
-  );
+    async handler({ params, body }) {
+      if (access !== undefined) await checkNoFormerPasskeys(registers, access.people, params);
+      return registers.approveRules(params.register, params.proposal, body);
+    },
+  });
 
-  app.post<{ Params: RegisterParams; Body: OfficialsBody }>("/v1/registers/:register/offices", {
+  app.post("/v1/registers/:register/offices", {
     config,
     schema: {
       summary: "Appoint people to offices",
@@ -217,29 +202,26 @@ export function addRuleRoutes(app: FastifyInstance, registers: Registers, { acce
     },
   });
 
-  app.post<{ Params: OfficeParams; Body: { readonly parties: readonly RegisterParty[] } }>(
-    "/v1/registers/:register/offices/:office",
-    {
-      config,
-      schema: {
-        summary: "Appoint people to one office",
-        description: approvalNote,
-        params: officeParams,
-        body: partiesBody,
-        response: {
-          200: Type.Object({ registers: registerSummariesSchema, proposal: Type.Optional(proposalSchema) }),
-        },
-      },
-      async handler(request) {
-        const { register, office } = request.params;
-        const { parties: keys } = request.body;
-        const facts = { register, office, parties: keys.join(" ") };
-        const announce = createActionLogger(access, request, "officials-appointed", facts);
-        const { proposal } = await registers.proposeOfficials(register, { [office]: keys }, announce);
-        return { registers: await registers.list(accountViewerOf(request)), ...(proposal && { proposal }) };
+  app.post("/v1/registers/:register/offices/:office", {
+    config,
+    schema: {
+      summary: "Appoint people to one office",
+      description: approvalNote,
+      params: officeParams,
+      body: partiesBody,
+      response: {
+        200: Type.Object({ registers: registerSummariesSchema, proposal: Type.Optional(proposalSchema) }),
       },
     },
-  );
+    async handler(request) {
+      const { register, office } = request.params;
+      const { parties: keys } = request.body;
+      const facts = { register, office, parties: keys.join(" ") };
+      const announce = createActionLogger(access, request, "officials-appointed", facts);
+      const { proposal } = await registers.proposeOfficials(register, { [office]: keys }, announce);
+      return { registers: await registers.list(accountViewerOf(request)), ...(proposal && { proposal }) };
+    },
+  });
 }
 
 /** An appointment may have been proposed before the person left, or lost the passkey. @throws POLICY_FORBIDDEN */

@@ -7,7 +7,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Notary } from "../../../notary/notary.ts";
 import { setBehindHeader } from "../../../notary/routes/behind-hook.ts";
 import type { Registers } from "../registers.ts";
-import { accountViewerOf } from "./request-viewer.ts";
+import { accountViewerOf, hasKeyProof } from "./request-viewer.ts";
 
 export interface StalenessDeps {
   readonly notary: Pick<Notary, "checkBehind">;
@@ -48,9 +48,9 @@ export async function findAbsenceError(
   deps: StalenessDeps,
   request: FastifyRequest,
 ): Promise<AttestryError | undefined> {
-  const { method, headers } = request;
+  const { method } = request;
   const { register } = request.params as Params;
-  const hasKey = method === "POST" || headers["x-attestry-pass"] !== undefined; // such a body may have a signature
+  const hasKey = method === "POST" || hasKeyProof(request); // such a body may have a signature
   if (register !== undefined && deps.registers.mayHideDamage(register, { ...accountViewerOf(request), hasKey }))
     return new AttestryError("UNAVAILABLE_MISMATCH");
   if (method !== "GET") return undefined;

@@ -5,11 +5,11 @@ import type { Counter } from "../counter/counter.ts";
 import type { Registers } from "../registers.ts";
 import { recordStandingSchema } from "./history-schemas.ts";
 import { viewerOf } from "./request-viewer.ts";
-import { type RecordParams, recordParams } from "./value-schemas.ts";
+import { recordParams } from "./value-schemas.ts";
 
 /** @param counter undefined without a vault, and so without scans */
 export function addStandingRoute(app: FastifyInstance, registers: Registers, counter: Counter | undefined): void {
-  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/standing", {
+  app.get("/v1/registers/:register/records/:number/standing", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Whether a record has ended, or is disputed",

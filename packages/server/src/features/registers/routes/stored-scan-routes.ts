@@ -17,7 +17,7 @@ const instrumentSchema = Type.Object({
 });
 
 export function addStoredScanRoutes(app: FastifyInstance, scans: StoredScans): void {
-  app.get<{ Params: { ref: string }; Querystring: { language?: string } }>("/v1/objects/:ref/instrument", {
+  app.get("/v1/objects/:ref/instrument", {
     config,
     schema: {
       summary: "The instrument that a counter's scan was recorded as",
@@ -35,22 +35,19 @@ export function addStoredScanRoutes(app: FastifyInstance, scans: StoredScans): v
     },
   });
 
-  app.get<{ Params: { ref: string; page: number }; Querystring: { purpose?: string } }>(
-    "/v1/objects/:ref/pages/:page",
-    {
-      config,
-      schema: {
-        summary: "A picture of a page of a counter's scan",
-        description: "The access is added to the custody record.",
-        produces: ["image/png"],
-        params: Type.Object({ ref: refSchema, page: positiveIntSchema }, strict),
-        querystring: purposeQuery,
-      },
-      async handler(request, reply) {
-        const { ref, page } = request.params;
-        const png = await scans.renderPage(ref, page, actorOf(request, request.query.purpose ?? "viewing"));
-        return reply.type("image/png").send(Buffer.from(png));
-      },
+  app.get("/v1/objects/:ref/pages/:page", {
+    config,
+    schema: {
+      summary: "A picture of a page of a counter's scan",
+      description: "The access is added to the custody record.",
+      produces: ["image/png"],
+      params: Type.Object({ ref: refSchema, page: positiveIntSchema }, strict),
+      querystring: purposeQuery,
     },
-  );
+    async handler(request, reply) {
+      const { ref, page } = request.params;
+      const png = await scans.renderPage(ref, page, actorOf(request, request.query.purpose ?? "viewing"));
+      return reply.type("image/png").send(Buffer.from(png));
+    },
+  });
 }

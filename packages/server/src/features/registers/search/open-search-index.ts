@@ -13,6 +13,7 @@ import type { Logger } from "pino";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { StoredItem } from "../../../log/map/stored-item.ts";
 import { selectMax } from "../../../platform/db/sql/simple-queries.ts";
+import { definePageSize } from "../../../platform/system/page-limits.ts";
 import { inChunks, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { exactRange, lostRowKey, valueKey } from "../store/index/index-keys.ts";
 import type { IndexItem } from "../store/index/segment.ts";
@@ -57,6 +58,8 @@ export interface SearchIndexDeps {
 /** How many pages of the log `catchUp` waits for, and how many steps during an import. */
 const maxAwaitedPages = 4;
 const maxAwaitedStepsInImport = 100;
+/** From this many steps on, the index is built before anybody searches. */
+const dueSteps = definePageSize(minStoredSteps);
 /** The time between polls for new steps. */
 const pollIntervalMs = 10_000;
 /** Seconds by which the time of an entry may be before that of an earlier one. */
@@ -251,7 +254,7 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
 
   /** A few steps are left to the next search, so that the registers' key is opened only if somebody needs it. */
   async function isIndexingDue(): Promise<boolean> {
-    if (listSegmentFiles(folder).length > 0 || (await scanSteps(store, -1, minStoredSteps)).length === minStoredSteps)
+    if (listSegmentFiles(folder).length > 0 || (await scanSteps(store, -1, dueSteps())).length === dueSteps())
       return true;
     return (await entryHashAt(notaryState, minStoredSteps * entriesPerStep)) !== "";
   }

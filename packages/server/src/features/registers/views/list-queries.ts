@@ -5,6 +5,7 @@
 import { AttestryError } from "@attestry/core";
 import type { ApplicationSummary, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from "@attestry/core/register";
+import { definePageSize } from "../../../platform/system/page-limits.ts";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
@@ -43,7 +44,7 @@ export interface ApplicationPage {
 }
 
 /** Maximum applications per response. */
-const pageSize = 50;
+const pageSize = definePageSize(50);
 
 /** Newest first. Unlisted applications are omitted unless they are asked for: they affect nobody yet. */
 export async function listApplications(
@@ -99,7 +100,7 @@ export async function listApplications(
         (signersOf(approvals).includes(party) || !canApprove(party, summary.missing ?? [], rules))
       )
         continue;
-      if (results.length === pageSize)
+      if (results.length === pageSize())
         return { applications: results, next: (results.at(-1) as ApplicationSummary).application };
       results.push(summary);
     }
@@ -113,9 +114,9 @@ async function* readPages(
   filter: ApplicationFilter,
 ): AsyncGenerator<readonly RegisterApplication[]> {
   for (let { before } = filter; ; ) {
-    const { knownItems: page } = await reader.listApplications(register, { ...filter, before }, pageSize);
+    const { knownItems: page } = await reader.listApplications(register, { ...filter, before }, pageSize());
     yield page;
-    if (page.length < pageSize) return;
+    if (page.length < pageSize()) return;
     before = page.at(-1)?.number;
   }
 }
@@ -129,7 +130,7 @@ async function* readPendingPages(
 ): AsyncGenerator<readonly RegisterApplication[]> {
   const numbers = (await pendingIndex.find(register, parties)).knownItems.filter((number) => number < before);
   while (numbers.length > 0) {
-    const page = await mapSkippingDamaged(numbers.splice(0, pageSize), (number) =>
+    const page = await mapSkippingDamaged(numbers.splice(0, pageSize()), (number) =>
       reader.readApplication(register, number),
     );
     yield page.filter((application) => application !== undefined).filter(isPending);
@@ -164,7 +165,7 @@ export interface NewsQuery {
 }
 
 /** Maximum events per response. */
-export const maxNewsItems = 100;
+export const maxNewsItems: () => number = definePageSize(100);
 
 /** Newest first. A party gets the events of its own applications on one record. @throws POLICY_FORBIDDEN */
 export async function listNews(
@@ -176,10 +177,10 @@ export async function listNews(
   if (view.viewer.parties.length === 0 || query.record === undefined) checkSeesAllNews(view);
   const results: Shown<RegisterNews>[] = [];
   for (let { before } = query; ; ) {
-    const { knownItems: page } = await reader.listNews(view.rules.register, { ...query, before }, maxNewsItems);
+    const { knownItems: page } = await reader.listNews(view.rules.register, { ...query, before }, maxNewsItems());
     const news = await mapSkippingDamaged(page, (item) => view.showNews(item, baseUrl), query.record);
     results.push(...news.filter((item) => item !== undefined));
-    if (page.length < maxNewsItems || results.length >= maxNewsItems) return results.slice(0, maxNewsItems);
+    if (page.length < maxNewsItems() || results.length >= maxNewsItems()) return results.slice(0, maxNewsItems());
     before = page.at(-1)?.id;
   }
 }

@@ -59,7 +59,9 @@ test("lists of pending applications", async (t) => {
     const [second, bank] = [createPerson(), createPerson()];
     const holders = [{ name: "B. Diaz", key: second.party, share: [1, 1] as const }];
     const records = ["2", "3", "4", "5"].map((number) => ({
-      ...{ number, holders, parcels: [{ number: `P${number}` }] },
+      number,
+      holders,
+      parcels: [{ number: `P${number}` }],
       entries: number === "5" ? [{ kind: "mortgage", name: "Old Bank", key: bank.party }] : [],
     }));
     await county.admin.importRecords("land", { records });

@@ -11,7 +11,7 @@ import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { registerLimits } from "../routes/register-limits.ts";
 import type { RegisterRouteContext } from "../routes/register-route-context.ts";
 import { viewerOf } from "../routes/request-viewer.ts";
-import { type RecordParams, recordParams } from "../routes/value-schemas.ts";
+import { recordParams } from "../routes/value-schemas.ts";
 import { toOauthError } from "./oauth-error.ts";
 import { walletLimits } from "./wallet-limits.ts";
 import { buildAuthorizationMetadata, buildIssuerMetadata, buildTypeMetadata } from "./wallet-metadata.ts";
@@ -29,12 +29,11 @@ const tokenRequest = Type.Object(
 );
 
 /** The specifications describe these bodies, so the OpenAPI document says little about them. */
-function createRouteSchema(summary: string, responseType = "application/json", bodyType?: string): FastifySchema {
-  return {
-    summary,
-    produces: [responseType],
-    ...(bodyType && { consumes: [bodyType], body: bodyType === formContentType ? tokenRequest : Type.Unknown() }),
-  };
+function createRouteSchema(
+  summary: string,
+  responseType = "application/json",
+): Pick<FastifySchema, "summary" | "produces"> {
+  return { summary, produces: [responseType] };
 }
 
 export async function walletRoutes(app: FastifyInstance, context: WalletRouteContext): Promise<void> {
@@ -43,7 +42,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
   const baseUrlOf = (request: FastifyRequest): string => publicUrl ?? requestOriginOf(request);
   forbidCaching(app);
 
-  app.post<{ Params: RecordParams }>("/v1/registers/:register/records/:number/wallet-offer", {
+  app.post("/v1/registers/:register/records/:number/wallet-offer", {
     config: { limit: registerLimits.document },
     schema: {
       summary: "Offer a credential of one's own record to a wallet",
@@ -97,15 +96,18 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     handler: async (request, reply) =>
       reply.type("application/pem-certificate-chain").send(await wallets.readRootPem(baseUrlOf(request))),
   });
-  app.get<{ Params: { readonly register: string } }>("/wallet/types/:register", {
+  app.get("/wallet/types/:register", {
     config: { limit: commonLimits.general, whileClosed: "served" },
-    schema: createRouteSchema("The metadata of a register's credentials"),
+    schema: {
+      ...createRouteSchema("The metadata of a register's credentials"),
+      params: Type.Object({ register: Type.String() }),
+    },
     async handler(request) {
       const { register } = request.params;
       return buildTypeMetadata(baseUrlOf(request), wallets.issuerName, await wallets.describeRegister(register));
     },
   });
-  app.get<{ Params: { readonly list: number }; Querystring: { readonly time?: unknown } }>("/wallet/status/:list", {
+  app.get("/wallet/status/:list", {
     config: { limit: walletLimits.statusList, whileClosed: "served" },
     schema: {
       ...createRouteSchema("A Token Status List", "application/statuslist+jwt"),
@@ -113,7 +115,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     },
     async handler(request, reply) {
       reply.header("access-control-allow-origin", "*");
-      if (request.query.time !== undefined) return refuseEarlierStatus(reply);
+      if (Object.hasOwn(request.query ?? {}, "time")) return refuseEarlierStatus(reply);
       const token = await wallets.signStatusList(baseUrlOf(request), request.params.list);
       return reply.type("application/statuslist+jwt").send(Buffer.from(token));
     },
@@ -149,13 +151,13 @@ function addExchangeRoutes(
     return reply.code(status).header("cache-control", "no-store").send(body);
   });
 
-  app.post<{ Body: Record<string, string> }>("/wallet/token", {
+  app.post("/wallet/token", {
     config,
-    schema: createRouteSchema(
-      "Exchange a pre-authorized code for an access token",
-      "application/json",
-      formContentType,
-    ),
+    schema: {
+      ...createRouteSchema("Exchange a pre-authorized code for an access token"),
+      consumes: [formContentType],
+      body: tokenRequest,
+    },
     handler: (request) => wallets.exchangeCode(baseUrlOf(request), request.body),
   });
   app.register(async (scope) => {
@@ -170,7 +172,11 @@ function addExchangeRoutes(
   });
   app.post("/wallet/credential", {
     config,
-    schema: createRouteSchema("Exchange an access token for the credential", "application/json", "application/json"),
+    schema: {
+      ...createRouteSchema("Exchange an access token for the credential"),
+      consumes: ["application/json"],
+      body: Type.Unknown(),
+    },
     async handler(request) {
       const token = /^Bearer (\S+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
       return { credentials: [{ credential: await wallets.issueCredential(baseUrlOf(request), token, request.body) }] };

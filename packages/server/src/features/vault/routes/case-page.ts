@@ -1,8 +1,9 @@
 /** One page of a search in cases. Titles and notes are encrypted, so each case must be opened to compare them. */
+import { defineMaxMisses, definePageSize } from "../../../platform/system/page-limits.ts";
 
-const pageSize = 100;
+const pageSize = definePageSize(100);
 /** At this many cases that do not match, a shorter page is returned, with `next` set so that the search can continue. */
-const maxMisses = 1000;
+const maxMisses = defineMaxMisses(1000);
 
 export interface CasePage<Match> {
   readonly cases: Match[];
@@ -19,7 +20,7 @@ export async function readCasePage<Candidate extends { readonly position: number
   let missCount = 0;
   let lastPosition = 0;
   for await (const candidate of candidates) {
-    if (cases.length === pageSize || missCount === maxMisses) return { cases, next: String(lastPosition) };
+    if (cases.length === pageSize() || missCount === maxMisses()) return { cases, next: String(lastPosition) };
     lastPosition = candidate.position;
     const found = await match(candidate);
     if (found === undefined) missCount += 1;

@@ -1,9 +1,8 @@
 /** Cases, and the disposal of exhibits. */
 import { AttestryError } from "@attestry/core";
-import type { Notes } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { type Static, Type } from "typebox";
+import { Type } from "typebox";
 import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
@@ -15,7 +14,7 @@ import { readCasePage } from "./case-page.ts";
 import { authorizeRefs, describeObject, permittedCasesOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
-import { notesSchema, objectSchema, type RefParams, refParams, strict, textSchema } from "./vault-schemas.ts";
+import { notesSchema, objectSchema, refParams, strict, textSchema } from "./vault-schemas.ts";
 
 const caseSchema = defineResource("Case", "A case. While it is open, its exhibits cannot be erased", {
   number: textSchema,
@@ -69,7 +68,7 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     return { number, isOpen, openedAt: toIsoTime(openedAt), ...(notes && { notes }) };
   };
 
-  app.get<{ Querystring: Static<typeof caseQuery> }>("/v1/cases", {
+  app.get("/v1/cases", {
     config: { permission: "object:read", allowsCaseScope: true },
     schema: {
       operationId: "listCases",
@@ -91,7 +90,7 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     },
   });
 
-  app.post<{ Body: { number: string; isOpen?: boolean; notes?: Notes; purpose?: string } }>("/v1/cases", {
+  app.post("/v1/cases", {
     config: { permission: "object:classify" },
     schema: {
       operationId: "setCase",
@@ -118,7 +117,7 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     },
   });
 
-  app.post<{ Params: RefParams; Body: { purpose: string; takeBack?: boolean } }>("/v1/objects/:ref/disposal", {
+  app.post("/v1/objects/:ref/disposal", {
     config: { permission: "object:erase" },
     schema: {
       operationId: "decideDisposal",

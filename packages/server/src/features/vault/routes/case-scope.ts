@@ -14,7 +14,8 @@ import { isObjectId } from "../objects/object-store.ts";
 import type { Requester } from "../papers/paper-owner.ts";
 import { privateCopyNameOf, privateNameOf } from "../private-name.ts";
 import type { Vault, VaultCase, VaultObject } from "../vault.ts";
-import { type ObjectJson, toCustodyJson, toObjectJson, toWithheldJson } from "./vault-schemas.ts";
+import type { RefParams } from "./vault-schemas.ts";
+import { type CustodyJson, type ObjectJson, toCustodyJson, toObjectJson, toWithheldJson } from "./vault-schemas.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
@@ -40,7 +41,7 @@ export function requesterOf(request: FastifyRequest): Requester {
 export function authorizeRefs(app: FastifyInstance, vault: Vault): void {
   app.addHook("preHandler", async (request) => {
     const { permission } = request.routeOptions.config;
-    const params = request.params as { ref?: string };
+    const params = request.params as Partial<RefParams>;
     if (permission === undefined || params.ref === undefined) return;
     const requester = requesterOf(request);
     const isKeeping = isObjectId(params.ref) && request.routeOptions.config.isKeeping?.(request.body);
@@ -80,7 +81,7 @@ export async function describeCustody(
   request: FastifyRequest,
   ref: string,
   isForOutsider: boolean,
-): Promise<ObjectJson> {
+): Promise<Pick<CustodyJson, "events" | "withheld">> {
   let numbers = permittedCasesOf(request, "custody:read");
   if (isForOutsider) {
     const cases = filterVisibleCases(request, (await vault.readExhibit(ref)).cases, "custody:read");

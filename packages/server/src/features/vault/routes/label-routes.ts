@@ -1,9 +1,10 @@
 /** The private labels of the vault's objects. */
 
 import { AttestryError, checkCustodyText } from "@attestry/core";
-import type { Notes, ObjectLabel } from "@attestry/core/client";
+import type { ObjectLabel } from "@attestry/core/client";
 import { maxFilesBeside } from "@attestry/core/internal/sidecars";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { Static } from "typebox";
 import { Type } from "typebox";
 import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
@@ -12,15 +13,7 @@ import { authorizeRefs, filterVisibleCases, permittedCasesOf, requesterOf } from
 import { actorOf } from "./object-routes.ts";
 import { checkUploader } from "./upload-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
-import {
-  notesSchema,
-  type RefParams,
-  refParams,
-  strict,
-  textSchema,
-  type UploadParams,
-  uploadParams,
-} from "./vault-schemas.ts";
+import { notesSchema, refParams, strict, textSchema, uploadParams } from "./vault-schemas.ts";
 
 const name = Type.String({ minLength: 1, maxLength: 255 });
 const modifiedAt = Type.Optional(
@@ -73,7 +66,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
     return { ...storedLabel, ...(cases.length > 0 && { cases }) };
   };
 
-  app.post<{ Params: UploadParams; Body: ObjectLabel }>("/v1/uploads/:id/label", {
+  app.post("/v1/uploads/:id/label", {
     config: { permission: "object:store", skipsRateLimit: true },
     schema: {
       ...labelResponse,
@@ -91,13 +84,13 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
     },
   });
 
-  app.get<{ Params: RefParams }>("/v1/objects/:ref/label", {
+  app.get("/v1/objects/:ref/label", {
     config: { permission: "object:read", allowsCaseScope: true },
     schema: { ...labelResponse, operationId: "getLabel", summary: "An object's private label", params: refParams },
     handler: async (request) => readVisibleLabel(request, (await vault.readObject(request.params.ref)).id),
   });
 
-  app.post<{ Params: RefParams; Body: NonNullable<ObjectLabel["preview"]> }>("/v1/objects/:ref/preview", {
+  app.post("/v1/objects/:ref/preview", {
     config: { permission: "object:classify", allowsCaseScope: true },
     schema: {
       ...labelResponse,
@@ -113,7 +106,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
     },
   });
 
-  app.post<{ Params: RefParams; Body: Notes }>("/v1/objects/:ref/notes", {
+  app.post("/v1/objects/:ref/notes", {
     config: { permission: "object:classify", allowsCaseScope: true },
     schema: {
       ...labelResponse,
@@ -130,11 +123,12 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
     },
   });
 
-  app.post<{ Params: RefParams; Body: { number: string; remove?: boolean } }>("/v1/objects/:ref/cases", {
+  const caseChangeBody = Type.Object({ number: textSchema, remove: Type.Optional(Type.Boolean()) }, strict);
+  app.post("/v1/objects/:ref/cases", {
     config: {
       permission: "object:classify",
       allowsCaseScope: true,
-      isKeeping: (body) => (body as { remove?: boolean }).remove === true,
+      isKeeping: (body) => (body as Static<typeof caseChangeBody>).remove === true,
     },
     schema: {
       ...labelResponse,
@@ -143,7 +137,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
       description:
         "A new number makes a case. Filing is a custody event; the number is encrypted, and never reaches the log.",
       params: refParams,
-      body: Type.Object({ number: textSchema, remove: Type.Optional(Type.Boolean()) }, strict),
+      body: caseChangeBody,
     },
     async handler(request) {
       const { number, remove } = request.body;

@@ -49,20 +49,26 @@ test("a statement is found on any page of the results, even after an empty one",
   const path = `/v1/objects/${hashOf(content)}`;
   const { find } = server.notary;
   const asked: (number | undefined)[] = [];
-  const pages = [9000, 4000];
+  const cursors = [undefined, 9000, 4000];
   Object.assign(server.notary, {
     async find(query: Parameters<typeof find>[0]): ReturnType<typeof find> {
-      const next = pages[asked.length];
+      const next = cursors[cursors.indexOf(query.beforeIndex) + 1];
       asked.push(query.beforeIndex);
       return next === undefined ? find(query) : { entries: [], next };
     },
   });
   const early = await server.ask("PUT", path, { body: content });
-  assert.deepEqual([early.status, await codeOf(early), asked], [404, "NOT_FOUND", [undefined, 9000, 4000]]);
+  assert.equal(early.status, 404);
+  assert.equal(await codeOf(early), "NOT_FOUND");
+  assert.deepEqual(
+    asked,
+    [...cursors, ...cursors],
+    "all pages of the certified files, then those with stored files too",
+  );
   await server.batch([await server.statementOf(content)]);
   asked.length = 0;
   assert.equal((await server.ask("PUT", path, { body: content })).status, 200);
-  assert.deepEqual(asked, [undefined, 9000, 4000]);
+  assert.deepEqual(asked, cursors);
 });
 
 test("players can request ranges; content is never served as a page", async (t) => {

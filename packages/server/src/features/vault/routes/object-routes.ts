@@ -7,7 +7,7 @@ import { Readable } from "node:stream";
 import { AttestryError, decodeHex, encodeHex, equalBytes } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { type Static, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import { labelOf } from "../../../access/roles.ts";
 import { findNewestEntry } from "../../../log/find-entries.ts";
@@ -32,9 +32,7 @@ import {
   custodyListSchema,
   hashSchema,
   objectSchema,
-  type PurposeQuery,
   purposeQuery,
-  type RefParams,
   refParams,
   strict,
   textSchema,
@@ -63,9 +61,10 @@ const objectQuery = Type.Object(
     }),
     officer: Type.Optional(textSchema),
     disposal: Type.Optional(
-      Type.Unsafe<"due" | "approved">(
-        Type.String({ enum: ["due", "approved"], description: "due: its retention is over, and nothing keeps it" }),
-      ),
+      Type.Enum(["due", "approved"], {
+        type: "string",
+        description: "due: its retention is over, and nothing keeps it",
+      }),
     ),
     withoutParts: Type.Optional(Type.Boolean({ description: "Leaves out the proofs and sidecars of recordings" })),
     timeZone: Type.Optional(
@@ -116,7 +115,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     handler: async () => toClassList(vault.recordClasses()),
   });
 
-  app.get<{ Querystring: Static<typeof objectQuery> }>("/v1/objects", {
+  app.get("/v1/objects", {
     config: { permission: "object:read", allowsCaseScope: true },
     schema: {
       summary: "Find objects, newest first",
@@ -139,13 +138,13 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     },
   });
 
-  app.get<{ Params: RefParams }>("/v1/objects/:ref", {
+  app.get("/v1/objects/:ref", {
     config: { permission: "object:read", allowsCaseScope: true, isKeeping: () => true },
     schema: { summary: "One object", params: refParams, response: { 200: objectSchema } },
     handler: async (request) => describeObject(vault, request, await vault.readObject(request.params.ref)),
   });
 
-  app.get<{ Params: RefParams; Querystring: PurposeQuery }>("/v1/objects/:ref/content", {
+  app.get("/v1/objects/:ref/content", {
     config: { permission: "object:read", allowsCaseScope: true, skipsRateLimit: true },
     schema: {
       operationId: "getContent",
@@ -174,7 +173,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     },
   });
 
-  app.post<{ Params: RefParams; Body: { purpose: string } }>("/v1/objects/:ref/export", {
+  app.post("/v1/objects/:ref/export", {
     config: { permission: "object:export", allowsCaseScope: true },
     schema: {
       produces: ["application/octet-stream"],
@@ -189,7 +188,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     },
   });
 
-  app.get<{ Params: RefParams; Querystring: Static<typeof custodyQuery> }>("/v1/objects/:ref/custody", {
+  app.get("/v1/objects/:ref/custody", {
     config: { permission: "custody:read", allowsCaseScope: true },
     schema: {
       summary: "Who did what to an object, when, and for what purpose",
@@ -209,7 +208,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   addOrderRoute(app, vault, "release", "Lift a legal hold");
   addOrderRoute(app, vault, "erase", "Erase content permanently, on a lawful order");
 
-  app.post<{ Params: RefParams; Body: Static<typeof classBody> }>("/v1/objects/:ref/reclassify", {
+  app.post("/v1/objects/:ref/reclassify", {
     config: { permission: "object:classify", allowsCaseScope: true },
     schema: {
       summary: "Move an object to another record class",
@@ -231,7 +230,7 @@ function addOrderRoute(
   action: "hold" | "release" | "erase",
   summary: string,
 ): void {
-  app.post<{ Params: RefParams; Body: { order: string; purpose: string } }>(`/v1/objects/:ref/${action}`, {
+  app.post(`/v1/objects/:ref/${action}`, {
     config: action === "erase" ? { permission: "object:erase" } : { permission: "object:hold", allowsCaseScope: true },
     schema: {
       summary,
@@ -259,7 +258,7 @@ async function storeObjectRoute(
 ): Promise<void> {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", (_request, payload, done) => done(null, payload));
-  app.put<{ Params: { hash: string }; Querystring: Static<typeof storeQuery> }>("/v1/objects/:hash", {
+  app.put("/v1/objects/:hash", {
     config: { permission: "object:store", skipsRateLimit: true, allowsSlowBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
@@ -276,7 +275,9 @@ async function storeObjectRoute(
       const { query, params, headers } = request;
       const actor = actorOf(request, query.purpose ?? "storing");
       const digest = decodeHex(params.hash);
-      const entry = await findNewestEntry(notary, { digest });
+      const entry =
+        (await findNewestEntry(notary, { digest })) ??
+        (await findNewestEntry(notary, { digest, includesStored: true }));
       if (entry === undefined)
         throw new AttestryError("NOT_FOUND", "No statement about this content is in the log. Notarize it first.");
       const length = headers["content-length"];

@@ -15,13 +15,12 @@ import { ownerKeyOf } from "../../../access/principal.ts";
 import { can, isOwner } from "../../../access/roles.ts";
 import { acceptRawBodies, statementMediaTypes, streamBody } from "../../../platform/http/raw-body.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
-import type { Upload, Vault } from "../vault.ts";
+import type { Upload, Vault, VaultObject } from "../vault.ts";
 import { actorOf } from "./object-routes.ts";
 import { tusHeaders } from "./tus-headers.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
 import {
   objectSchema,
-  type PurposeQuery,
   purposeQuery,
   toObjectJson,
   toUploadJson,
@@ -40,7 +39,7 @@ export async function uploadRoutes(app: FastifyInstance, context: VaultRouteCont
   await app.register(tusRoutes, { vault });
   await app.register(commitRoute, { ...context, vault });
 
-  app.get<{ Params: UploadParams }>("/v1/uploads/:id", {
+  app.get("/v1/uploads/:id", {
     config,
     exposeHeadRoute: false, // tus defines its own HEAD
     schema: {
@@ -98,7 +97,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     },
   });
 
-  app.head<{ Params: UploadParams }>("/v1/uploads/:id", {
+  app.head("/v1/uploads/:id", {
     config: { ...config, swagger: { exposeHeadRoute: true } },
     schema: { manual: tusHeaders.offset, summary: "An upload's offset (tus)", params: uploadParams },
     handler: async (request, reply) =>
@@ -107,7 +106,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
         .send(),
   });
 
-  app.patch<{ Params: UploadParams }>("/v1/uploads/:id", {
+  app.patch("/v1/uploads/:id", {
     config: { ...config, allowsSlowBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
@@ -135,7 +134,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     },
   });
 
-  app.delete<{ Params: UploadParams }>("/v1/uploads/:id", {
+  app.delete("/v1/uploads/:id", {
     config,
     schema: {
       operationId: "cancelUpload",
@@ -155,7 +154,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
 /** The last step: a complete upload becomes an object with its signed statement. */
 async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { vault: Vault }): Promise<void> {
   acceptRawBodies(app, statementMediaTypes, context.memoryBudget);
-  app.post<{ Params: UploadParams; Querystring: PurposeQuery }>("/v1/uploads/:id/commit", {
+  app.post("/v1/uploads/:id/commit", {
     bodyLimit: 256 * 1024,
     config,
     schema: {
@@ -181,15 +180,18 @@ async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { 
         // When the length was deferred, the statement's hash decides whether the content is complete.
         if (upload.content === undefined && upload.size === undefined) await vault.completeUpload(id);
       }
-      const object = toObjectJson(await vault.commitUpload(id, request.body, actor));
-      // A stolen camera must not learn which of its recordings are held, and for what.
-      return can(principalOf(request), "object:read") ? object : { ...object, holds: [] };
+      return toStoredJson(request, await vault.commitUpload(id, request.body, actor));
     },
   });
 }
 
+/** The answer to whoever stored the object. A stolen camera must not learn which recordings are held, and for what. */
+export function toStoredJson(request: FastifyRequest, object: VaultObject): ReturnType<typeof toObjectJson> {
+  return toObjectJson(can(principalOf(request), "object:read") ? object : { ...object, holds: [] });
+}
+
 /** Other users' uploads count as missing. @throws NOT_FOUND */
-async function readOwnUpload(vault: Vault, request: FastifyRequest): Promise<Upload> {
+export async function readOwnUpload(vault: Vault, request: FastifyRequest): Promise<Upload> {
   const upload = await vault.readUpload((request.params as UploadParams).id);
   checkUploader(upload.who, request);
   return upload;

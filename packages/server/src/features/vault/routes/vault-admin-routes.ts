@@ -5,7 +5,7 @@
 import { isAttestryError } from "@attestry/core";
 import { recordClassName } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { type Static, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import type { ActionFacts, ActionName } from "../../../access/action-event.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
@@ -21,7 +21,7 @@ const keyStateSchema = defineResource("VaultKeys", "The vault's keys", {
   key: Type.String({ description: "The current key-encryption key" }),
   pending: Type.Integer({ description: "Data keys that are still wrapped with another key: a rotation is unfinished" }),
   rotation: Type.Object({
-    state: Type.String({ enum: ["none", "running", "done", "failed"] }),
+    state: Type.Enum(["none", "running", "done", "failed"], { type: "string" }),
     done: uintSchema,
     total: uintSchema,
     problem: Type.Optional(Type.String({ description: "A code of the error catalogue" })),
@@ -53,7 +53,7 @@ export async function vaultAdminRoutes(app: FastifyInstance, { vault, access }: 
   if (vault === undefined) return;
   forbidCaching(app);
 
-  app.post<{ Body: Static<typeof classSetting> }>("/v1/record-classes", {
+  app.post("/v1/record-classes", {
     config,
     schema: {
       summary: "Add a record class, or change its retention",
@@ -83,7 +83,7 @@ export async function vaultAdminRoutes(app: FastifyInstance, { vault, access }: 
     handler: () => vault.readKeyState(),
   });
 
-  app.post<{ Body: { forget?: boolean } }>("/v1/vault/keys/rotate", {
+  app.post("/v1/vault/keys/rotate", {
     config,
     schema: {
       summary: "Create a new key-encryption key, and wrap every data key with it",

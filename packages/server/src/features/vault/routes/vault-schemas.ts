@@ -1,47 +1,42 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
 
 import { encodeBase64, encodeHex, sha256 } from "@attestry/core";
-import { type TSchema, type TString, Type } from "typebox";
+import type { Static } from "typebox";
+import { Type } from "typebox";
 import { columnWidths } from "../../../platform/db/sql/dialect.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
+import type { ReplyOf } from "../../../platform/http/route-types.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { CustodyRecord } from "../custody-record.ts";
-import type { RecordClasses, Retention } from "../retention.ts";
+import type { RecordClasses } from "../retention.ts";
 import type { Upload, VaultObject } from "../vault.ts";
 
 const uintSchema = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-export const hashSchema: TString = Type.String({
+export const hashSchema = Type.String({
   pattern: "^[0-9a-f]{64}$",
   description: "SHA-256, lower-case hexadecimal",
 });
-export const textSchema: TString = Type.String({ minLength: 1, maxLength: columnWidths.text });
+export const textSchema = Type.String({ minLength: 1, maxLength: columnWidths.text });
 const idSchema = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
 const timeSchema = Type.String({ description: "ISO 8601" });
 export const strict = { additionalProperties: false } as const;
 
-export interface RefParams {
-  readonly ref: string;
-}
-export const refSchema: TSchema = Type.Union([idSchema, hashSchema], {
+export const refSchema = Type.Union([idSchema, hashSchema], {
   description: "An object's id, or the SHA-256 of its content",
 });
-export const refParams: TSchema = Type.Object({ ref: refSchema }, strict);
+export const refParams = Type.Object({ ref: refSchema }, strict);
+export type RefParams = Static<typeof refParams>;
 
-export interface UploadParams {
-  readonly id: string;
-}
-export const uploadParams: TSchema = Type.Object({ id: idSchema }, strict);
+export const uploadParams = Type.Object({ id: idSchema }, strict);
+export type UploadParams = Static<typeof uploadParams>;
 
 /**
  * A read's purpose is in its URL, because a browser's media player cannot send it in a header. Pre-signed links would
  * let anybody who has one read the file, and downloading the whole file before playing it would prevent seeking.
  */
-export interface PurposeQuery {
-  readonly purpose?: string;
-}
-export const purposeQuery: TSchema = Type.Object({ purpose: Type.Optional(textSchema) }, strict);
+export const purposeQuery = Type.Object({ purpose: Type.Optional(textSchema) }, strict);
 
-export const notesSchema: TSchema = defineResource(
+export const notesSchema = defineResource(
   "Notes",
   "What staff write about an exhibit or a case. It is encrypted, and never reaches the log",
   {
@@ -63,13 +58,13 @@ const privateNameSchema = Type.Optional(
   Type.String({ description: "For staff only: the subject with the file's own name, which the log does not have" }),
 );
 
-export const objectSchema: TSchema = defineResource(
+export const objectSchema = defineResource(
   "VaultObject",
   "An object in the vault; `holds` names the orders that hold it",
   {
     id: idSchema,
-    state: Type.String({
-      enum: ["whole", "erased"],
+    state: Type.Enum(["whole", "erased"], {
+      type: "string",
       description: "whole, or erased: content and key are deleted, the rest remains",
     }),
     hash: hashSchema,
@@ -89,7 +84,7 @@ export const objectSchema: TSchema = defineResource(
           id: idSchema,
           subject: textSchema,
           privateName: privateNameSchema,
-          role: Type.String({ enum: ["proof", "sidecar"] }),
+          role: Type.Enum(["proof", "sidecar"], { type: "string" }),
         }),
         {
           description: "The other objects of its exhibit. Holds, classes, cases and erasure cover them all",
@@ -121,7 +116,7 @@ export const objectSchema: TSchema = defineResource(
   },
 );
 
-export const uploadSchema: TSchema = Type.Object({
+export const uploadSchema = Type.Object({
   id: idSchema,
   offset: uintSchema,
   size: Type.Optional(uintSchema),
@@ -129,68 +124,65 @@ export const uploadSchema: TSchema = Type.Object({
   recordClass: textSchema,
 });
 
-export const custodyListSchema: TSchema = defineResource(
-  "Custody",
-  "An object's chain of custody, according to the notary",
-  {
-    issuer: Type.String({ description: "The key whose statements register custody events: the notary's own" }),
-    earlier: Type.Optional(
-      Type.Array(
-        Type.Object({
-          issuer: Type.String(),
-          until: Type.Integer({ description: "Index of the log entry that replaced this key" }),
-        }),
-        { description: "The notary's earlier keys" },
-      ),
+export const custodyListSchema = defineResource("Custody", "An object's chain of custody, according to the notary", {
+  issuer: Type.String({ description: "The key whose statements register custody events: the notary's own" }),
+  earlier: Type.Optional(
+    Type.Array(
+      Type.Object({
+        issuer: Type.String(),
+        until: Type.Integer({ description: "Index of the log entry that replaced this key" }),
+      }),
+      { description: "The notary's earlier keys" },
     ),
-    events: Type.Array(
-      defineResource(
-        "CustodyEntry",
-        "What was done to an object, by whom, when and why; further members depend on the action",
-        {
-          action: Type.String({
-            enum: [
-              "stored",
-              "read",
-              "exported",
-              "held",
-              "released",
-              "reclassified",
-              "erased",
-              "disclosed",
-              "delivered",
-              "received",
-              "closed",
-            ],
-          }),
-          objectId: idSchema,
-          who: textSchema,
-          purpose: textSchema,
-          time: timeSchema,
-          entryIndex: Type.Integer({ description: "The log's entry with the SHA-256 of `event`" }),
-          inLog: Type.Boolean({ description: "False if the event was edited: the log has a different hash" }),
-          event: Type.String({ description: "The event's bytes (docs/format/custody.md), base64" }),
-          order: Type.Optional(Type.String()),
-          recordClass: Type.Optional(Type.String()),
-        },
-        { additionalProperties: true },
-      ),
+  ),
+  events: Type.Array(
+    defineResource(
+      "CustodyEntry",
+      "What was done to an object, by whom, when and why; further members depend on the action",
+      {
+        action: Type.Enum(
+          [
+            "stored",
+            "read",
+            "exported",
+            "held",
+            "released",
+            "reclassified",
+            "erased",
+            "disclosed",
+            "delivered",
+            "received",
+            "closed",
+          ],
+          { type: "string" },
+        ),
+        objectId: idSchema,
+        who: textSchema,
+        purpose: textSchema,
+        time: timeSchema,
+        entryIndex: Type.Integer({ description: "The log's entry with the SHA-256 of `event`" }),
+        inLog: Type.Boolean({ description: "False if the event was edited: the log has a different hash" }),
+        event: Type.String({ description: "The event's bytes (docs/format/custody.md), base64" }),
+        order: Type.Optional(Type.String()),
+        recordClass: Type.Optional(Type.String()),
+      },
+      { additionalProperties: true },
     ),
-    withheld: Type.Optional(
-      Type.Array(
-        defineResource("WithheldEvent", "A custody event that may be of another case, and is not in `events`", {
-          objectId: idSchema,
-          sequence: uintSchema,
-          time: timeSchema,
-          entryIndex: Type.Integer({ description: "The log's entry with `hash`" }),
-          hash: hashSchema,
-        }),
-      ),
+  ),
+  withheld: Type.Optional(
+    Type.Array(
+      defineResource("WithheldEvent", "A custody event that may be of another case, and is not in `events`", {
+        objectId: idSchema,
+        sequence: uintSchema,
+        time: timeSchema,
+        entryIndex: Type.Integer({ description: "The log's entry with `hash`" }),
+        hash: hashSchema,
+      }),
     ),
-  },
-);
+  ),
+});
 
-export const classListSchema: TSchema = Type.Object({
+export const classListSchema = Type.Object({
   recordClasses: Type.Array(
     defineResource("RecordClass", "A class of records, with its least retention", {
       name: textSchema,
@@ -200,11 +192,12 @@ export const classListSchema: TSchema = Type.Object({
 });
 
 /** The classes in the form of the schema `classListSchema`. */
-export function toClassList(classes: RecordClasses): { recordClasses: { name: string; retention: Retention }[] } {
+export function toClassList(classes: RecordClasses): ReplyOf<typeof classListSchema> {
   return { recordClasses: [...classes].map(([name, retention]) => ({ name, retention })) };
 }
 
-export type ObjectJson = Record<string, unknown>;
+export type ObjectJson = ReplyOf<typeof objectSchema>;
+export type CustodyJson = ReplyOf<typeof custodyListSchema>;
 
 export function toObjectJson(object: VaultObject): ObjectJson {
   const { id, state, contentHash, size, subject, contentType, recordClass, entryIndex } = object;
@@ -226,15 +219,19 @@ export function toObjectJson(object: VaultObject): ObjectJson {
   };
 }
 
-export function toUploadJson({ id, offset, size, content, recordClass }: Upload): ObjectJson {
+export function toUploadJson({ id, offset, size, content, recordClass }: Upload): ReplyOf<typeof uploadSchema> {
   return { id, offset, size, hash: content && encodeHex(content.hash), recordClass };
 }
 
-export function toWithheldJson({ event: { objectId, sequence, time }, bytes, entryIndex }: CustodyRecord): ObjectJson {
+export function toWithheldJson({
+  event: { objectId, sequence, time },
+  bytes,
+  entryIndex,
+}: CustodyRecord): NonNullable<CustodyJson["withheld"]>[number] {
   return { objectId, sequence, time: toIsoTime(time), entryIndex, hash: encodeHex(sha256(bytes)) };
 }
 
-export function toCustodyJson({ event, bytes, entryIndex }: CustodyRecord): ObjectJson {
+export function toCustodyJson({ event, bytes, entryIndex }: CustodyRecord): CustodyJson["events"][number] {
   const { contentHash, salt, time: seconds, ...facts } = event;
   const retentionFields = "retainUntil" in event ? { retainUntil: toIsoTime(event.retainUntil) } : {};
   const statementFields = event.action === "stored" ? { statementIndex: event.entryIndex } : {};

@@ -9,7 +9,7 @@ import type { LedgerConfig, RegisterHost } from "../ledger-config.ts";
 
 const foreignChainMessage =
   "The register's contract is on another notary's local chain. Give all notaries one ledger with --ledger " +
-  "(docs/register-rules.md). If that chain is lost, stop the other notaries, and start this one again.";
+  "(docs/trust/ledgers.md#put-a-register-on-a-ledger). If that chain is lost, stop the other notaries, and start this one again.";
 
 /**
  * The ledger as a host for registers' contracts. If there are other notaries, a local chain does not redeploy a

@@ -24,6 +24,8 @@ export type VisitResult =
       readonly code: "successor";
       readonly origin: string;
       readonly missingEntries: number;
+      /** It claims to have taken over all the cosigned entries, and has others in their place. */
+      readonly isRewritten: boolean;
       readonly head: WitnessedHead;
     }
   /** `note` is the partner's signed checkpoint, which contradicts the cosigned one. */
@@ -39,14 +41,24 @@ export interface VisitedLog {
   readonly cosigned: Pick<WitnessedHead, "size" | "rootHash">;
 }
 
-export async function visitPartner(log: VisitedLog, fetch: WitnessFetch, signal: AbortSignal): Promise<VisitResult> {
-  const { url, origin, keys, cosigned } = log;
-  const createError = (message: string): AttestryError => new AttestryError("UNAVAILABLE_SERVER", message);
-  async function read({ path }: { readonly path: string }): Promise<Uint8Array> {
+const createError = (message: string): AttestryError => new AttestryError("UNAVAILABLE_SERVER", message);
+
+/** The reader throws UNAVAILABLE_SERVER, and as `fetch`. */
+export function createPartnerReader(
+  url: string,
+  fetch: WitnessFetch,
+  signal: AbortSignal,
+): (resource: { readonly path: string }) => Promise<Uint8Array> {
+  return async ({ path }) => {
     const response = await fetch(url + path, { signal });
     if (response.status !== 200) throw createError(`It answered with status ${response.status}.`);
     return response.bytes();
-  }
+  };
+}
+
+export async function visitPartner(log: VisitedLog, fetch: WitnessFetch, signal: AbortSignal): Promise<VisitResult> {
+  const { url, origin, keys, cosigned } = log;
+  const read = createPartnerReader(url, fetch, signal);
   try {
     const noteBytes = await read({ path: "/log/checkpoint" });
     const note = parseNote(noteBytes);
@@ -69,6 +81,7 @@ export async function visitPartner(log: VisitedLog, fetch: WitnessFetch, signal:
         code: "successor",
         origin: head.origin,
         missingEntries,
+        isRewritten: !hasCosigned && Math.min(inheritedSize, head.size) >= cosigned.size,
         head: { ...head, note: new TextDecoder().decode(noteBytes) },
       };
     }
@@ -86,6 +99,6 @@ const statusSchema = v.object({
 });
 
 /** How many entries the partner says that it has taken over from that log; 0 if it does not name it. */
-function parseInheritedSize(status: Uint8Array, origin: string): number {
+export function parseInheritedSize(status: Uint8Array, origin: string): number {
   return tryParseJson(status, statusSchema)?.gaps.find(({ predecessor }) => predecessor === origin)?.index ?? 0;
 }

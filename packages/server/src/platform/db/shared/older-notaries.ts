@@ -118,6 +118,6 @@ function isOlder({ version, schemas: knownVersions = {} }: Heartbeat, schemas: r
 function createOlderNotaryError(beats: readonly Heartbeat[]): AttestryError {
   const describe = ({ name, version = "0.4.0 or earlier" }: Heartbeat): string =>
     `${name}, version ${version}`.replace(/[^ -~]/g, "?").slice(0, 120);
-  const message = `This version must migrate the database, but an older notary is running on it: ${beats.slice(0, 10).map(describe).join("; ")}. Stop all older notaries, and then start this one again (docs/databases.md, Upgrades).`;
+  const message = `This version must migrate the database, but an older notary is running on it: ${beats.slice(0, 10).map(describe).join("; ")}. Stop all older notaries, and then start this one again (docs/operate/upgrade.md#migrate-a-shared-database).`;
   return new AttestryError("CONFLICT_LOCKED", message);
 }

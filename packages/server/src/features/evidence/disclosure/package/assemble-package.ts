@@ -11,7 +11,6 @@ import {
   parseTrustFile,
   type Statement,
   sha256,
-  verify,
 } from "@attestry/core";
 import { isPublicFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -25,6 +24,7 @@ import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
 import { renderDeclaration } from "./declaration.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
 import type { InspectedExhibit, PackageRequest } from "./inspect-exhibits.ts";
+import { allowRequestsTo, awaitWitnesses, checkOwnPart, findMissingWitnesses } from "./missing-confirmations.ts";
 import { packageMessages } from "./package-messages.ts";
 import { type DescribedExhibit, type PackageDescription, renderCustodyReport, renderIndex } from "./package-pages.ts";
 import type { PackageScope } from "./package-scope.ts";
@@ -57,7 +57,7 @@ export async function readVerifierPage({ portalFolder }: DisclosureDeps): Promis
 
 /**
  * Call it once the custody has this package's own event, so that the reports show it.
- * @throws UNAVAILABLE_LOG if the package would not verify, as while witnesses are away; as `NotaryIssuer.register`
+ * @throws UNAVAILABLE_LOG if the package would not verify even with its cosignatures; as `NotaryIssuer.register`
  */
 export async function assemblePackage(
   deps: DisclosureDeps,
@@ -76,6 +76,17 @@ export async function assemblePackage(
   const exhibits = await Array.fromAsync(inspectedExhibits, (exhibit) => describeExhibit(deps, exhibit, isShown));
   const { origin, timeZone } = notary;
   const trustHash = encodeHex(sha256(trustDocument.bytes));
+  const trust = parseTrustFile(decodeUtf8(trustDocument.bytes));
+  const files = exhibits.flatMap((exhibit) => exhibit.files);
+  const lastEvent = Math.max(...files.map(({ custody, object }) => (custody.at(-1) ?? object).entryIndex));
+  const missingWitnesses = new Set([
+    ...(await awaitWitnesses(notary, lastEvent, trust)),
+    ...(await findMissingWitnesses(
+      notary,
+      files.map(({ proof }) => proof),
+      trust,
+    )),
+  ]);
   const description: PackageDescription = {
     ...request,
     id,
@@ -86,12 +97,26 @@ export async function assemblePackage(
     trustHash,
     exhibits,
     madeAt: now(),
+    unconfirmedBy: [...missingWitnesses],
   };
+  return signPackage(deps, description, trustDocument);
+}
+
+async function signPackage(
+  deps: DisclosureDeps,
+  description: PackageDescription,
+  trustDocument: SignedDocument,
+): Promise<Archive> {
+  const { notary, access } = deps;
+  const { id, by, exhibits, timeZone } = description;
+  const isConfirmed = description.unconfirmedBy.length === 0;
+  const builtPage = await readVerifierPage(deps);
+  const page = isConfirmed ? builtPage : allowRequestsTo(builtPage, description.page);
   const list = toPackageList(description);
   const documents = [
     htmlDocument(packageFileNames.index, renderIndex(description)),
     htmlDocument(packageFileNames.declaration, renderDeclaration(description)),
-    { path: packageFileNames.page, bytes: await readVerifierPage(deps), contentType: "text/html" },
+    { path: packageFileNames.page, bytes: page, contentType: "text/html" },
     jsonDocument(packageFileNames.list, `${JSON.stringify(list, null, 2)}\n`),
     trustDocument,
     ...exhibits.flatMap((exhibit) => [
@@ -116,12 +141,15 @@ export async function assemblePackage(
     return { path, bytes, entryIndex: index };
   });
   const trustFile = parseTrustFile(decodeUtf8(trustDocument.bytes));
+  const lastIndex = Math.max(...registeredDocuments.map(({ entryIndex }) => entryIndex));
+  const unconfirmedBy = isConfirmed ? await awaitWitnesses(notary, lastIndex, trustFile) : [];
+  // A witness has fallen silent just now, and the papers must say so.
+  if (unconfirmedBy.length > 0) return signPackage(deps, { ...description, unconfirmedBy }, trustDocument);
   const membersWithProofs = await Array.fromAsync(
     [...registeredDocuments, ...events],
     async ({ path, bytes, entryIndex }) => {
       const proof = await notary.proofFile(entryIndex);
-      // The bytes are fixed from here on, so a proof that is not complete now never will be.
-      if (path === manifestName) await checkVerified({ proof, digest: sha256(bytes), trust: trustFile });
+      if (path === manifestName) await checkOwnPart(proof, sha256(bytes), trustFile);
       return [
         { path, bytes },
         { path: `${path}.proof`, bytes: proof },
@@ -134,12 +162,6 @@ export async function assemblePackage(
   ]);
   const name = `evidence-${formatLocalDay(description.madeAt, timeZone ?? "UTC")}-${id.slice(0, 6)}`;
   return buildArchive({ name, by, list }, [...membersWithProofs.flat(), ...vaultMembers]);
-}
-
-async function checkVerified(verifyOptions: Parameters<typeof verify>[0]): Promise<void> {
-  const { verdict, summary } = await verify(verifyOptions);
-  if (verdict !== "verified")
-    throw new AttestryError("UNAVAILABLE_LOG", `A package made now would not verify. Try again later. ${summary}`);
 }
 
 /** A proof without its file would count as a difference from the manifest, so these proofs are inside a signed list. */
@@ -206,11 +228,11 @@ async function nameOriginal(
   return original === undefined ? encodeHex(source) : packageMessages.en.entry(original.entryIndex);
 }
 
-function toPackageList({ id, agency, madeAt, exhibits }: PackageDescription): ExhibitList {
+function toPackageList({ id, agency, madeAt, exhibits, unconfirmedBy }: PackageDescription): ExhibitList {
   const listedExhibits = exhibits.map(({ title, officer, files }) => ({
     title,
     officer,
     files: files.map(({ path, object, hash, standing }) => ({ path, size: object.size, hash, standing })),
   }));
-  return { id, agency, madeAt, exhibits: listedExhibits };
+  return { id, agency, madeAt, exhibits: listedExhibits, ...(unconfirmedBy.length > 0 && { unconfirmedBy }) };
 }

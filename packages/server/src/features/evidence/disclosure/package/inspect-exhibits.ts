@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { crc32 } from "node:zlib";
-import { AttestryError, equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
+import { AttestryError, equalBytes, maxProofFileLength, type ProofFile, parseProofFile } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { mergeProofs } from "@attestry/core/internal/merge-proofs";
 import type { VaultObject } from "../../../vault/vault.ts";
@@ -98,7 +98,18 @@ export async function inspectExhibits(
       .find(
         (candidate) => candidate !== undefined && equalBytes(candidate.statement.entry, freshProof.statement.entry),
       );
-    return storedProof === undefined ? bytes : mergeProofs(storedProof, freshProof);
+    if (storedProof === undefined) return bytes;
+    return mergeProofs({ ...storedProof, source: await refreshSource(storedProof) }, freshProof);
+  }
+
+  /** The original's proof lacks cosignatures if the copy was made during an outage, or before a pairing. */
+  async function refreshSource({ source }: ProofFile): Promise<ProofFile["source"]> {
+    const { head, witnesses } = notary.status;
+    const index = source?.proof.receipts[0]?.index ?? head.size;
+    if (source === undefined || index >= head.size || witnesses.length === 0) return source;
+    const fresh = parseProofFile(await notary.proofFile(index));
+    const isSameEntry = equalBytes(fresh.statement.entry, source.proof.statement.entry);
+    return isSameEntry ? { ...source, bytes: mergeProofs(source.proof, fresh) } : source;
   }
 
   return Array.fromAsync(exhibits, async ({ object, files, proofs }, index): Promise<InspectedExhibit> => {

@@ -13,6 +13,7 @@ type Label =
 interface PackageMessages extends Readonly<Record<Label, string>> {
   exhibit(number: number): string;
   entry(index: number): string;
+  unconfirmed(names: string): string;
   ownKey(agency: string): string;
   readonly untitled: Readonly<Record<"scan" | "video" | "audio" | "image" | "other", string>>;
   readonly actions: Readonly<Record<CustodyAct["action"] | NonNullable<ReturnType<typeof vaultActionOf>>, string>>;
@@ -22,6 +23,8 @@ interface PackageMessages extends Readonly<Record<Label, string>> {
 
 const en: PackageMessages = {
   index: "Index of exhibits",
+  unconfirmed: (names) =>
+    `When this package was made, the confirmation of ${names} was still missing. Once it is given, “Verify this package” can get it from the agency. No new package is needed.`,
   custody: "Custody report",
   custodyNote:
     "These are all the actions up to the making of this package, oldest first. Each is in the folder custody with its proof. Delivery and receipt of this package come later, and are in the agency’s own record.",
@@ -98,6 +101,8 @@ const en: PackageMessages = {
 
 const es: PackageMessages = {
   index: "Índice de pruebas",
+  unconfirmed: (names) =>
+    `Al crearse este paquete aún faltaba la confirmación de ${names}. Cuando exista, “Verificar este paquete” podrá obtenerla de la agencia. No hace falta otro paquete.`,
   custody: "Informe de custodia",
   custodyNote:
     "Estos son todos los actos hasta la creación de este paquete, del más antiguo al más reciente. Cada uno está en la carpeta custody con su prueba. La entrega y la recepción de este paquete son posteriores, y constan en la agencia.",

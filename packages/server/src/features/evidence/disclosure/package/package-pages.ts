@@ -38,6 +38,8 @@ export interface PackageDescription extends Omit<PackageRequest, "exhibits"> {
   /** SHA-256 of the trust file. */
   readonly trustHash: string;
   readonly exhibits: readonly DescribedExhibit[];
+  /** The witnesses whose required confirmation is missing. */
+  readonly unconfirmedBy: readonly string[];
 }
 
 const renderLink = (path: string, text: string = path): Html => html`<a href="${encodeURI(path)}">${text}</a>`;
@@ -106,11 +108,13 @@ function writeIndex(description: PackageDescription): PageText {
 ${officer !== undefined && renderLabelTable([messages.officer, officer])}${files.map((file) => renderFileDetails(description, file))}
 <p>${renderLink(`${folder}/custody-report.html`, messages.custody)} · ${renderLink(`${folder}/certificate.pdf`, messages.certificate)}</p>`,
   );
-  const body = html`${renderPackageDetails(description)}
+  const { unconfirmedBy, page } = description;
+  const isConfirmed = unconfirmedBy.length === 0;
+  const body = html`${renderPackageDetails(description)}${!isConfirmed && html`<p class="warning">${messages.unconfirmed(unconfirmedBy.join(", "))}</p>`}
 <p>${renderLink(packageFileNames.page, messages.verify)} · ${renderLink(packageFileNames.declaration, messages.declaration)}</p>${exhibits}
 <h2>${messages.trust.heading}</h2>${messages.trust.paragraphs.map((text) => html`<p>${text}</p>`)}
 ${renderLabelTable([messages.trust.hash, html`<code>${description.trustHash}</code>`])}
-<p><code>attestry verify . --manifest --offline --trust ${messages.trust.ownFile}</code></p>`;
+<p><code>attestry verify . --manifest ${isConfirmed ? "--offline" : `--server ${page}`} --trust ${messages.trust.ownFile}</code></p>`;
   return { language: description.language, title: messages.index, body };
 }
 

@@ -1,25 +1,27 @@
 /** Shows the sender what a package would reveal, before it is made. */
+
 import { vaultActionOf } from "@attestry/core/internal/orders";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { Type } from "typebox";
 import { principalOf } from "../../../../access/access-hook.ts";
 import { defineResource } from "../../../../platform/http/resource.ts";
+import type { ReplyOf } from "../../../../platform/http/route-types.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
 import { isUnerased } from "../../../vault/exhibits.ts";
 import type { DisclosureDeps } from "../disclosure-deps.ts";
 import { exhibitTitleOf } from "../package/exhibit-title.ts";
-import { type PackageScope, readPackageScope, type ScopeRequest } from "../package/package-scope.ts";
+import { type PackageScope, readPackageScope } from "../package/package-scope.ts";
 import { listRevealedNames } from "../package/revealed-names.ts";
 
 const optionalText = Type.Optional(Type.String());
 
-export const exhibitIdSchema: TSchema = Type.String({
+export const exhibitIdSchema = Type.String({
   pattern: "^[a-z2-7]{26}$",
   description: "An id of 26 letters and digits",
 });
 
-export const scopeFields: Readonly<Record<"exhibits" | "case", TSchema>> = {
+export const scopeFields = {
   exhibits: Type.Array(exhibitIdSchema, { minItems: 1, maxItems: 500, description: "Ids, in the order of the index" }),
   case: Type.Optional(
     Type.String({
@@ -69,7 +71,7 @@ const previewSchema = defineResource("PackagePreview", "What a package would rev
   ),
 });
 
-function toEventJson(scope: PackageScope, record: AttributedRecord): object {
+function toEventJson(scope: PackageScope, record: AttributedRecord): ReplyOf<typeof eventSchema> {
   const { event, entryIndex } = record;
   const outline = { entryIndex, time: toIsoTime(event.time), state: scope.stateOf(record) };
   if (!scope.isVisible(record)) return outline;
@@ -88,7 +90,11 @@ export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): voi
   const { vault } = deps;
   const config = { permission: "object:export", allowsCaseScope: true } as const;
 
-  async function previewExhibit(scope: PackageScope, id: string, position: number): Promise<object> {
+  async function previewExhibit(
+    scope: PackageScope,
+    id: string,
+    position: number,
+  ): Promise<ReplyOf<typeof previewSchema>["exhibits"][number]> {
     const { object, parts } = await vault.readExhibit(id);
     const { notes } = await vault.readLabel(object.id);
     const files = [object, ...parts.filter(({ role }) => role === "sidecar")];
@@ -99,7 +105,7 @@ export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): voi
     return { id: object.id, title, officer: notes?.officer || undefined, names, events };
   }
 
-  app.post<{ Body: ScopeRequest }>("/v1/packages/preview", {
+  app.post("/v1/packages/preview", {
     config,
     schema: {
       operationId: "previewPackage",

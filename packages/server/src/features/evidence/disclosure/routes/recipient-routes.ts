@@ -1,11 +1,13 @@
 /** The recipient's routes, which only the portal's page calls. Nothing but a receipt tells the agency of a request. */
 
 import { AttestryError } from "@attestry/core";
+import type { LinkReplies, ReceivedPackage } from "@attestry/core/internal/disclosure";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { Static, TObject, TProperties } from "typebox";
 import { Type } from "typebox";
 import { createCookieJar, isCrossSite } from "../../../../access/browser-requests.ts";
 import { passkeyOriginOf } from "../../../../access/people/passkey-address.ts";
-import { type ChallengeResponse, challengeResponseProperties } from "../../../../access/people/passkey-challenge.ts";
+import { challengeResponseProperties } from "../../../../access/people/passkey-challenge.ts";
 import { generateSecret } from "../../../../access/secrets.ts";
 import { forbidCaching } from "../../../../platform/http/no-store.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
@@ -36,28 +38,31 @@ export async function recipientRoutes(
     passCookieOf(request.params.id).read(request);
 
   /** A route for whoever has the link. */
-  function addLinkRoute<Body>(
-    action: string,
-    bodyProperties: Parameters<typeof Type.Object>[0],
-    handle: (disclosure: Disclosure, request: RecipientRequest<Body>, reply: FastifyReply) => Promise<object>,
+  function addLinkRoute<Action extends keyof LinkReplies, Properties extends TProperties>(
+    action: Action,
+    bodyProperties: Properties,
+    handle: (
+      disclosure: Disclosure,
+      request: RecipientRequest<Static<TObject<Properties>>>,
+      reply: FastifyReply,
+    ) => Promise<LinkReplies[Action]>,
   ): void {
-    const body = Type.Object({ secret: textSchema, ...bodyProperties }, { additionalProperties: false });
+    const body = Type.Object(
+      { secret: textSchema, ...(bodyProperties as TProperties) },
+      { additionalProperties: false },
+    );
     const options = {
       config: { ...config, limit: recipientLimits.recipient },
       schema: { hide: true, params: idParams, body },
     };
-    app.post<{ Params: IdParams; Body: { readonly secret: string } }>(
-      `/receive/:id/${action}`,
-      options,
-      async (request, reply) => {
-        if (isCrossSite(request, address)) throw new AttestryError("POLICY_CROSS_SITE");
-        return handle(
-          await recipientAuth.findByLink(request.params.id, request.body.secret),
-          request as RecipientRequest<Body>,
-          reply,
-        );
-      },
-    );
+    app.post(`/receive/:id/${action}`, options, async (request, reply) => {
+      if (isCrossSite(request, address)) throw new AttestryError("POLICY_CROSS_SITE");
+      return handle(
+        await recipientAuth.findByLink(request.params.id, request.body.secret),
+        request as RecipientRequest<Static<TObject<Properties>>>,
+        reply,
+      );
+    });
   }
 
   function grantAccess(disclosure: Disclosure, request: RecipientRequest, reply: FastifyReply): object {
@@ -80,14 +85,10 @@ export async function recipientRoutes(
 
   addLinkRoute("code", {}, async (disclosure) => ({ ticket: await recipientAuth.sendCode(disclosure) }));
 
-  addLinkRoute<Record<"ticket" | "code", string>>(
-    "session",
-    { ticket: textSchema, code: textSchema },
-    async (disclosure, request, reply) => {
-      await recipientAuth.checkCode(disclosure, request.body.ticket, request.body.code);
-      return grantAccess(disclosure, request, reply);
-    },
-  );
+  addLinkRoute("session", { ticket: textSchema, code: textSchema }, async (disclosure, request, reply) => {
+    await recipientAuth.checkCode(disclosure, request.body.ticket, request.body.code);
+    return grantAccess(disclosure, request, reply);
+  });
 
   addLinkRoute("challenge", {}, async (_disclosure, request, reply) => {
     const browserSecret = generateSecret();
@@ -96,24 +97,20 @@ export async function recipientRoutes(
   });
 
   const passkeyProperties = { ...challengeResponseProperties(2), isNew: Type.Boolean() };
-  addLinkRoute<ChallengeResponse & { readonly isNew: boolean }>(
-    "passkey",
-    passkeyProperties,
-    async (disclosure, request, reply) => {
-      const parties = await challenges.check(
-        request.body,
-        challengeCookie.read(request) ?? "",
-        passkeyOriginOf(request, address),
-      );
-      // Where the recipient has an address, the link alone must not be enough to add a passkey.
-      const mayAdd = disclosure.address === null || recipientAuth.isValidPass(disclosure.id, readPassCookie(request));
-      if (request.body.isNew && mayAdd && parties.length === 1)
-        await recipientAuth.addPasskey(disclosure, parties[0] as string);
-      await recipientAuth.checkPasskey(disclosure, parties);
-      challengeCookie.clear(request, reply);
-      return grantAccess(disclosure, request, reply);
-    },
-  );
+  addLinkRoute("passkey", passkeyProperties, async (disclosure, request, reply) => {
+    const parties = await challenges.check(
+      request.body,
+      challengeCookie.read(request) ?? "",
+      passkeyOriginOf(request, address),
+    );
+    // Where the recipient has an address, the link alone must not be enough to add a passkey.
+    const mayAdd = disclosure.address === null || recipientAuth.isValidPass(disclosure.id, readPassCookie(request));
+    if (request.body.isNew && mayAdd && parties.length === 1)
+      await recipientAuth.addPasskey(disclosure, parties[0] as string);
+    await recipientAuth.checkPasskey(disclosure, parties);
+    challengeCookie.clear(request, reply);
+    return grantAccess(disclosure, request, reply);
+  });
 
   addLinkRoute("receipt", {}, async ({ id }, request) => {
     await recipientAuth.findByPass(id, readPassCookie(request));
@@ -126,7 +123,7 @@ export async function recipientRoutes(
     schema: { hide: true, params: idParams },
   };
 
-  app.get<{ Params: IdParams }>("/receive/:id/contents", readOptions, async (request) => {
+  app.get("/receive/:id/contents", readOptions, async (request): Promise<ReceivedPackage> => {
     const disclosure = await recipientAuth.findByPass(request.params.id, readPassCookie(request));
     const { recipient, sender, purpose, expires_at: expiresAt, received_at: receivedAt } = disclosure;
     const { list, name, size, files } = await requireArchive(disclosure);
@@ -135,7 +132,7 @@ export async function recipientRoutes(
   });
 
   // A single file is a range of this address too, so that not even a proxy's log tells which one was read.
-  app.get<{ Params: IdParams }>("/receive/:id/package.zip", readOptions, async (request, reply) => {
+  app.get("/receive/:id/package.zip", readOptions, async (request, reply) => {
     let changeCount = disclosures.changeCount();
     let checkedAt = performance.now();
     const disclosure = await recipientAuth.findByPass(request.params.id, readPassCookie(request));

@@ -1,7 +1,9 @@
 /** What the sender's and the recipient's routes share. */
+
 import { Readable } from "node:stream";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { type TSchema, Type } from "typebox";
+import type { Static } from "typebox";
+import { Type } from "typebox";
 import { parseRange } from "../../../../platform/http/range.ts";
 import type { DisclosureService } from "../disclosure-service.ts";
 import { type Archive, readArchive } from "../package/archive.ts";
@@ -10,13 +12,10 @@ export interface DisclosureRouteContext {
   readonly disclosureService?: DisclosureService | undefined;
 }
 
-export interface IdParams {
-  readonly id: string;
-}
-
-export const idParams: TSchema = Type.Object({
+export const idParams = Type.Object({
   id: Type.String({ pattern: "^[0-9a-f]{20}$", description: "An id of 20 hexadecimal digits" }),
 });
+export type IdParams = Static<typeof idParams>;
 
 /**
  * Sends an archive, or the range that is asked for (RFC 9110 §14).

@@ -14,17 +14,17 @@ import { requestOriginOf } from "../../../../notary/routes/certificate-routes.ts
 import { columnWidths } from "../../../../platform/db/sql/dialect.ts";
 import { forbidCaching } from "../../../../platform/http/no-store.ts";
 import { defineResource } from "../../../../platform/http/resource.ts";
+import type { ReplyOf } from "../../../../platform/http/route-types.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import { type CaseAttribution, isWithinCases } from "../../../vault/event-cases.ts";
 import { includesCase } from "../../../vault/exhibits.ts";
 import { permittedCasesOf } from "../../../vault/routes/case-scope.ts";
 import type { VaultObject } from "../../../vault/vault.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
-import type { DisclosureRequest, ExportRequest } from "../disclosure-service.ts";
 import { exportCasesOf, readDisclosureCases } from "../package/package-scope.ts";
 import { disclosureLinkOf } from "../recipient-mails.ts";
 import { addPreviewRoute, exhibitIdSchema, scopeFields } from "./preview-route.ts";
-import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } from "./send-archive.ts";
+import { type DisclosureRouteContext, idParams, sendArchive } from "./send-archive.ts";
 
 const strict = { additionalProperties: false } as const;
 const config = { permission: "object:export", allowsCaseScope: true } as const;
@@ -52,10 +52,14 @@ const progressSchema = Type.Optional(
     size: Type.Integer(),
   }),
 );
+const unconfirmedBySchema = Type.Optional(
+  Type.Array(Type.String(), { description: "The witnesses whose confirmation was missing when the package was made" }),
+);
 const packageSchema = defineResource("CourtPackage", "A package, which its maker can download for a day", {
   id: Type.String(),
   name: Type.String({ description: "The name of its file" }),
   size: Type.Integer(),
+  unconfirmedBy: unconfirmedBySchema,
 });
 const disclosureSchema = defineResource("Disclosure", "Exhibits that were sent to a person outside the agency", {
   id: Type.String(),
@@ -73,8 +77,7 @@ const disclosureSchema = defineResource("Disclosure", "Exhibits that were sent t
   }),
   receivedAt: Type.Optional(timeSchema),
 });
-
-type RequestBody<Request> = Omit<Request, "page" | "language"> & Partial<Pick<ExportRequest, "language">>;
+type DisclosureJson = ReplyOf<typeof disclosureSchema>;
 
 export async function senderRoutes(app: FastifyInstance, { disclosureService }: DisclosureRouteContext): Promise<void> {
   if (disclosureService === undefined) return;
@@ -102,8 +105,8 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
   const publicUrlOf = (request: FastifyRequest): string =>
     publicUrl ?? passkeyAddressOf(undefined, requestOriginOf(request)).page ?? requestOriginOf(request);
 
-  async function readPublicState(disclosure: Disclosure): Promise<string> {
-    if (disclosure.ending !== null || disclosure.state === "packing") return disclosure.ending ?? disclosure.state;
+  async function readPublicState(disclosure: Disclosure): Promise<DisclosureJson["state"]> {
+    if (disclosure.ending !== null || disclosure.state === "packing") return disclosure.ending ?? "packing";
     if (!disclosures.isActive(disclosure)) return now() < disclosure.expires_at ? "interrupted" : "expired";
     const isStopped = await papers
       .checkDisclosure(disclosure)
@@ -113,7 +116,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     return disclosure.state === "packed" ? "unsent" : "delivered";
   }
 
-  async function toDisclosureJson(disclosure: Disclosure, { cases }: CaseAttribution): Promise<object> {
+  async function toDisclosureJson(disclosure: Disclosure, { cases }: CaseAttribution): Promise<DisclosureJson> {
     const { id, recipient, address, sender, purpose, received_at } = disclosure;
     return {
       id,
@@ -130,7 +133,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     };
   }
 
-  app.post<{ Body: RequestBody<ExportRequest> }>("/v1/packages", {
+  app.post("/v1/packages", {
     config,
     schema: {
       summary: "Export exhibits as one package for a court",
@@ -144,11 +147,18 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
       const result = await withRequestKey(request, () => disclosureService.export(principalOf(request), exportRequest));
       return "read" in result
         ? { progress: result }
-        : { package: { id: result.list.id, name: `${result.name}.zip`, size: result.size } };
+        : {
+            package: {
+              id: result.list.id,
+              name: `${result.name}.zip`,
+              size: result.size,
+              unconfirmedBy: result.list.unconfirmedBy,
+            },
+          };
     },
   });
 
-  app.get<{ Params: IdParams }>("/v1/packages/:id", {
+  app.get("/v1/packages/:id", {
     config,
     schema: {
       operationId: "getPackage",
@@ -172,7 +182,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
   });
 
   const linkSchema = Type.Optional(Type.String({ description: "To hand over, if the recipient has no address" }));
-  app.post<{ Body: RequestBody<DisclosureRequest> }>("/v1/disclosures", {
+  app.post("/v1/disclosures", {
     config,
     schema: {
       summary: "Disclose exhibits to a person outside the agency",
@@ -187,7 +197,12 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
         strict,
       ),
       response: {
-        200: Type.Object({ progress: progressSchema, disclosure: Type.Optional(disclosureSchema), link: linkSchema }),
+        200: Type.Object({
+          progress: progressSchema,
+          disclosure: Type.Optional(disclosureSchema),
+          link: linkSchema,
+          unconfirmedBy: unconfirmedBySchema,
+        }),
       },
     },
     async handler(request) {
@@ -200,11 +215,12 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
       if ("read" in result) return { progress: result };
       const isHandedOver = result.address === null && disclosures.isActive(result);
       const disclosure = await toDisclosureJson(result, await readDisclosureCases(vault, result));
-      return { disclosure, ...(isHandedOver && { link: disclosureLinkOf(deps, result) }) };
+      const unconfirmedBy = (await archiveStore.get("disclosure", result.id))?.list.unconfirmedBy;
+      return { disclosure, unconfirmedBy, ...(isHandedOver && { link: disclosureLinkOf(deps, result) }) };
     },
   });
 
-  app.get<{ Querystring: { readonly case?: string; readonly exhibit?: string } }>("/v1/disclosures", {
+  app.get("/v1/disclosures", {
     config,
     schema: {
       summary: "The disclosures of a case or of an exhibit, newest first",
@@ -225,7 +241,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
       const isVisible =
         caseNumber !== undefined && permittedCasesOf(request)?.includes(normalizeCaseNumber(caseNumber)) !== false;
       const caseExhibitIds = isVisible ? (await vault.listCaseExhibits(caseNumber)).map(({ object }) => object.id) : [];
-      const visibleDisclosures: object[] = [];
+      const visibleDisclosures: DisclosureJson[] = [];
       for (const disclosure of await disclosures.listByExhibits(
         exhibit === undefined ? caseExhibitIds : [exhibit, ...caseExhibitIds],
       )) {
@@ -256,7 +272,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     return numbers === undefined || isWithinCases(attribution, numbers) ? attribution : undefined;
   }
 
-  app.post<{ Params: IdParams }>("/v1/disclosures/:id/withdrawal", {
+  app.post("/v1/disclosures/:id/withdrawal", {
     config,
     schema: {
       summary: "Withdraw a disclosure",

@@ -78,7 +78,13 @@ export function parseName(text: string): Name {
   const persons = personsIn(stretches);
   const personsWithEnding = mayBeName ? readPersons(personsIn(findStretches(allWords, allRuns))) : [];
   return {
-    ...{ allWords, allRuns, words, runs, isCompany, mayLackEnding, personsWithEnding },
+    allWords,
+    allRuns,
+    words,
+    runs,
+    isCompany,
+    mayLackEnding,
+    personsWithEnding,
     persons: [...(mayLackEnding ? [] : readPersons(persons)), ...personsWithEnding],
     guessedPersons: [
       ...(mayLackEnding ? guessPersons(allWords, allRuns, stretches) : guessPersons(words, runs, stretches)),

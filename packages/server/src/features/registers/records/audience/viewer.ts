@@ -8,10 +8,16 @@ import type { ReadContext } from "../../store/state/register-context.ts";
 export interface Viewer {
   /** The audiences that their account belongs to. */
   readonly roles: readonly ("officers" | "auditors")[];
-  /** The keys that they have proved to hold: by a pass, or by a signature in this request. */
+  /** The keys that they have proved to hold: by a pass, by signing in, or by a signature in this request. */
   readonly parties: readonly RegisterParty[];
   /** The offices that are lost already, although the rules in force still list their holders. */
   readonly removals?: readonly Removal[];
+}
+
+/** How a request shows whose key it comes from. */
+export interface KeyProof extends Pick<Principal, "sessionParty"> {
+  /** The header `x-attestry-pass`, not yet checked. */
+  readonly pass?: string | undefined;
 }
 
 export const anonymousViewer: Viewer = { roles: [], parties: [] };

@@ -6,7 +6,7 @@ import type { RecoveryRemark } from "../../../../pdf/recovery-notice.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import {
   hasLapsed,
-  hasUnapprovedSuccession,
+  hasUnapprovedKeyReplacement,
   listLoneRecoveries,
   noticeSeconds,
 } from "../../records/recovery/judge-recovery.ts";
@@ -54,7 +54,10 @@ export async function describeRecovery(context: ReadContext, register: string): 
     const answer = recovery === undefined ? objection : acknowledgment;
     return [
       {
-        ...{ id, successors, unreached, announcedAt: toIsoTime(time) },
+        id,
+        successors,
+        unreached,
+        announcedAt: toIsoTime(time),
         state: recovery === undefined ? openState : completedState,
         takesEffectAt: toIsoTime(recovery?.time ?? time + noticeSeconds),
         ...(answer !== undefined && { answeredAt: toIsoTime(answer.time) }),
@@ -84,7 +87,7 @@ export async function findRecoveryRemarks(
   context: ReadContext,
   { register, number }: { readonly register: string; readonly number: string },
 ): Promise<RecoveryRemark[]> {
-  if (!hasUnapprovedSuccession(context.ruleBook.history(register))) return [];
+  if (!hasUnapprovedKeyReplacement(context.ruleBook.history(register))) return [];
   const recoveries = listLoneRecoveries(await loadRecoveryHistory(context, register));
   const entries = (await context.reader.readSteps(register, number)).map(({ entry }) => entry);
   return recoveries

@@ -149,8 +149,15 @@ export async function readRecoveryHistory(
   actions: readonly RecordedAction[],
 ): Promise<RecoveryHistory> {
   const history: RecoveryHistory = {
-    ...{ register, files, keys: [], keyApprovals: [], announcements: [], completions: [] },
-    ...{ proposedKeys: new Map(), addresses: new Map(), staffPasskeys: new Set() },
+    register,
+    files,
+    keys: [],
+    keyApprovals: [],
+    announcements: [],
+    completions: [],
+    proposedKeys: new Map(),
+    addresses: new Map(),
+    staffPasskeys: new Set(),
   };
   for (const action of actions) {
     if (action.action === "staff-joined") history.staffPasskeys.add(String(action.facts["passkey"]));

@@ -1,6 +1,6 @@
 /**
  * The way back for a register whose offices cannot change, because a passkey that must approve has ended
- * (docs/office-recovery.md). The notary and the audit judge it by the same functions.
+ * (docs/operate/office-recovery.md). The notary and the audit judge it by the same functions.
  */
 import { AttestryError } from "@attestry/core";
 import type { RulesChange } from "@attestry/core/client";
@@ -10,7 +10,7 @@ import type { RestrictedModeWatch } from "../../../../notary/restricted-mode/res
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import { signersOf } from "../../applications/approvals.ts";
 import {
-  describeSuccession,
+  describeKeyReplacement,
   findOpenAnnouncement,
   findRecoveryGround,
   noticeSeconds,
@@ -115,8 +115,8 @@ export function recoverOffices(
     const fault = findRecoveryFault(current, next, signers, lostKeys);
     if (fault !== undefined) throw refusal(fault, faultMessages[fault]);
 
-    const succession = { current, next, signers, lostKeys, time: now, entryIndex: Number.POSITIVE_INFINITY };
-    const ground = findRecoveryGround(history, succession);
+    const replacement = { current, next, signers, lostKeys, time: now, entryIndex: Number.POSITIVE_INFINITY };
+    const ground = findRecoveryGround(history, replacement);
     const addressesByHolder = await findHolderAddresses(writeLock, history, current);
     const joiningKeys = compareRules(current, next).flatMap((change) =>
       change.about === "office" && change.how === "joins" ? [change.party] : [],
@@ -141,13 +141,13 @@ export function recoverOffices(
         "key-missing",
         "The change is proposed. Whoever keeps the register's recovery key must approve it at /staff/approvals; then try again.",
       );
-    const announcement = findOpenAnnouncement(history, succession);
+    const announcement = findOpenAnnouncement(history, replacement);
     const takesEffectAt = (announcement?.time ?? now) + noticeSeconds;
     if (announcement === undefined) {
       const unreached = [...addressesByHolder].flatMap(([party, addresses]) =>
         addresses.length === 0 ? [holderNameOf(current, party)] : [],
       );
-      await recorder.announce({ ...news, changes: describeSuccession(current, next), unreached, takesEffectAt });
+      await recorder.announce({ ...news, changes: describeKeyReplacement(current, next), unreached, takesEffectAt });
     }
     throw refusal(
       "announced",
@@ -163,7 +163,7 @@ export function findRecoveryFault(
   signers: readonly RegisterParty[],
   lostKeys: readonly RegisterParty[],
 ): RecoveryFault | undefined {
-  if (!isSuccession(current, next, lostKeys)) return "not-a-succession";
+  if (!isKeyReplacement(current, next, lostKeys)) return "not-a-succession";
   const countMissing = (parties: readonly RegisterParty[]): number =>
     missingForAmendment(current, next, parties).length;
   const otherHolders = Object.values(current.officials)
@@ -175,8 +175,8 @@ export function findRecoveryFault(
   return hasOtherApprovals ? undefined : "approval-missing";
 }
 
-/** A succession must leave no office vacant, since the administrator would then decide everything alone. */
-function isSuccession(current: Rules, next: Rules, lostKeys: readonly RegisterParty[]): boolean {
+/** A replacement of keys must leave no office vacant, since the administrator would then decide everything alone. */
+function isKeyReplacement(current: Rules, next: Rules, lostKeys: readonly RegisterParty[]): boolean {
   const changes = compareRules(current, next);
   const countChanges = (office: string, direction: string): number =>
     changes.filter(({ about, name, how }) => about === "office" && name === office && how === direction).length;

@@ -1,5 +1,5 @@
 /**
- * Limits on how much strangers may make a notary store (docs/limits.md). Anybody can generate keys, so the limits apply
+ * Limits on how much strangers may make a notary store (docs/reference/limits.md). Anybody can generate keys, so the limits apply
  * per IP network, and each network has a reserved quota. None applies to an official or to somebody with a right in the
  * record. The counts are this process's own, and are reset when it restarts.
  */

@@ -1,6 +1,6 @@
 /**
  * The kinds of item in a register: each export declares one, under its name. To add one, declare it here and add its
- * table (CONTRIBUTING.md, "Add stored state").
+ * table (contributing/stored-state.md).
  */
 import { decodeHex, encodeHex } from "@attestry/core";
 import {

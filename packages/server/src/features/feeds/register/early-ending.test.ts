@@ -1,0 +1,43 @@
+import { readFileSync } from "node:fs";
+import type { FeedDifference } from "@attestry/core/client";
+import { parseRules } from "@attestry/core/register";
+import { stub, testCases } from "../../../../test-kit/cases.ts";
+import { endsOrderEarly } from "./early-ending.ts";
+
+const rules = parseRules(
+  readFileSync(new URL("../../../../../core/src/register/rules/court-orders.json", import.meta.url), "utf8"),
+);
+const { expires = "" } = rules;
+const toState = (after: string): FeedDifference => ({ part: "state", after });
+const toLastDay = (after: string): FeedDifference => ({ part: "field", name: expires, after });
+
+testCases(
+  "on 1 June, a row ends a protective order early",
+  ({
+    change,
+    state = "in force",
+    values,
+    more = [],
+  }: {
+    more?: FeedDifference[];
+    change: FeedDifference;
+    state?: string;
+    values?: object;
+  }) =>
+    endsOrderEarly(
+      stub({ now: () => Date.parse("2026-06-01T12:00Z") / 1000 }),
+      rules,
+      stub({ record: { state }, values: { "order-type": "protective order", [expires]: "2026-12-31", ...values } }),
+      [{ part: "holder", after: "ALDER" }, change, ...more],
+    ),
+  {
+    "by an earlier last day": [{ change: toLastDay("2026-12-30") }, true],
+    "by a first last day": [{ change: toLastDay("2030-01-01"), values: { [expires]: undefined } }, true],
+    "not by a later one": [{ change: toLastDay("2027-01-01") }, false],
+    "not by another date": [{ change: { part: "field", name: "served-on", after: "2026-01-01" } }, false],
+    "by calling it ended": [{ change: toState("ended") }, true],
+    "not after its last day": [{ change: toState("ended"), values: { [expires]: "2026-05-31" } }, false],
+    "not if a judge has vacated it": [{ change: toState("vacated"), more: [toLastDay("2026-06-01")] }, false],
+    "not if it had ended already": [{ change: toLastDay("2026-01-01"), state: "ended" }, false],
+  },
+);

@@ -1,0 +1,92 @@
+import { readFileSync } from "node:fs";
+import type { FeedDifference } from "@attestry/core/client";
+import { feedStepNameOf, removedState, withProofsOnly } from "@attestry/core/internal/register";
+import { parseRules, type Rules } from "@attestry/core/register";
+import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
+import type { FeedItem } from "../model/feed-target.ts";
+import { type StoredRecord, sealingKinds } from "./compare-record.ts";
+import { hasWithdrawn, lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
+
+const instruments = parseRules(
+  readFileSync(new URL("../../../../templates/instruments/rules.json", import.meta.url), "utf8"),
+);
+
+testCases(
+  "an export lacks a public image",
+  ({ rules = instruments, stored, item }: { rules?: Rules; stored?: Stub<StoredRecord>; item?: Stub<FeedItem> }) =>
+    lacksPublicImage(rules, stub({ record: {}, values: { copy: "whole" }, ...stored }), stub({ files: [], ...item })),
+  {
+    "that is whole": [{}, true],
+    "that is redacted": [{ stored: { values: { copy: "redacted" } } }, true],
+    "that the office may publish later": [{ rules: withProofsOnly(instruments) }, true],
+    "not in a closed register": [{ rules: stub<Rules>({ visibility: { public: [] } }) }, false],
+    "not one that was never released": [{ stored: { values: {} } }, false],
+    "not that of a removed record": [{ stored: { record: { state: removedState } } }, false],
+    "not if it lacks the whole row": [{ item: { isRemoved: true } }, false],
+    "not if it has a file": [{ item: { files: [{}] } }, false],
+  },
+);
+
+const [sealKind = ""] = sealingKinds;
+const hidingRules = stub<Rules>({ expires: "until", visibility: { confidentialBy: "secret" } });
+testCases(
+  "a row may withdraw something",
+  (difference: FeedDifference) =>
+    mayWithdraw(stub({}), hidingRules, stub({}), [
+      { part: "field", name: "price", before: "1", after: "2" },
+      difference,
+    ]),
+  {
+    "by masking a name": [{ part: "holder", before: "ALDER", after: "CONFIDENTIAL" }, true],
+    "not by another name": [{ part: "entry", name: "grantor", before: "ALDER", after: "BIRCH" }, false],
+    "not by another mask": [{ part: "holder", before: "REDACTED", after: "CONFIDENTIAL" }, false],
+    "not by a mask where nothing was": [{ part: "holder", after: "CONFIDENTIAL" }, false],
+    "by making the record confidential": [{ part: "field", name: "secret", after: "yes" }, true],
+    "by a last day": [{ part: "field", name: "until", after: "2026-01-01" }, true],
+    "by a state": [{ part: "state", after: "vacated" }, true],
+    "by a seal": [{ part: "entry", name: sealKind, after: "yes" }, true],
+    "not by lifting one": [{ part: "entry", name: sealKind, before: "yes" }, false],
+  },
+);
+
+testCases(
+  "a late file may show what the office took back",
+  ({ steps, name = "ALDER", value = "1" }: { steps: ("removal" | "change")[]; name?: string; value?: string }) =>
+    hasWithdrawn(
+      stub({ record: { entries: [], holders: [{ party: "p" }] }, names: { nameOf: () => name }, values: { value } }),
+      (["entry", ...steps] as const).map((kind) => stub({ parsedStep: { name: feedStepNameOf(kind) } })),
+    ),
+  {
+    "after a removal": [{ steps: ["removal", "change"] }, true],
+    "after a name was masked": [{ steps: ["change"], name: "CONFIDENTIAL" }, true],
+    "after a value was masked": [{ steps: ["change"], value: "CONFIDENTIAL" }, true],
+    "not after another change": [{ steps: ["change"] }, false],
+    "not if the record came masked": [{ steps: [], name: "CONFIDENTIAL" }, false],
+  },
+);
+
+const respelling = { part: "entry", name: "grantor", before: "ALDER, MONA", after: "ALDER, MONNA" } as const;
+testCases(
+  "a search may miss the record",
+  ({ isPublic = true, ...difference }: FeedDifference & { isPublic?: boolean }) =>
+    mayConceal(
+      stub({ profiles: { readParsed: async () => ({ fields: {} }) } }),
+      isPublic ? instruments : { ...instruments, visibility: { ...instruments.visibility, public: [] } },
+      stub({ record: { fields: [], entries: [], holders: [] } }),
+      [],
+      [difference],
+    ),
+  {
+    "without a party, even in a closed register": [{ part: "entry", before: "ALDER", isPublic: false }, true],
+    "without a holder": [{ part: "holder", before: "ALDER", isPublic: false }, true],
+    "by another name": [{ ...respelling, after: "BIRCH, TOM" }, true],
+    "not where names are not public": [{ ...respelling, after: "BIRCH, TOM", isPublic: false }, false],
+    "not by a respelling": [respelling, false],
+    "by a respelled parcel": [{ ...respelling, name: "parcel" }, true],
+    "not by an added name": [{ part: "entry", after: "BIRCH" }, false],
+    "by another kind": [{ part: "field", name: "kind", after: "other" }, true],
+    "by another reference": [{ part: "reference", after: "2" }, true],
+    "by any masked value": [{ part: "field", name: "price", before: "1", after: "CONFIDENTIAL" }, true],
+    "not without a value that nobody searches": [{ part: "field", name: "price", before: "1" }, false],
+  },
+);
