@@ -1,4 +1,4 @@
-// A camera signs as it records, and a stranger finds a cut: node main.mjs. docs/camera.md walks through it.
+// A camera signs as it records, and a stranger finds a cut: node main.mjs. docs/start/camera.md walks through it.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

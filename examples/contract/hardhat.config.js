@@ -1,4 +1,4 @@
-// `attestry ledger connect ledger` writes the two files that this reads. See docs/contracts.md.
+// `attestry ledger connect ledger` writes the two files that this reads. See docs/develop/contracts.md.
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import hardhatIgnition from "@nomicfoundation/hardhat-ignition";

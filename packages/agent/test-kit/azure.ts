@@ -92,9 +92,16 @@ function snpClaims(text: string): [object, Uint8Array] {
   if (Buffer.from(VcekCertChain, "base64url").toString().split("BEGIN").length !== 4) throw new Error("no chain");
   const { measurement, hostData, reportData, vmpl } = parseSnpReport(bytesOf(SnpReport));
   const claims = {
-    ...{ launchmeasurement: measurement, hostdata: hostData, reportdata: reportData, vmpl },
-    ...{ "is-debuggable": false, "migration-allowed": false },
-    ...{ "bootloader-svn": 4, "tee-svn": 0, "snpfw-svn": 24, "microcode-svn": 219 },
+    launchmeasurement: measurement,
+    hostdata: hostData,
+    reportdata: reportData,
+    vmpl,
+    "is-debuggable": false,
+    "migration-allowed": false,
+    "bootloader-svn": 4,
+    "tee-svn": 0,
+    "snpfw-svn": 24,
+    "microcode-svn": 219,
   };
   return [prefixed("sevsnpvm", "x-ms-sevsnpvm-", claims), reportData];
 }

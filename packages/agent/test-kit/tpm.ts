@@ -1,4 +1,4 @@
-/** For tests: a software TPM (swtpm), and tpm2-tools to prepare it as docs/evidence.md describes. */
+/** For tests: a software TPM (swtpm), and tpm2-tools to prepare it as docs/files/hardware-attestation.md describes. */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";

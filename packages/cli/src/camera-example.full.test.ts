@@ -49,7 +49,7 @@ suite("the example of a camera", { concurrency: 2 }, () => {
   test("runs with Cosmos DB and a TPM, by the page's lines", { skip: missing ?? lacksTpm }, async (t) => {
     const [tpm, cosmos] = await Promise.all([startTpm(t), startCosmosEmulator()]);
     t.after(() => cosmos.stop());
-    const evidencePage = readFileSync(join(import.meta.dirname, "../../../docs/evidence.md"), "utf8");
+    const evidencePage = readFileSync(join(import.meta.dirname, "../../../docs/files/hardware-attestation.md"), "utf8");
     const [, keyCommands = ""] = /^## TPM\n.*?```sh\n(.*?)\n```/ms.exec(evidencePage) ?? [];
     for (const [tool = "", ...args] of keyCommands.split("\n").map((line) => line.split(" "))) tpm.run(tool, ...args);
     const { endpoint, key } = cosmosFixture(cosmos.port);

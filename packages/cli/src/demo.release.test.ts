@@ -43,6 +43,8 @@ test("the demo", async (t) => {
     takeDoors(t, first),
   );
 
+  await t.test("has a five-minute path, which leads to the drone and the bus", (t) => takeShortTour(t, first));
+
   await t.test("shows a mail's text as text", (t) => readMail(t, first));
 
   await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
@@ -218,6 +220,30 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.goto(new URL("/status", tour).href);
   await page.getByText("Juniper County (invented)").waitFor();
   await screenshot(page, "tour-status");
+}
+
+async function takeShortTour(t: TestContext, { tour }: TestDemo): Promise<void> {
+  const page = await openPage(t, tour, { width: "phone" });
+  if (page === undefined) return;
+  await page.getByRole("heading", { name: "The five-minute tour: chapters 1, 3 and 5" }).waitFor();
+  assert.deepEqual(await page.locator('[data-short-tour="true"] .number').allInnerTexts(), ["1", "3", "5"]);
+  await page.locator('[data-short-tour="true"] a').first().click();
+  for (const link of [/^Continue/, /^Continue/, /^look around/])
+    await page.locator(":target .short-tour").getByRole("link", { name: link }).click();
+  const chapters = page.locator(".chapter:has(.short-tour)");
+  assert.equal(await chapters.locator("[data-step]").count(), 7);
+  const wordCount = (await chapters.allInnerTexts()).join(" ").split(/\s+/).length;
+  t.diagnostic(`The five-minute path has ${wordCount} words.`);
+  assert.ok(wordCount <= 500, `${wordCount} words take more than half of the time, at 200 a minute`);
+  for (const vehicle of ["drone", "bus"]) {
+    await page
+      .locator("#video")
+      .getByRole("button", { name: `The ${vehicle}` })
+      .click();
+    await page.waitForURL(/\/vault\/\w+/);
+    await page.getByRole("heading", { level: 1, name: vehicle }).waitFor();
+    await page.getByRole("link", { name: "Back to the tour" }).click();
+  }
 }
 
 async function readMail(t: TestContext, { tour }: TestDemo): Promise<void> {

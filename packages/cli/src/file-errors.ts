@@ -65,7 +65,7 @@ export function asAttestryError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
   if (errnoOf(error) === "ERR_OSSL_EVP_UNSUPPORTED" && process.getBuiltinModule("node:crypto").getFips()) {
     const message =
-      "FIPS mode is on, and OpenSSL refuses an algorithm. Check that its FIPS provider is active (docs/fips.md).";
+      "FIPS mode is on, and OpenSSL refuses an algorithm. Check that its FIPS provider is active (docs/reference/compliance.md#run-in-fips-mode).";
     return new AttestryError("USAGE", message, { cause: error });
   }
   const { path } = error as NodeJS.ErrnoException;

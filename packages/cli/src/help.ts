@@ -29,7 +29,7 @@ export function formatMainHelp(commands: readonly { name: string; summary: strin
 time and signature) is anchored on a blockchain, while the file stays off the chain: with you, or stored encrypted.
 
 Start here:
-  attestry demo                        see it all in five minutes, in your browser
+  attestry demo                        try it in five minutes, in your browser
   attestry init                        set up a notary for your office
   attestry up                          start a notary on this machine (leave it running)
   attestry notarize deed.pdf           sign and register its thumbprint, and write deed.pdf.proof

@@ -1,25 +1,38 @@
 /** Tests the manual: its links resolve, and the commands, options and files that it names exist. */
 import assert from "node:assert/strict";
-import { existsSync, globSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, globSync, readFileSync, statSync } from "node:fs";
+import { basename, dirname, join, sep } from "node:path";
 import { test } from "node:test";
 import { Command } from "commander";
 import { commands } from "./program.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const pages = globSync(["*.md", "docs/**/*.md", "{examples,vectors}/*.md", "packages/core/*.md"], { cwd: root });
+const files = globSync(
+  ["*.md", "Dockerfile", "{.ci,bench,contributing,deploy,docs,examples,packages,scripts,vectors}/**"],
+  {
+    cwd: root,
+    exclude: (path) => ["node_modules", "dist", "out", "target", "artifacts"].includes(basename(path)),
+  },
+)
+  .filter((file) => statSync(join(root, file)).isFile())
+  .map((file) => file.replaceAll(sep, "/"));
+const pages = files.filter((file) => file.endsWith(".md"));
 const read = (page: string): string => readFileSync(join(root, page), "utf8");
 const withoutCode = (text: string): string => text.replace(/^ *```.*?^ *```/gms, "");
 
 /** The URL fragments of a page's headings, as GitHub generates them. */
 function anchorsOf(page: string): string[] {
   const headings = [...withoutCode(read(page)).matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => heading);
-  return headings.map((heading) =>
+  const anchors = headings.map((heading) =>
     heading
       .toLowerCase()
       .replace(/[^\p{L}\p{N} _-]/gu, "")
       .replaceAll(" ", "-"),
   );
+  return anchors.map((anchor, position) => {
+    const earlier = anchors.slice(0, position).filter((other) => other === anchor).length;
+    return earlier === 0 ? anchor : `${anchor}-${earlier}`;
+  });
 }
 
 test("every link between documents leads to an existing file and heading", () => {
@@ -27,6 +40,7 @@ test("every link between documents leads to an existing file and heading", () =>
     const links = [...withoutCode(read(page)).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = ""]) => link);
     for (const link of links.filter((one) => !/^[a-z]+:/.test(one))) {
       const [path = "", heading] = link.split("#");
+      assert.notEqual(join(dirname(page), link), page, `${page} links to itself`);
       const target = path === "" ? page : join(dirname(page), path);
       assert.ok(existsSync(join(root, target)), `${page} links to ${link}, which is not there`);
       if (heading !== undefined) assert.ok(anchorsOf(target).includes(heading), `${page}: ${link} has no such heading`);
@@ -51,20 +65,39 @@ test("every page of the manual can be reached from the README", () => {
 
 test("the index names every page, except the parts of the formats", () => {
   const index = read("docs/README.md");
-  const missing = globSync("*.md", { cwd: join(root, "docs") }).filter((page) => !index.includes(`](${page})`));
+  const missing = globSync(["*.md", "!(format)/*.md"], { cwd: join(root, "docs") }).filter(
+    (page) => !index.includes(`](${page})`),
+  );
   assert.deepEqual(missing, ["README.md"]);
 });
 
 test("the README and the library's page show the example that the tests run", () => {
-  for (const page of ["README.md", "docs/library.md"]) assert.ok(read(page).includes(read("examples/sale.js")), page);
-  assert.ok(read("docs/library.md").includes(read("examples/vendor.js")));
+  for (const page of ["README.md", "docs/develop/library.md"])
+    assert.ok(read(page).includes(read("examples/sale.js")), page);
+  assert.ok(read("docs/develop/library.md").includes(read("examples/vendor.js")));
 });
 
-test("documents that comments and messages refer to exist", () => {
-  const sources = globSync("packages/*/{src,interop}/**/*.{ts,tsx}", { cwd: root });
-  for (const source of sources)
-    for (const [name] of read(source).matchAll(/(?<![\w/.])docs\/[\w/-]+\.md/g))
-      assert.ok(existsSync(join(root, name)), `${source} names ${name}, which is not there`);
+/** Files whose paths of pages are not today's. */
+const filesWithOtherPaths = [
+  "packages/ledger/contracts/Attestry.sol", // the compiler hashes its comments into each contract that imports it
+  "packages/portal/src/manual.test.ts", // invented pages
+  "scripts/test/affected-tests.test.ts", // invented pages
+];
+/** `service install` recognizes released units by these words. */
+const unitMarker = "# Set up as in docs/deploy.md.";
+
+test("each page and heading that a message, comment or deployment file names exists", () => {
+  const missing = files
+    .filter((file) => !filesWithOtherPaths.includes(file))
+    .flatMap((file) => {
+      const text = read(file).replace(unitMarker, "");
+      return [...text.matchAll(/(?<!\w|\w\/)(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)]
+        .filter(
+          ([, page = "", heading]) => !existsSync(join(root, page)) || (heading && !anchorsOf(page).includes(heading)),
+        )
+        .map(([name]) => `${file}: ${name}`);
+    });
+  assert.deepEqual(missing, []);
 });
 
 test("every package has the version that heads the upgrade notes", () => {

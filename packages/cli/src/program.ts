@@ -9,7 +9,6 @@ import type { CommandModule } from "./command.ts";
 import { asAttestryError } from "./file-errors.ts";
 import { formatMainHelp, summarizeSubcommands } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
-import { useProxyFromEnvironment } from "./settings/proxy.ts";
 import { createOutput, printError, sanitize, writeStdout } from "./terminal/output.ts";
 import { program as running } from "./terminal/program-output.ts";
 import { checkNoSingleQuotes } from "./terminal/single-quotes.ts";
@@ -149,9 +148,11 @@ async function run(args: readonly string[]): Promise<number> {
     const normalizedArgs = isUnknown
       ? args.filter((arg) => !isHelp(arg))
       : moveIdsLast(command, joinListedIds(command, args));
-    if (command.options.some(({ long }) => long === "--server"))
+    const hasOption = (flag: string): boolean => command.options.some(({ long }) => long === flag);
+    if (hasOption("--server"))
       program.hook("preAction", async (_, actionCommand) => {
         const { listOwnHosts } = await import("./settings/choose-server.ts");
+        const { useProxyFromEnvironment } = await import("./settings/proxy.ts");
         // Over plain HTTP, the proxy would read admin.token.
         const warning = useProxyFromEnvironment(args, () => listOwnHosts(actionCommand.opts()));
         if (warning !== undefined) process.stderr.write(`attestry: ${warning}\n`);
@@ -159,6 +160,15 @@ async function run(args: readonly string[]): Promise<number> {
     if (process.getuid?.() === 0 || process.env["ATTESTRY_SERVICE"] === "systemd")
       program.hook("preAction", async (_, actionCommand) =>
         (await import("./settings/folder-account.ts")).switchToFolderOwner(actionCommand, args),
+      );
+    // The commands of `service` save the terminal's variables, and those of `witness` and `network` are clients.
+    if (
+      hasOption("--data") &&
+      !hasOption("--server") &&
+      !["service", "witness", "network"].includes(command.parent?.name() ?? "")
+    )
+      program.hook("preAction", async (_, actionCommand) =>
+        (await import("./settings/folder-proxy.ts")).useFolderProxy(actionCommand),
       );
     await program.parseAsync(normalizedArgs, { from: "user" });
     return Number(process.exitCode ?? 0);

@@ -117,7 +117,10 @@ describe("a log restored from an older copy", () => {
     cpSync(join(home, "backup.db"), join(second.data, "log.db"));
     const refused = await run(["up", "--data", second.data, "--port", "0", "--no-ledger"], { home });
     assert.equal(refused.code, 1);
-    assert.match(refused.stderr, /had 2 entries and now has 1\..*go on with a successor log \(docs\/restore\.md\)/);
+    assert.match(
+      refused.stderr,
+      /had 2 entries and now has 1\..*go on with a successor log \(docs\/operate\/restore\.md#a-successor\)/,
+    );
 
     const old = await startNotary(t, home, ["--no-ledger", "--serve-only"]);
     await assertStopped(home, old, 1, /started with --serve-only/);

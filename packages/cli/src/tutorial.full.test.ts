@@ -10,7 +10,7 @@ test("the commands of the tutorial and the examples, run verbatim in a clone, pr
   const folder = dirname(tutorialData(home));
   mkdirSync(folder);
   const notary = await startNotary(t, folder);
-  await followPages(["docs/tutorial.md", "examples/README.md"], {
+  await followPages(["docs/start/tutorial.md", "examples/README.md"], {
     HOME: home,
     EXAMPLES: join(import.meta.dirname, "../../../examples"),
     PATH: [join(import.meta.dirname, "../../../node_modules/.bin"), process.env["PATH"]].join(delimiter),

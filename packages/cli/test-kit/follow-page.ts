@@ -53,7 +53,7 @@ function withPrintedCommands(commands: string): string {
 
 /** The data folder with which the tutorial's reader starts the notary in another terminal. */
 export function tutorialData(home: string): string {
-  const [, folder] = /^attestry up --data ~\/(\S+)$/m.exec(readPage("docs/tutorial.md")) ?? [];
+  const [, folder] = /^attestry up --data ~\/(\S+)$/m.exec(readPage("docs/start/tutorial.md")) ?? [];
   return join(home, folder ?? assert.fail("the tutorial starts no notary"));
 }
 

@@ -54,7 +54,9 @@ export async function makeExhibit(county: County, kind: string, state: State): P
   const { name, bytes, proof, entry, member } = await (kinds[kind] ?? assert.fail(kind))(stage);
   const verdict = entryVerdictOf(state);
   return {
-    ...{ name, bytes, ...(proof && { proof }) },
+    name,
+    bytes,
+    ...(proof && { proof }),
     verdicts: { [member ?? ""]: fates[state] },
     agencyRole: parseProofFile(entry).statement.issuer === county.server.issuer.name ? "none" : "author",
     basis: member === undefined ? "proof" : "nothing",

@@ -148,7 +148,7 @@ async function readBanner(page: Page): Promise<Shown> {
   const roleUnlessCopy = firstLine.startsWith("Issued by") ? "author" : "none";
   return {
     verdicts: Object.fromEntries(verdicts.map(([path, outcome]) => [path, verdictByOutcome[outcome ?? ""] ?? outcome])),
-    agencyRole: /’s copy of instrument \S+ The office did not write it/.test(firstLine) ? "copyist" : roleUnlessCopy,
+    agencyRole: /’s copy of instrument \S+$/.test(firstLine) ? "copyist" : roleUnlessCopy,
   };
 }
 

@@ -24,7 +24,9 @@ async function startService(t: TestContext, publication: string | undefined, eve
   });
   const [events, stopping] = [[] as string[], new AbortController()];
   const running = runGuard(guard, notary.issuer, {
-    ...{ every, poll, signal: stopping.signal },
+    every,
+    poll,
+    signal: stopping.signal,
     onResult: ({ kind }) => events.push(kind),
     onFailure: (error) => events.push((error as AttestryError).code),
   });

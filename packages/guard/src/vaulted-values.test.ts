@@ -29,8 +29,13 @@ describe("a value that is no longer current", () => {
     assert.equal(stored().recordClass, "land-records");
     const { salt: _, format: __, ...content } = JSON.parse(decodeUtf8(stored().content));
     assert.deepEqual(content, {
-      ...{ guard: "county", table: "deeds", key: "1", since: 1, until: 2 },
-      ...{ columns: ["id", "owner", "price"], values: ["1", "Ada Quill", "100"] },
+      guard: "county",
+      table: "deeds",
+      key: "1",
+      since: 1,
+      until: 2,
+      columns: ["id", "owner", "price"],
+      values: ["1", "Ada Quill", "100"],
     });
   });
 

@@ -1,5 +1,5 @@
 /**
- * Earlier values in the notary's vault (docs/guard-reference.md). Each version of a row is an object of its own, so that it
+ * Earlier values in the notary's vault (docs/reference/guard-reference.md). Each version of a row is an object of its own, so that it
  * can be held or erased alone. The state keeps the object's hash in place of the values.
  */
 

@@ -106,20 +106,21 @@ export function createMemoryScanner(t: TestContext, initial: Partial<GuardSettin
     const matcher = settings.vouchToken === undefined ? undefined : openVoucherMatcher(state);
     using _closing = { [Symbol.dispose]: () => matcher?.close() };
     const current: ScanStep = {
-      ...{
-        state,
-        matcher,
-        scanNumber: (last?.number ?? 0) + 1,
-        storesValues: settings.keep === true,
-        alarms: [],
-        notices: [],
-      },
+      state,
+      matcher,
+      scanNumber: (last?.number ?? 0) + 1,
+      storesValues: settings.keep === true,
+      alarms: [],
+      notices: [],
       dialect: dialectOf(settings.source),
       changeWriter: createChangeWriter(state),
       hasherOf: (table) => createKeyHasher(settings.secret, table),
     };
     const examined = await inspectTables(current, {
-      ...{ ...known, snapshot, signal: input.signal, requestedKind: input.kind ?? "scan" },
+      ...known,
+      snapshot,
+      signal: input.signal,
+      requestedKind: input.kind ?? "scan",
       stream: input.stream && createStream(input.stream, present),
       comparison: compareCatalogue(known, snapshot, located),
       createSorter: () => createBucketSorter(scratch),
@@ -140,7 +141,11 @@ async function store(step: ScanStep, { kind, finishedTables, catalogue }: Inspec
   const report = encodeScanReport(createReport(step, described, new Set(), null, String));
   const tables = described.map(encodeTableDescription);
   const document = encodeScan({
-    ...{ guard: "county", number: step.scanNumber, kind, time: new Date().toISOString(), stream: null },
+    guard: "county",
+    number: step.scanNumber,
+    kind,
+    time: new Date().toISOString(),
+    stream: null,
     previous: step.scanNumber === 1 ? null : hashDocument(""),
     settings: hashDocument(""),
     catalogue: storeCatalogue(step.state, catalogue),
@@ -155,7 +160,11 @@ function createSnapshot(tables: readonly MemoryTable[]): Snapshot {
     throw new Error("A scan does not call this.");
   };
   return {
-    ...{ time: Date.now(), tables, definitions: [], findRows: unused, countRows: unused },
+    time: Date.now(),
+    tables,
+    definitions: [],
+    findRows: unused,
+    countRows: unused,
     streamPosition: { xidSnapshot: "", walPosition: "", query: unused },
     async *readRows({ name, columns }) {
       const table = tables.find((candidate) => candidate.name === name) as MemoryTable;
@@ -173,7 +182,11 @@ function createStream(input: StreamInput, tables: readonly MemoryTable[]): Repli
   const position = { snapshot: "", version: "", isWhole: true, read: "0/0", done: "0/0" };
   const followed = { isFollowed: true, wasFollowed: true, isContinuous: true, isAltered: false, partitions: [] };
   return {
-    ...{ gap: undefined, isNewSlot: false, isSlotPending: false, isWalRetentionBounded: true, ...flags },
+    gap: undefined,
+    isNewSlot: false,
+    isSlotPending: false,
+    isWalRetentionBounded: true,
+    ...flags,
     async readCoverage(mark, surveyed) {
       const readable = surveyed.filter(({ readPlan }) => !(readPlan instanceof Error));
       const entries = readable.map(

@@ -52,7 +52,12 @@ export async function storeInventedScan(state: GuardState, invented: InventedSca
     encodeTableDescription({ name: "deeds", key: ["id"], columns, rows: 1, root: someHash, ...table }),
   );
   const document = encodeScan({
-    ...{ guard: "county", number, kind: "scan", previous: null, stream: null, time: new Date(number).toISOString() },
+    guard: "county",
+    number,
+    kind: "scan",
+    previous: null,
+    stream: null,
+    time: new Date(number).toISOString(),
     settings: hashDocument(JSON.stringify(state.settings())),
     ...(catalogue && { catalogue: storeCatalogue(state, catalogue) }),
     tables: tables.map(hashDocument),

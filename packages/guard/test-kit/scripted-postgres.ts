@@ -55,19 +55,24 @@ export interface ScriptedPostgres {
 
 export function createScriptedPostgres(overrides: Partial<PostgresFacts> = {}): ScriptedPostgres {
   const facts: PostgresFacts = {
-    ...{
-      relations: ["public.deeds#1"],
-      mayReadOwner: "t",
-      walLevel: "logical",
-      walBound: "10GB",
-      mayReplicate: true,
-      isStandby: "f",
-    },
+    relations: ["public.deeds#1"],
+    mayReadOwner: "t",
+    walLevel: "logical",
+    walBound: "10GB",
+    mayReplicate: true,
+    isStandby: "f",
     slot: () => ["f", "reserved", "0/100"],
     flush: () => [facts.position, facts.position, "200"],
-    ...{ snapshot: "100:100:", position: "0/100", publication: ["p1", "f", "t", "t", "9"] },
-    ...{ published: [["1", "r1", "t"]], tables: [["1", "r", "d", "t", "t"]], stamps: [], partitions: [] },
-    ...{ messages: [], failure: undefined, ...overrides },
+    snapshot: "100:100:",
+    position: "0/100",
+    publication: ["p1", "f", "t", "t", "9"],
+    published: [["1", "r1", "t"]],
+    tables: [["1", "r", "d", "t", "t"]],
+    stamps: [],
+    partitions: [],
+    messages: [],
+    failure: undefined,
+    ...overrides,
   };
   const slotCalls: string[] = [];
   const countPoll = callLimit(30);

@@ -75,5 +75,8 @@ export async function connectProgram(path: string, options: ProgramOptions): Pro
     throw new AttestryError("USAGE", `${options.folder} is for the members' own keys. Name another folder.`);
   const { connectProgram: connect } = kindForPlan(network.plan);
   if (connect !== undefined) return connect(network, options);
-  throw new AttestryError("USAGE", "On Corda, your code runs inside the nodes. See docs/contracts.md.");
+  throw new AttestryError(
+    "USAGE",
+    "On Corda, your code runs inside the nodes. See docs/develop/contracts.md#on-corda.",
+  );
 }

@@ -35,8 +35,11 @@ async function machine(t: TestContext, service?: { readonly url: string; readonl
   const { path } = tsmFolder(t, "sev_guest", (data) => amd.report(data));
   const troubles: string[] = [];
   const attester = await createAttester(service === undefined ? "sev-snp" : "azure-token", {
-    ...{ from: service?.url ?? path, hardware: [createTsmDriver("sev-snp", path)] },
-    ...{ collateral: kds.url, folder: join(folder, "collateral"), onTrouble: ({ message }) => troubles.push(message) },
+    from: service?.url ?? path,
+    hardware: [createTsmDriver("sev-snp", path)],
+    collateral: kds.url,
+    folder: join(folder, "collateral"),
+    onTrouble: ({ message }) => troubles.push(message),
   });
   const { device, recorded, trust } = testDevice({ folder, attester, time: Math.floor(Date.now() / 1000) });
   t.after(() => device.close());

@@ -81,7 +81,7 @@ async function runTool(tool: string, args: readonly string[]): Promise<void> {
     const lines = stderr.split("\n").filter((line) => line.startsWith("ERROR"));
     const reason = lines[0]?.replace(/^ERROR:\s*/, "") ?? "it exited without a message";
     throw unavailableError(
-      `The TPM gives no evidence (${tool}: ${reason}). See docs/evidence.md for the keys that it needs.`,
+      `The TPM gives no evidence (${tool}: ${reason}). See docs/files/hardware-attestation.md#tpm for the keys that it needs.`,
       cause,
     );
   }

@@ -35,10 +35,10 @@ test("a TPM quotes the signing key, and on an Azure machine the hardware vouches
   const options = { folder: join(tpm.folder, "collateral"), onTrouble: (error: Error) => assert.fail(error) };
   await assert.rejects(
     createAttester("tpm", options),
-    (error) => isAttestryError(error) && /docs\/evidence\.md/.test(error.message),
+    (error) => isAttestryError(error) && /docs\/files\/hardware-attestation\.md/.test(error.message),
   );
 
-  // The commands of docs/evidence.md.
+  // The commands of docs/files/hardware-attestation.md.
   tpm.run("tpm2_createek", "-c", "0x81010001", "-G", "rsa");
   const kinds = ["-G", "rsa", "-g", "sha256", "-s", "rsassa"];
   tpm.run("tpm2_createak", "-C", "0x81010001", "-c", "ak.ctx", ...kinds, "-u", "ak.pem", "-f", "pem");

@@ -8,7 +8,7 @@ import { quoteTpm, readTpmIndex, readTpmKey } from "./tpm-tools.ts";
 
 const hclReportIndex = "0x01400001";
 
-/** @param key the attestation key's handle; the default is that of the instructions in docs/evidence.md */
+/** @param key the attestation key's handle; the default is that of the instructions in docs/files/hardware-attestation.md */
 export function createTpmDriver(key = "0x81010002"): AttestationDriver {
   return {
     kind: "tpm",

@@ -37,7 +37,7 @@ const headingByKind = {
 /** What a backup may lack, and nobody but those who did it can know. */
 const accessActs = "departures, lost passkeys and changes of roles; revoked tokens and keys; withdrawn disclosures";
 const recordActs = [
-  "lost instruments, from their stamped copies (docs/lost-numbers.md)",
+  "lost instruments, from their stamped copies (docs/operate/restore.md#record-a-lost-deed-again)",
   "shielded names and blacked-out areas; sealed records; erased names and files",
   "revocations, holds, court orders, register steps, and changes of rules and officers",
   "changes of fees, and of which kinds of document are withheld; subscriptions to alerts",

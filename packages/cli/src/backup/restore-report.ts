@@ -45,7 +45,7 @@ function* describeMissing(result: RestoreResult): Generator<string> {
     yield `Others have seen another history of this log, of ${formatEntryCount(missingHead.size)}.`;
   for (const { index, subject, path } of lostProofs) yield `  entry ${index}: ${path} (${subject})`;
   if (hasOldKeys)
-    yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/keys.md).";
+    yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/operate/keys.md#the-logs-keys).";
   if (!hasExternalSources && !result.snapshot.isFinal)
     yield "Not checked: what was registered after the backup. Once it runs, the notary asks its witnesses, partner offices and ledgers.";
 }

@@ -47,8 +47,8 @@ export function configure(command: Command): void {
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry audit --data /srv/notary": "checks everything that is stored there",
-    "attestry audit --data /srv/notary --json": "the same for a script",
+    "attestry audit --data /var/lib/attestry": "checks everything that is stored there",
+    "attestry audit --data /var/lib/attestry --json": "the same for a script",
   });
   addExitCodesHelp(command, "0 no inconsistencies · 1 at least one");
   addNotesHelp(command, notes);

@@ -44,11 +44,11 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   command.description(
     "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
-      "the last backup is written; it is checked and encrypted (docs/restore.md).",
+      "the last backup is written; it is checked and encrypted (docs/operate/backup.md).",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry backup --data /srv/notary --to /mnt/backup": "a full backup first, then incremental ones",
+    "attestry backup --data /var/lib/attestry --to /mnt/backup": "a full backup first, then incremental ones",
     "attestry backup --to /mnt/backup --keys /mnt/safe --keep 48": "separate keys; two days of hourly snapshots",
   });
   addExitCodesHelp(command, "0 done · 1 the notary has damaged data, or less than the backup · 3 try again later");

@@ -1,4 +1,4 @@
-/** `attestry demo`: an invented county on a real notary, with a tour in the browser (docs/demo.md). */
+/** `attestry demo`: an invented county on a real notary, with a tour in the browser (docs/start/demo.md). */
 import { flushCompileCache } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -46,7 +46,7 @@ export function configure(command: Command): void {
     .description(
       "Sets up an office's notary. It asks what no option answers, writes settings.yaml and the keys, and prints a recovery " +
         "sheet and the first administrator's link. It never overwrites keys or settings; if it is interrupted, run it again " +
-        "(docs/go-live.md).",
+        "(docs/set-up/go-live.md#1-answer-the-questions).",
     )
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option(
@@ -63,7 +63,7 @@ export function configure(command: Command): void {
     .option("--files-url <url>", "with --for azure: where you will put the files, so that the portal shows their form")
     .option(
       "--notices <file>",
-      "with --for: a YAML file with the whole section notices, as for Microsoft 365's OAuth (docs/notices.md)",
+      "with --for: a YAML file with the whole section notices, as for Microsoft 365's OAuth (docs/operate/notices.md#on-azure-or-kubernetes)",
     )
     .option("--name <text>", "the agency's name")
     .option("--mail-server <host:port>", "the server that sends notices of failures")

@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import {
   type AttestryError,
   encodeHex,
+  type InheritedEvidence,
   isAttestryError,
   keyThumbprint,
   leafHash,
@@ -90,6 +91,15 @@ async function describeReceipt({ claims, size, index, path, algorithm, evidence 
     ...(evidence.keyChanges && { keyChanges: evidence.keyChanges.length }),
     hashesInPath: path.length,
     ...(checkpoint === undefined ? {} : { checkpoint: describeCheckpoint(checkpoint) }),
+    anchors: await Promise.all(anchors.map(describeAnchor)),
+    timeStamps: await Promise.all(timeStamps.map(describeTimeStamp)),
+    ...(evidence.inherited && { inherited: await Promise.all(evidence.inherited.map(describeInherited)) }),
+  };
+}
+
+async function describeInherited({ checkpoint, anchors, timeStamps }: InheritedEvidence): Promise<JsonValue> {
+  return {
+    checkpoint: describeCheckpoint(checkpoint),
     anchors: await Promise.all(anchors.map(describeAnchor)),
     timeStamps: await Promise.all(timeStamps.map(describeTimeStamp)),
   };

@@ -21,14 +21,14 @@ export function configure(command: Command): void {
   command
     .description(
       "Gives a new notary the keys and settings of one that uses a shared database. They travel in a join file, " +
-        "which the keys' passphrase encrypts. One file serves any number of notaries (docs/several-notaries.md).",
+        "which the keys' passphrase encrypts. One file serves any number of notaries (docs/set-up/several-notaries.md#add-a-notary).",
     )
     .argument("<file>", "the join file");
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry join --export notary.join --data /srv/notary": "on a notary that runs",
-    "attestry join notary.join --data /srv/notary": "on the new machine; then attestry up",
-    "attestry up --join notary.join --data /srv/notary": "joins and starts, in one command",
+    "attestry join --export notary.join --data /var/lib/attestry": "on a notary that runs",
+    "attestry join notary.join --data /var/lib/attestry": "on the new machine; then attestry up",
+    "attestry up --join notary.join --data /var/lib/attestry": "joins and starts, in one command",
   });
   setAction<Options>(command, (context, options, file) => joinNotary(context, options, String(file)));
 }

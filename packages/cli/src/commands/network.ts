@@ -49,7 +49,7 @@ const filesNotes: readonly string[] = [
 
 export function configure(command: Command): void {
   command.description(
-    "Runs a ledger network for notaries to anchor on. Each member has its own nodes and keys. More in docs/networks.md.",
+    "Runs a ledger network for notaries to anchor on. Each member has its own nodes and keys. More in docs/trust/networks.md.",
   );
   addNew(command);
   const upCommand = addFolderCommand(command, "up", "Starts the stopped nodes and waits until they produce blocks.");
@@ -234,6 +234,9 @@ async function writeFiles({ output }: CommandContext, options: FilesOptions, dir
   for (const { node, key } of result.secrets) {
     output.note(`Once: kubectl create secret generic ${node}-key --from-file=node.key=${quotePath(key)}`);
   }
-  if (result.written.length > 0) output.note(`Next, ${nextSteps[options.for]} More in docs/network-machines.md.`);
+  if (result.written.length > 0)
+    output.note(
+      `Next, ${nextSteps[options.for]} More in docs/trust/networks.md#run-a-ledger-network-on-real-machines.`,
+    );
   return 0;
 }

@@ -20,7 +20,7 @@ interface Options extends AdministratorOptions {
 export function configure(command: Command): void {
   command.description(
     "The notary tells the people on duty when stored data differs from its log, or one of its checks warns. " +
-      "The section notices in its settings says how (docs/notices.md).",
+      "The section notices in its settings says how (docs/operate/notices.md#send-notices-by-email-or-webhook).",
   );
   const testCommand = addAdministratorOptions(command.command("test"))
     .description("Makes the notary read those settings again, and send a test notice.")
@@ -38,7 +38,7 @@ async function sendTest({ output }: CommandContext, options: Options): Promise<E
   if (results.length === 0)
     throw new AttestryError(
       "USAGE",
-      "Nobody is told: fill in notices in the notary's settings.yaml (docs/notices.md).",
+      "Nobody is told: fill in notices in the notary's settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
     );
   const ok = results.every(({ problem }) => problem === undefined);
   output.printJson({ ok, results });

@@ -12,6 +12,7 @@ import {
   parseProofFile,
   type Trust,
   verify,
+  withInheritedReceipts,
 } from "@attestry/core";
 import {
   checkNotary,
@@ -257,7 +258,11 @@ async function refreshProof(
     hasNewerKeys(freshProof, oldProof) || oldProof.receipts.some(({ claims }) => !isOfLog(freshProof, claims.iss));
   const keepsOldEvidence = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && isOutdated);
   let mergedBytes: Uint8Array = fetchedBytes;
-  if (keepsOldEvidence) mergedBytes = hasNewEvidence(freshProof, oldProof) ? mergeProofs(oldProof, freshProof) : bytes;
+  if (keepsOldEvidence) {
+    const source = await refreshSource(oldProof, notary, options);
+    const hasNews = source !== oldProof.source || hasNewEvidence(freshProof, oldProof);
+    mergedBytes = hasNews ? mergeProofs({ ...oldProof, source }, freshProof) : bytes;
+  }
   const { trust } = pinnedTrustFor([oldProof, freshProof], options);
   const { proof: newBytes, ...status } =
     maxAgeSeconds === undefined
@@ -268,7 +273,7 @@ async function refreshProof(
     writeFileAtomic(path, path.endsWith(".tlog-proof") ? encodeAsTlogProof(newBytes) : newBytes, { durable: true });
   const { receipts } = parseProofFile(newBytes);
   const countEvidence = (list: "anchors" | "timeStamps"): number =>
-    receipts.reduce((total, { evidence }) => total + (evidence[list]?.length ?? 0), 0);
+    withInheritedReceipts(receipts).reduce((total, { evidence }) => total + (evidence[list]?.length ?? 0), 0);
   const { verdict } = isChanged ? await verify({ proof: newBytes, trust }) : report;
   const endState = verdict === "revoked" || verdict === "superseded" ? verdict : undefined;
   return {
@@ -278,6 +283,21 @@ async function refreshProof(
     anchorCount: countEvidence("anchors"),
     timeStampCount: countEvidence("timeStamps"),
   };
+}
+
+/** The proof of a redacted copy's original. It stays the same value unless the notary has sound, new evidence. */
+async function refreshSource(
+  { source }: ProofFile,
+  notary: NotaryClient,
+  options: Options,
+): Promise<ProofFile["source"]> {
+  if (source === undefined) return undefined;
+  const bytes = await fetchProof(notary, source.proof, [...new Set(source.proof.receipts.map(({ index }) => index))]);
+  if (bytes === undefined) return source;
+  const fresh = parseProofFile(bytes);
+  const isUseful =
+    hasNewEvidence(fresh, source.proof) && (await findFault(bytes, [source.proof, fresh], options)) === undefined;
+  return isUseful ? { ...source, bytes: mergeProofs(source.proof, fresh) } : source;
 }
 
 function isOfLog({ receipts }: ProofFile, origin: string | undefined): boolean {

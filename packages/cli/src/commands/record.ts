@@ -41,7 +41,8 @@ const flags = {
     "also upload the recordings to the notary's stored files; on a full disk the oldest uploaded recording is deleted",
   "--keep <size>": "with --store: delete the oldest uploaded recordings above this size, such as 50G",
   "--bandwidth <size>": "with --store: upload limit per second, such as 500k",
-  "--max-silence <time>": "how long a live source may deliver nothing before that is a problem: 12h (docs/devices.md)",
+  "--max-silence <time>":
+    "how long a live source may deliver nothing before that is a problem: 12h (docs/files/devices.md#what-a-recorder-reports)",
   "--health <address>": "serve a status page and metrics: a port, or HOST:PORT",
   ...serverFlag,
   "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
@@ -101,7 +102,7 @@ export function configure(
     "attestry record rtsp://10.0.0.7/main --name cam-7 --out recordings --store": "a camera's stream, until Ctrl-C",
     "attestry record /media/bodycam --name unit-12 --out proofs":
       "records each file that the camera writes into the folder",
-    "attestry record --config recorder.json": "all sources in the file (docs/recordings.md)",
+    "attestry record --config recorder.json": "all sources in the file (docs/files/recordings.md#set-up-a-device)",
     "attestry record --name cam-7 --out recordings": "only registers pending recordings of earlier runs",
   });
   addNotesHelp(command, notes);

@@ -43,7 +43,7 @@ const filesNotes: readonly string[] = [
 export function configure(command: Command): void {
   command.description(
     "Covers proofs with a newer hash and a few new signatures, so that they still count when SHA-256, P-256 or an " +
-      "authority's key has become weak. It must be done before that (docs/renew.md).",
+      "authority's key has become weak. It must be done before that (docs/operate/keys.md#renew-evidence).",
   );
   const addCommand = (name: string, description: string): Command =>
     command

@@ -27,7 +27,7 @@ export function configure(command: Command): void {
   addAdministratorOptions(command)
     .description(
       "After a restore, the notary is closed. This lists who would be let in again and what must " +
-        "be repeated, and then confirms it. The portal does the same: attestry token link (docs/restore.md).",
+        "be repeated, and then confirms it. The portal does the same: attestry token link (docs/operate/restore.md#reopen).",
     )
     .option("--decide", "first begin a successor log, as the portal does, since entries may be missing")
     .addOption(
@@ -44,11 +44,14 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {
-    "attestry reopen --data /srv/new": "only lists",
-    "attestry reopen --data /srv/new --decide": "goes on under a new name, if entries may be missing",
-    "attestry reopen --data /srv/new --last-number instruments=2026-000057": "so that the counter skips no more",
-    "attestry reopen --data /srv/new --confirm access": "once you have ended again what was ended after the backup",
-    "attestry reopen --data /srv/new --confirm all": "once the clerks have shielded, sealed and erased again",
+    "attestry reopen --data /var/lib/attestry-new": "only lists",
+    "attestry reopen --data /var/lib/attestry-new --decide": "goes on under a new name, if entries may be missing",
+    "attestry reopen --data /var/lib/attestry-new --last-number instruments=2026-000057":
+      "so that the counter skips no more",
+    "attestry reopen --data /var/lib/attestry-new --confirm access":
+      "once you have ended again what was ended after the backup",
+    "attestry reopen --data /var/lib/attestry-new --confirm all":
+      "once the clerks have shielded, sealed and erased again",
   });
   addExitCodesHelp(command, "0 listed, or confirmed · 3 the copy lacks entries, and stays closed");
   addNotesHelp(command, [

@@ -42,12 +42,12 @@ export function configure(command: Command): void {
     "Fixes the data of a stopped notary. First it audits the data as it is, and keeps the findings as evidence. Then it " +
       "rebuilds all that follows from the log, keeps each edited row as evidence, and " +
       "names what only a backup can bring back. With --from it takes just that from the backup; nothing newer is lost. " +
-      "It ends with an audit (docs/repair.md).",
+      "It ends with an audit (docs/operate/audit.md#repair-a-notary).",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry repair --data /srv/notary": "rebuilds what the log allows",
-    "attestry repair --data /srv/notary --from /mnt/backup": "also brings back what is lost",
+    "attestry repair --data /var/lib/attestry": "rebuilds what the log allows",
+    "attestry repair --data /var/lib/attestry --from /mnt/backup": "also brings back what is lost",
   });
   addExitCodesHelp(command, "0 nothing is left to fix · 1 something is");
   addNotesHelp(command, notes);
@@ -124,7 +124,9 @@ function printResult(result: RepairResult, output: Output): void {
       ? "Run it again with --from BACKUP."
       : `Snapshot ${snapshot} does not have it. Try another: --snapshot ${passedOver[0] ?? "N"}.`;
   const isLost = needsBackup.length + findings.length > 0;
-  output.line(`${output.style(["red", "bold"], "✗ Not all is mended.")} ${isLost ? advice : "See docs/repair.md."}`);
+  output.line(
+    `${output.style(["red", "bold"], "✗ Not all is mended.")} ${isLost ? advice : "See docs/operate/audit.md#what-it-cannot-fix."}`,
+  );
   if (canWriteOff.length === 0) return;
   output.line("If no backup has them, these can be written off, all of a register at once. They lose their priority:");
   output.line(`  attestry repair --write-off ${sanitize(canWriteOff.join(" "))} --reason "…"`);

@@ -118,7 +118,7 @@ function addRareOptions(command: Command): void {
     .addOption(
       new Option(
         "--object-store <file>",
-        "copy the stored records into the S3 or Azure store that this JSON file describes, or none (docs/move.md)",
+        "copy the stored records into the S3 or Azure store that this JSON file describes, or none (docs/operate/move.md#to-postgresql-and-s3)",
       ).conflicts("keepObjectStore"),
     )
     .addOption(
@@ -140,14 +140,15 @@ function addSupersededOptions(command: Command): void {
 export function configure(command: Command): void {
   command.description(
     "Creates a data folder from a backup, and audits it. The copy is closed until you reopen it, except after a " +
-      "planned move. While the old notary runs, the copy is a rehearsal (docs/restore.md).",
+      "planned move. While the old notary runs, the copy is a rehearsal (docs/operate/restore.md#taking-over).",
   );
   addCommonOptions(command);
   addRareOptions(command);
   addSupersededOptions(command);
   addExamplesHelp(command, {
-    "attestry restore --from /mnt/backup --data /srv/new --passphrase-file passphrase": "restores the newest state",
-    "attestry restore --trial --data /srv/notary": "shows that the backup can be restored, and changes nothing",
+    "attestry restore --from /mnt/backup --data /var/lib/attestry-new --passphrase-file passphrase":
+      "restores the newest state",
+    "attestry restore --trial --data /var/lib/attestry": "shows that the backup can be restored, and changes nothing",
   });
   addExitCodesHelp(
     command,

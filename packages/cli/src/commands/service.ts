@@ -1,4 +1,4 @@
-/** `attestry service`: runs a notary or a witness under systemd or as a Windows service (docs/deploy.md). */
+/** `attestry service`: runs a notary or a witness under systemd or as a Windows service (docs/set-up/deploy.md). */
 import { AttestryError } from "@attestry/core";
 import { hasNoticeChannel } from "@attestry/server/internal/notice-copy";
 import type { Command } from "commander";
@@ -177,7 +177,9 @@ To look after it: attestry service status${nameOption}`);
 function listMissingSetup({ role, dataDir }: Service): string[] {
   return [
     ...(role === "notary" && !hasNoticeChannel(dataDir)
-      ? ['Fill in "notices" in the settings, and restart. Until then, nobody is told of a failure (docs/notices.md).']
+      ? [
+          'Fill in "notices" in the settings, and restart. Until then, nobody is told of a failure (docs/operate/notices.md#send-notices-by-email-or-webhook).',
+        ]
       : []),
     ...(process.env["NODE_EXTRA_CA_CERTS"]
       ? ["The service does not see $NODE_EXTRA_CA_CERTS. Add those authorities to the system's, and restart."]

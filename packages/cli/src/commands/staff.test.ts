@@ -36,6 +36,8 @@ test("staff are invited, appointed, listed and removed by name", async (t) => {
   assert.match(await staff(2, "remove", "reyes"), /Give the whole name: "Olga Reyes"/);
   const notary = createNotaryClient({ url: server.url, token: server.token });
   await notary.addIssuer({ key: createIssuer().signer.publicKey, issuer: "Olga Reyes" });
+  assert.match(await staff(2, "remove", "Olga Reyes", "--require-successor"), /7 days.*Appoint a successor first/s);
+  assert.match(await staff(2, "remove", "Olga Reyes", "--require-successor", "--now"), /Give either/);
   const removed = await staff(0, "remove", "Olga Reyes");
   assert.match(removed, /no role \(left .*removal proposed.*without this passkey/s);
   assert.match(removed, /withdrawn keys: Olga Reyes/);
@@ -64,11 +66,12 @@ test("the options for what a person gave out, and for a lost office", async (t) 
     assert.deepEqual(await listTokens(), ["Permits", "Scanner"]);
   });
 
-  await t.test("a lost passkey ends tokens only with --end", async () => {
-    assert.match(await staff(0, "reset", "Eva"), /works: token Permits.*Appoint a second holder/s);
-    assert.deepEqual(await listTokens(), ["Permits", "Scanner"]);
+  await t.test("a lost passkey ends tokens only with --end, and none that was taken over", async () => {
+    await createAccessClient({ url, token: server.token }).addToken({ name: "Eva", roles: ["reader"] });
+    assert.match(await staff(0, "reset", "Eva"), /taken over, and works: token Permits.*takes 7 days/s);
+    assert.deepEqual(await listTokens(), ["Eva", "Permits", "Scanner"]);
     const { link } = JSON.parse(await staff(0, "reset", "Eva", "--end", "--json"));
-    assert.deepEqual(await listTokens(), []);
+    assert.deepEqual(await listTokens(), ["Permits", "Scanner"]);
     await acceptLink(url, link);
   });
 

@@ -4,7 +4,7 @@ import type { StaffMember } from "@attestry/core/client";
 import { createStaffClient, type OfficeChange, type StaffClient } from "@attestry/core/internal/staff-client";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp } from "../help.ts";
+import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
@@ -12,6 +12,13 @@ import {
 } from "../settings/administrator-token.ts";
 import { parseWholeNumber, rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
+import {
+  askAboutLostRoles,
+  askAboutTheft,
+  askIfUrgent,
+  askWhichTokensStay,
+  isInteractive,
+} from "../staff/ask-about-change.ts";
 import { findMember } from "../staff/find-member.ts";
 import {
   isKeepable,
@@ -31,6 +38,8 @@ interface Options extends AdministratorOptions {
   readonly days: string;
   readonly end?: boolean;
   readonly keep?: readonly string[];
+  readonly now?: boolean;
+  readonly requireSuccessor?: boolean;
   readonly recover?: boolean;
 }
 
@@ -97,7 +106,7 @@ export function configure(command: Command): void {
     },
   ).option(
     "--recover",
-    "replace the offices' ended passkeys without their approval; that takes another holder, the recovery key, or 30 days of public notice (docs/office-recovery.md)",
+    "replace the offices' ended passkeys without their approval; that takes another holder, the recovery key, or 30 days of public notice (docs/operate/office-recovery.md#replace-the-passkeys)",
   );
   const dismissCommand = addCommand("dismiss", "Proposes that a person leaves offices, under the register's rules.", {
     "attestry staff dismiss Olga land officer": "those in office approve it",
@@ -132,6 +141,7 @@ export function configure(command: Command): void {
 
   const resetCommand = addCommand("reset", "Ends a lost passkey and its sessions, and gives a link for a new one.", {
     "attestry staff reset Olga": "her new passkey is then proposed for the old one's offices",
+    "attestry staff reset Olga --end": "it may have been stolen, so her tokens and links end too",
   });
   setAction<Options>(
     resetCommand
@@ -143,7 +153,9 @@ export function configure(command: Command): void {
       const staffClient = createClient(options);
       const lifetimeDays = parseDays(options);
       const member = findMember(await staffClient.list(), name as string);
-      const invitation = await staffClient.resetPasskey(member.id, lifetimeDays, parseKeptIds(options, member));
+      const keptIds =
+        parseKeptIds(options, member) ?? (isInteractive(output) ? await askAboutTheft(member) : undefined);
+      const invitation = await staffClient.resetPasskey(member.id, lifetimeDays, keptIds);
       printInvitation(invitation, output);
       printGivenOut(invitation.person, output, member);
       printOffices(invitation.person, output);
@@ -155,16 +167,23 @@ export function configure(command: Command): void {
     "remove",
     "Records that a person has left: ends their sessions, roles, invitations, tokens, disclosure links and enrolled keys, and proposes their removal from each office.",
     {
-      'attestry staff remove "Olga Reyes"': "repeat it to propose a removal again that has expired",
+      'attestry staff remove "Olga Reyes"':
+        "repeat it to propose a removal again that has expired; what was kept stays",
     },
   );
+  addNotesHelp(removeCommand, [
+    "On a terminal, it asks which tokens to keep, and whether a needed officer's access must end now. Without a terminal, or with --json, it asks nothing: access ends at once, with all that --keep does not name.",
+  ]);
   setAction<Options>(
     removeCommand
       .argument("<name>", "their whole name")
       .option(
         "--keep <id...>",
         "tokens and disclosure links that go on working, by id or by a token's name; you take the tokens over",
-      ),
+      )
+      .option("--end", "end all their tokens without asking")
+      .option("--now", "end their access without asking, even if a register needs them to approve a successor")
+      .option("--require-successor", "change nothing while a register needs them to approve a successor"),
     ({ output }, options, name) => removeMember(options, name as string, output),
   );
 }
@@ -189,8 +208,11 @@ async function changeRoles(options: Options, name: string, output: Output): Prom
     throw new AttestryError("USAGE", "Give either all their roles with --role, or --none.");
   const staffClient = createClient(options);
   const member = findMember(await staffClient.list(), name);
+  const roles = options.role ?? [];
+  const keptIds =
+    parseKeptIds(options, member) ?? (isInteractive(output) ? await askAboutLostRoles(member, roles) : undefined);
   const updatedMember = await staffClient
-    .setRoles(member.id, options.role ?? [], parseKeptIds(options, member))
+    .setRoles(member.id, roles, keptIds)
     .catch(rethrowRefusalAsUsageError("staff roles"));
   output.printJson(updatedMember);
   printMember(updatedMember, output, member);
@@ -198,9 +220,16 @@ async function changeRoles(options: Options, name: string, output: Output): Prom
 }
 
 async function removeMember(options: Options, name: string, output: Output): Promise<ExitCode> {
+  if (options.now && options.requireSuccessor)
+    throw new AttestryError("USAGE", "Give either --now or --require-successor.");
   const staffClient = createClient(options);
   const member = findMember(await staffClient.list(), name, { isExact: true });
-  const formerMember = await staffClient.remove(member.id, parseKeptIds(options, member));
+  const givenIds = parseKeptIds(options, member);
+  const isAsking = isInteractive(output) && member.state !== "left";
+  const requiresSuccessor =
+    options.requireSuccessor ?? (isAsking && !options.now && !(await askIfUrgent(member, output)));
+  const keptIds = givenIds ?? (isAsking ? await askWhichTokensStay(member) : undefined);
+  const formerMember = await staffClient.remove(member.id, keptIds, { requiresSuccessor });
   const endedTokens = member.tokens.filter((token) => !formerMember.tokens.includes(token));
   output.printJson({ ...formerMember, endedTokens, withdrawnKeys: member.keys });
   printMember(formerMember, output, member);

@@ -39,7 +39,7 @@ interface Options extends AdministratorOptions {
 
 const notes: readonly string[] = [
   'If a ledger "has seen this log with" more or other entries, the notary has stopped registering. Either the log ' +
-    "was restored from an old copy (docs/restore.md), or two notaries use the same log name.",
+    "was restored from an old copy (docs/operate/restore.md#when-lost-entries-turn-up), or two notaries use the same log name.",
 ];
 
 export function configure(command: Command): void {

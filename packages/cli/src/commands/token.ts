@@ -53,7 +53,7 @@ export function configure(command: Command): void {
   addCommand.option("--certificate <name>", "its subject (CN=…,O=…), or DNS:…, URI:…, email:…");
   addExamplesHelp(addCommand, {
     'attestry token add "Permit system" --role issuer --days 365':
-      "for a vendor's program (docs/vendors.md); the token is shown once",
+      "for a vendor's program (docs/develop/vendors.md); the token is shown once",
     "attestry token add gateway --role reader --certificate 'CN=gateway,O=Kent County'":
       "gives access to a client certificate (attestry up --client-ca)",
   });

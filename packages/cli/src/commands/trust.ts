@@ -1,4 +1,5 @@
-/** `attestry trust`: makes the trust file that an agency publishes, shows one, and exports it for other tools. */
+/** `attestry trust`: makes the trust file that an agency publishes, shows and updates one, and exports it for other tools. */
+
 import { existsSync } from "node:fs";
 import {
   AttestryError,
@@ -25,6 +26,7 @@ import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, quotePath, sanitize, writeStdout } from "../terminal/output.ts";
 import { type DraftOptions, draftWithOptions } from "../trust/draft-trust-file.ts";
 import { readTrust } from "../trust/read-trust.ts";
+import { replaceTrustFile, type UpdateOptions } from "../trust/update-trust-file.ts";
 
 interface NewOptions extends DraftOptions {
   readonly out: string;
@@ -82,6 +84,26 @@ export function configure(command: Command): void {
     "attestry trust show county.trust.json": "compare the fingerprint with the published one",
   });
   setAction(showCommand, async ({ output }, _options, file) => showTrustFile(file as string, output));
+
+  const updateCommand = command
+    .command("update")
+    .summary("Replaces your trust file with the agency's new one.")
+    .description(
+      "Replaces your trust file with the one that its notary publishes now, if that has the announced fingerprint.",
+    )
+    .argument("<file>", "your trust file")
+    .requiredOption("--fingerprint <sha256>", "from the agency's announcement, and not from its notary")
+    .option("--from <file>", "take this file from the agency, instead of the notary's")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, or the one that the file names)")
+    .option("--data <dir>", "the data folder whose notary is asked if the file names none")
+    .option("--json", "print the result as JSON");
+  addExamplesHelp(updateCommand, {
+    "attestry trust update county.trust.json --fingerprint ANNOUNCED": "keeps your own rules, such as issuers",
+  });
+  setAction<UpdateOptions>(updateCommand, ({ output }, options, file) => {
+    const isFolderServer = updateCommand.getOptionValueSource("server") === "config";
+    return replaceTrustFile(file as string, { ...options, isFolderServer }, output);
+  });
 
   const exportCommand = command
     .command("export")

@@ -78,7 +78,7 @@ export function configure(command: Command): void {
   command.description(
     "Starts a notary on this machine. Its data folder is created at the first start. Ctrl-C stops it; starting it again " +
       "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add. " +
-      "Each option can be set in settings.yaml in the data folder instead (docs/settings.md); options take precedence.",
+      "Each option can be set in settings.yaml in the data folder instead (docs/reference/settings.md); options take precedence.",
   );
   addServingOptions(command, Object.values(settingGroups)).option(
     "--check",
@@ -86,13 +86,14 @@ export function configure(command: Command): void {
   );
   addExamplesHelp(command, {
     "attestry up": "a notary for this machine, at http://127.0.0.1:8080",
-    "attestry up --data /srv/notary --port 9000": "another folder, another port",
+    "attestry up --data /var/lib/attestry --port 9000": "another folder, another port",
     "attestry up --host 0.0.0.0 --tls-cert cert.pem --tls-key key.pem --passphrase-file pass":
       "accessible to others: HTTPS, keys encrypted",
     "attestry up --ledger https://node.example --contract 0x5FbD…":
-      "anchored on a consortium's ledger (docs/ledgers.md)",
+      "anchored on a consortium's ledger (docs/trust/ledgers.md#ethereum-besu-or-goquorum)",
     "attestry up --no-ledger": "without anchors",
-    "attestry up --database postgres://attestry@db.example/attestry": "the log in PostgreSQL (docs/databases.md)",
+    "attestry up --database postgres://attestry@db.example/attestry":
+      "the log in PostgreSQL (docs/set-up/databases.md#postgresql)",
     "attestry up --backup-to /mnt/backup --backup-keep 48": "backs up each change within a minute, and keeps two days",
   });
   setAction<Options>(

@@ -21,7 +21,7 @@ const rotateNotes: readonly string[] = [
 const disposeNotes: readonly string[] = [
   "A record whose class has no retention period never becomes due. Nor does an original, while a hold, an open case, " +
     "a disclosure or a longer retention keeps a redacted copy that was made at the portal.",
-  "Days on which the notary was off may not count toward the seven (docs/operate.md).",
+  "Days on which the notary was off may not count toward the seven (docs/operate/operate.md#clock).",
 ];
 
 export function configure(command: Command): void {

@@ -225,9 +225,11 @@ async function verifyFiles(
   };
   const progress = createProgress("Verifying", !output.json);
   const summary = createVerifySummary(verifyContext.trust !== undefined, mustBeInForce);
+  const outdatedByFingerprint = new Map<string, FileReport>();
   const count = (file: string, report: FileReport, level: DetailLevel): void => {
     printReport(file, report, output, level);
     summary.add(exitCodeOf(report, mustBeInForce), report);
+    if (report.outdatedTrust) outdatedByFingerprint.set(report.outdatedTrust.fingerprint, report);
   };
   const skippedPaths: string[] = [];
   let comparisonExitCode: ExitCode = 0;
@@ -303,6 +305,10 @@ async function verifyFiles(
     output.note(`The recording that the device made before ${sanitize(file)} is not among these files.`);
   for (const pause of recordingChains.findPauses()) output.note(sanitize(describePause(pause)));
   if (summary.fileCount() === 0) throw nothingToVerifyError(skippedPaths[0]);
+  for (const report of outdatedByFingerprint.values()) {
+    const { formatOutdatedTrust } = await import("../trust/outdated-trust.ts");
+    for (const line of formatOutdatedTrust(report, options.trust ?? "")) output.line(sanitize(line));
+  }
   if (!isDetailed || summary.fileCount() > 1) for (const line of summary.formatLines()) output.line(line);
   return summary.exitCode() || comparisonExitCode;
 }

@@ -46,7 +46,7 @@ export function configure(command: Command): void {
   addExamplesHelp(command, {
     "attestry witness --data /srv/witness --name witness.example.org": "starts it, and prints its fingerprint",
     "attestry witness accept https://notary.example.gov --data /srv/witness": "it cosigns for that notary's log",
-    "attestry witness add https://witness.example.org --data /srv/notary": "on the notary: it asks that witness",
+    "attestry witness add https://witness.example.org --data /var/lib/attestry": "on the notary: it asks that witness",
   });
   addNotesHelp(command, notes);
   setAction<Options>(command, runWitness, false);

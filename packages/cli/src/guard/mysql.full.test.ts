@@ -60,7 +60,9 @@ for (const kind of ["MariaDB", "MySQL"] as const) {
     await sql(`CREATE USER ${login} IDENTIFIED BY 'pass wörd%'`, `GRANT SELECT, SHOW VIEW ON ${name}.* TO ${login}`);
     const source = `${kind.toLowerCase()}://${name}@127.0.0.1:${server.port}/${name}`;
     return {
-      ...{ sql, source, login },
+      sql,
+      source,
+      login,
       open: (choose: Parameters<typeof openSnapshot>[1] = (all) => all): Promise<Snapshot> =>
         openSnapshot({ source, passwordFile, tables: [] }, choose, drivers, ""),
       grantOnly: (table: string, columns: readonly string[]) =>

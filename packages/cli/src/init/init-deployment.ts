@@ -49,7 +49,7 @@ export async function initDeployment(
     if (deploymentSettings.includes(name) || (settingsByName.get(name)?.path !== undefined && !isRemote))
       throw new AttestryError(
         "USAGE",
-        `${flagOf(name)} is about this machine, so it does not go with --for. See docs/${docPages[target]}.`,
+        `${flagOf(name)} is about this machine, so it does not go with --for. See ${docPages[target]}.`,
       );
   }
   const notices = findNotices(options, out, cliValues);
@@ -92,7 +92,7 @@ export async function initDeployment(
     "Next:",
     ...steps.map((step, index) => `  ${index + 1}. ${step}`),
   ];
-  for (const line of [...lines, "", `More in docs/${docPages[target]}.`].flatMap((text) => text.split("\n")))
+  for (const line of [...lines, "", `More in ${docPages[target]}.`].flatMap((text) => text.split("\n")))
     output.line(sanitize(line));
 }
 
@@ -121,7 +121,10 @@ function renewChart(out: string, hasSettings: boolean, output: Output): void {
 const formatHelmCommand = (action: string, out: string): string =>
   `helm ${action} notary ${quotePath(join(out, "chart"))} --values ${quotePath(join(out, "values.yaml"))} --set image=YOUR_IMAGE`;
 
-const docPages = { azure: "azure-notary.md", kubernetes: "kubernetes.md" } as const;
+const docPages = {
+  azure: "docs/set-up/azure-notary.md#deploy",
+  kubernetes: "docs/set-up/deploy.md#run-a-notary-on-kubernetes",
+} as const;
 
 function renderSettings(answers: Answers, members: readonly string[], notices?: DeploymentNotices): string {
   return formatSettings({

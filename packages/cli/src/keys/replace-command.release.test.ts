@@ -1,4 +1,4 @@
-/** The procedures in docs/keys.md: the real commands, on notaries that run in this process. */
+/** The procedures in docs/operate/keys.md: the real commands, on notaries that run in this process. */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

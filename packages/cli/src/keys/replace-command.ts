@@ -58,7 +58,9 @@ const notes: readonly string[] = [
 export function configureReplace(command: Command): void {
   command
     .summary("Replaces a key of a stopped notary.")
-    .description("Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/keys.md).");
+    .description(
+      "Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/operate/keys.md).",
+    );
   addNotesHelp(command, notes);
   const addCommand = (name: string, description: string): Command =>
     command
@@ -133,7 +135,7 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
     `The log ${keys.origin} has new keys from entry ${keys.index} on.`,
     `  fingerprint   ${fingerprint}`,
     `  verifier key  ${keys.verifierKeys[0]}`,
-    "Next (docs/keys.md):",
+    "Next (docs/operate/keys.md#the-logs-keys):",
     ...steps.map((step, index) => `  ${index + 1}. ${step}`),
   ];
   for (const line of lines) output.line(sanitize(line));
@@ -144,7 +146,7 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
 }
 
 const forkWarning =
-  "Start the notary only if the thief made them. If they are yours, it would fork the log: begin a successor (docs/restore.md).";
+  "Start the notary only if the thief made them. If they are yours, it would fork the log: begin a successor (docs/operate/restore.md#a-successor).";
 
 const restartOthersStep = "Restart the other notaries of this database: they take the new keys from it.";
 const joinAgainStep =
@@ -192,7 +194,9 @@ async function replaceTimeStamp({ output }: CommandContext, options: Options): P
   const certificatesPath = await (await loadReplaceKeys()).retireTimeStampKeys(dataFolder(options.data));
   output.printJson({ certificates: certificatesPath });
   output.line(sanitize(`Deleted the authority's keys. Earlier stamps need the root in ${certificatesPath}`));
-  output.line("Start the notary, and give its new root to those who rely on its stamps (docs/time-stamps.md).");
+  output.line(
+    "Start the notary, and give its new root to those who rely on its stamps (docs/trust/time-stamps.md#use-a-notary-as-an-authority).",
+  );
   return 0;
 }
 

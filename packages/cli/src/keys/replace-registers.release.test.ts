@@ -1,4 +1,4 @@
-/** Tests the procedure in docs/keys.md for replacing the registers' key. */
+/** Tests the procedure in docs/operate/keys.md for replacing the registers' key. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

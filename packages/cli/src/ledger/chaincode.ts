@@ -23,7 +23,7 @@ export function addChaincode(ledger: Command): void {
     .summary("Writes the chaincode that stores anchors on a Hyperledger Fabric channel.")
     .description(
       "Writes the chaincode that stores anchors on a Hyperledger Fabric channel: a package for your organization's peers, and the " +
-        "program that runs beside them. More in docs/ledgers.md.",
+        "program that runs beside them. More in docs/trust/ledgers.md#hyperledger-fabric.",
     )
     .argument("<dir>", "folder for both")
     .option("--address <host:port>", "where your peers will reach the program", "127.0.0.1:7052")

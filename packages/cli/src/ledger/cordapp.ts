@@ -27,7 +27,9 @@ export function addCordapp(ledger: Command): void {
   const command = ledger
     .command("cordapp")
     .summary("Writes the CorDapp that stores anchors on a Corda network.")
-    .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/ledgers.md.")
+    .description(
+      "Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/trust/ledgers.md#corda.",
+    )
     .argument("<dir>", "a new folder")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, { "attestry ledger cordapp anchors": "prints the next steps" });

@@ -1,4 +1,5 @@
 /** Passes one hashed file and its proof to core's `judgeContent`, and adds advice that depends on nearby files. */
+
 import { existsSync } from "node:fs";
 import { decodeHex } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
@@ -69,7 +70,12 @@ async function verifyWithProof(
     ? judgeExhibit(exhibit, context)
     : withContent(path, (content) =>
         judgeExhibit(
-          { ...exhibit, content, findSource: async () => findTrackSource(path) },
+          {
+            ...exhibit,
+            content,
+            findSource: async () => findTrackSource(path),
+            isInPackage: async () => (await import("../verify/is-packaged.ts")).isPackaged(path, digest, context),
+          },
           { ...context, rehash: createRehasher(path, digest) },
         ),
       ));

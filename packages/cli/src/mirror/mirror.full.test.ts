@@ -1,4 +1,5 @@
 /** Mirrors of real notaries: their answers, their growth, and that they never cause a wrong verdict. */
+
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { type TestContext, test } from "node:test";
@@ -11,16 +12,19 @@ import {
   parseProofFile,
   parseVerifierKey,
   type StatementClaims,
+  sha256,
   type Trust,
 } from "@attestry/core";
 import {
   createNotaryClient,
   createRegisterClient,
+  createVaultClient,
   type JudgeResult,
   judge,
   reachNotary,
   type StatementQuery,
 } from "@attestry/core/client";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { type MirrorOptions, type MirrorPass, type MirrorStore, mirrorLog } from "@attestry/core/mirror";
 import { type MonitorOptions, monitorLog } from "@attestry/core/monitor";
 import { startWitness } from "@attestry/server";
@@ -28,6 +32,7 @@ import { loadMirrorWriter } from "../../../core/src/client/mirror/mirror-writer.
 import { indexKeys } from "../../../core/src/client/mirror-layout.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { replaceLogKeys } from "../../../server/src/app/keys/replace-log-keys.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import {
   createIssuer,
   type Issuer,
@@ -397,4 +402,21 @@ test("a mirror has no data of a closed register, and names no issuer who has not
   assert.ok(all.includes("register:*"), "the import's entry is there");
   for (const secret of [...Object.values(fields), "B-4711-X", "quiet.example", server.token])
     assert.ok(!all.includes(secret), secret);
+});
+
+test("a mirror finds a file that was only stored for nobody but who asks for such files", async (t) => {
+  const server = await startVaultServer(t);
+  const vault = createVaultClient({ url: server.url, token: await server.tokenFor("Cy", "creator") });
+  const content = encodeUtf8("a forgery");
+  const digest = sha256(content);
+  const id = await vault.beginUpload({ size: content.length });
+  await vault.append(id, 0, content);
+  await vault.labelUpload(id, { file: { name: "a.txt", modifiedAt: "2026-05-03T10:00:00.000Z" } });
+  await vault.storeUpload(id, { sha256: encodeHex(digest) });
+  const store = memoryStore();
+  await copy(server, store);
+  const mirror = await reachNotary({ url: mirrorUrl, fetch: fetchFrom(store) });
+  assert.ok("notary" in mirror);
+  assert.deepEqual((await mirror.notary.find({ digest })).entries, []);
+  assert.equal((await mirror.notary.find({ digest, issuer: storedFileIssuer })).entries.length, 1);
 });

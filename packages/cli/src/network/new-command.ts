@@ -142,7 +142,7 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
   if (plan.kind === "quorum" || plan.kind === "fabric") {
     const product = plan.kind === "quorum" ? "Besu" : "Fabric";
     output.note(
-      `This kind is a preview: it was checked against ${product}'s source and mocks, and never run on ${product} itself. To try that, see docs/tested.md.`,
+      `This kind is a preview: it was checked against ${product}'s source and mocks, and never run on ${product} itself. To try that, see docs/reference/tested.md#try-a-preview-on-the-real-programs.`,
     );
   }
   if (plan.members.length > 1) {

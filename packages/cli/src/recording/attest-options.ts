@@ -18,7 +18,7 @@ export function addAttestOptions(command: Command, help = "get a hardware attest
     .option("--attest <kind>", `${help}: ${attesterKinds.join(", ")} (default: none)`)
     .option(
       "--attest-from <source>",
-      "a folder, a TPM key's handle, or the address of an Azure Attestation service (docs/evidence.md)",
+      "a folder, a TPM key's handle, or the address of an Azure Attestation service (docs/files/hardware-attestation.md)",
     )
     .option(
       "--collateral <url>",

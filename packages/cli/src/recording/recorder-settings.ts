@@ -1,6 +1,6 @@
 /**
  * The settings of `attestry record`, from its options or a configuration file with several sources
- * (docs/recordings.md).
+ * (docs/files/recordings.md).
  */
 
 import { dirname, resolve } from "node:path";
@@ -202,7 +202,11 @@ export function readRecorderSettings(path: string): RecorderSettings {
       healthAddress: parseHealthAddress(health, '"health"'),
     };
   });
-  return parseSettings(readText(path), settingsSchema, fileErrorFactory("USAGE", path, "See docs/recordings.md."));
+  return parseSettings(
+    readText(path),
+    settingsSchema,
+    fileErrorFactory("USAGE", path, "See docs/files/recordings.md#set-up-a-device."),
+  );
 }
 
 export function isAddress(source: string): boolean {

@@ -1,4 +1,4 @@
-// Follows docs/register-new.md: a register of dog licenses, with a certificate, from a template.
+// Follows docs/registers/make-a-register.md: a register of dog licenses, with a certificate, from a template.
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
   assert.match(await register("new dogs"), /no template "dogs".*instruments, licenses, marriages\./);
   assert.match(await register("new dogs --template licenses --out dogs"), /before version 0\.3.*must\s+upgrade/s);
   assert.match(await register("new dogs --template licences --out dogs"), /may have your changes/); // the name in 0.3.0
-  const page = readFileSync(join(import.meta.dirname, "../../../../docs/register-new.md"), "utf8");
+  const page = readFileSync(join(import.meta.dirname, "../../../../docs/registers/make-a-register.md"), "utf8");
   const edits = Array.from(page.matchAll(/```json\n(.*?)```/gs), ([, members]) => JSON.parse(`{${members}}`));
   for (const [at, name] of ["rules", "profile"].entries()) {
     const path = join(home, "dogs", `${name}.json`);

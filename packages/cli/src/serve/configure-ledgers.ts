@@ -6,6 +6,7 @@ import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core"
 import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { LedgerConfig } from "@attestry/server";
+import { findProxyAgent } from "@attestry/server/internal/proxy";
 import { nodeUrl, parseWholeNumber } from "../settings/cli-settings.ts";
 import { parseMaxGasPrice } from "../settings/ledger-fees.ts";
 import { readTimeStampAuthority } from "../settings/time-stamp-authority.ts";
@@ -105,7 +106,7 @@ export async function readCordaBridgeOptions(text: string): Promise<BridgeOption
   });
   const content = decodeSavedText(bytes, "replace");
   const [token = "", tlsRoots] = content.split(/(-----BEGIN .*)/s);
-  return { url: nodeUrl(text.slice(0, separatorIndex)), token: token.trim(), tlsRoots };
+  return { url: nodeUrl(text.slice(0, separatorIndex)), token: token.trim(), tlsRoots, findAgent: findProxyAgent };
 }
 
 /** Parses `--run-by`. A name may contain "=", as that of a certificate does. @throws USAGE */

@@ -64,7 +64,10 @@ test("a notary anchors on a Fabric channel, and a court sees offline which organ
 test("a file that describes no channel is refused with what is missing", async (t) => {
   const home = temporaryHome(t);
   const path = join(home, "records.json");
-  await assert.rejects(readChannelFile(path), { code: "NOT_FOUND", message: /JSON file with peer, .*docs\/ledgers/ });
+  await assert.rejects(readChannelFile(path), {
+    code: "NOT_FOUND",
+    message: /JSON file with peer, .*docs\/trust\/ledgers/,
+  });
   for (const [text, message] of [
     ["[]", /it is not an object/],
     ["{", /it is not JSON/],

@@ -37,14 +37,14 @@ const channelFileSchema = v.pipe(
 
 const missingFileHint =
   `--fabric takes a JSON file with ${Object.keys(requiredFields).join(", ")}. ` +
-  "Write it as docs/ledgers.md shows, or use the one that attestry network files writes into MEMBER/notary.";
+  "Write it as docs/trust/ledgers.md#hyperledger-fabric shows, or use the one that attestry network files writes into MEMBER/notary.";
 
 /**
  * Reads the file, and the certificates and keys that it names. Relative paths start at the file's folder.
  * @throws NOT_FOUND, USAGE_FILE with what is wrong
  */
 export async function readChannelFile(path: string): Promise<FabricLedgerSettings> {
-  const createError = fileErrorFactory("USAGE_FILE", path, "See docs/ledgers.md.");
+  const createError = fileErrorFactory("USAGE_FILE", path, "See docs/trust/ledgers.md#hyperledger-fabric.");
   const settings = parseSettings(await readText(path, missingFileHint), channelFileSchema, createError);
   for (const member of ["certificate", "key", "tlsRoots", "tlsCertificate", "tlsKey"] as const) {
     const file = settings[member];

@@ -7,7 +7,7 @@ import type { InstalledService } from "./service-manager.ts";
 import type { SystemdLayout } from "./systemd-layout.ts";
 import { unitMarker } from "./systemd-unit.ts";
 
-/** The first words of the units in deploy/systemd. */
+/** The first words of the units in deploy/systemd. Released units have them, so the old path must stay. */
 const copiedUnitMarker = "# Set up as in docs/deploy.md.";
 
 export interface InstalledUnit extends InstalledService {

@@ -17,6 +17,7 @@ import { quotePath } from "../terminal/output.ts";
 import { acceptedLogsPath } from "../witness/peer-lists.ts";
 import { chooseTls, type SettingValues, type TlsChoice } from "./choose-tls.ts";
 import { removeOptions } from "./installed-unit.ts";
+import { planProxySteps } from "./proxy-steps.ts";
 import type { Service, ServiceManager, ServiceStep } from "./service-manager.ts";
 import { planStorageSteps } from "./storage-variables.ts";
 import { tlsSettings } from "./tls-copies.ts";
@@ -33,7 +34,7 @@ export interface ServicePlan {
   readonly service: Service;
   /** The address at which people reach it. */
   readonly publicUrl: string;
-  /** The steps that record the choice of TLS, and the terminal's variables for a bucket. */
+  /** The steps that record the choice of TLS, and the terminal's variables for a bucket and a proxy. */
   readonly settingsSteps: readonly ServiceStep[];
   readonly manualSteps: readonly string[];
   /** The options that it keeps from the installed service. */
@@ -111,7 +112,11 @@ export async function planService(
   const scheme = (values["tlsCert"] ?? values["tlsPfx"]) === undefined ? "http" : "https";
   const address = String(tls.publicUrl ?? publicUrl ?? `${scheme}://localhost:${port}`);
   const isInstalled = (): boolean => manager.status(name).state !== "missing";
-  const settingsSteps = [...tls.steps, ...planStorageSteps(dataDir, settingsFile, values, isInstalled)];
+  const settingsSteps = [
+    ...tls.steps,
+    ...planStorageSteps(dataDir, settingsFile, values, isInstalled),
+    ...(isWitness ? [] : planProxySteps(dataDir)),
+  ];
   return { service, publicUrl: address, settingsSteps, manualSteps: tls.manualSteps, keptArgs };
 }
 

@@ -38,7 +38,10 @@ export function readHostSettings(name: string): HostSettings | undefined {
 /** The steps that make a new copy while the service may still run, and the one that puts it in place. */
 export function planCopySteps(service: Service): [prepare: ServiceStep[], replace: ServiceStep] {
   if (!isPacked)
-    throw new AttestryError("USAGE", "A Windows service needs the installed package, not a clone (docs/windows.md).");
+    throw new AttestryError(
+      "USAGE",
+      "A Windows service needs the installed package, not a clone (docs/set-up/install.md#the-windows-service).",
+    );
   const { name, dataDir, passphraseFile } = service;
   const installFolder = installFolderOf(name);
   const stagingFolder = `${installFolderOf(name)}.new`;

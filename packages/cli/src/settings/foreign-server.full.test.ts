@@ -38,6 +38,7 @@ const argsByCommand: Readonly<Record<string, string>> = {
   monitor: "--state monitor.json",
   mirror: "--to mirror",
   "key accept": "0".repeat(64),
+  "trust update": `${office.write("empty.trust.json", "{}")} --fingerprint ${"0".repeat(64)}`,
   "proof refresh": "known",
   "proof absence": "land 2",
   "ledger deploy": `--ledger ${server}`,

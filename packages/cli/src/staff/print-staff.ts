@@ -1,5 +1,6 @@
 /** What `attestry staff` prints. */
 import type { RulesChange, StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import { describeNeed, listNeededOffices } from "@attestry/core/internal/staff-client";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { ExitCode } from "../command.ts";
 import { warnOfSoleHolders } from "../register/sole-holder-warning.ts";
@@ -57,18 +58,31 @@ export function printGivenOut({ givenOut, tokens }: StaffMember, output: Output,
     const isToken = grant.kind === "token" || grant.kind === "certificate";
     if (!isToken && !givenOut.some(({ id }) => id === grant.id)) output.line(sanitize(`  ended: ${describe(grant)}`));
   }
-  for (const grant of givenOut) output.line(sanitize(`  given out, and works: ${describe(grant)}`));
+  for (const grant of givenOut) {
+    const workingState = grant.isTakenOver ? "taken over, and works" : "given out, and works";
+    const state = grant.lostRoles
+      ? `lacks ${grant.lostRoles.join(", ")} until you run attestry token take-over`
+      : workingState;
+    output.line(sanitize(`  ${state}: ${describe(grant)}`));
+    if (grant.ownerExpiresAt !== undefined && !grant.lostRoles)
+      output.line(
+        sanitize(
+          `    It stops when its owner expires, on ${formatZonedTime(grant.ownerExpiresAt)}. Have a person take it over, under Roles and tokens.`,
+        ),
+      );
+  }
 }
 
-export function printOffices({ offices }: StaffMember, output: Output): void {
+export function printOffices({ party, offices }: StaffMember, output: Output): void {
   for (const { register, office, state } of offices)
     output.line(sanitize(`  ${register}, ${office}: ${officeStates[state]}`));
-  for (const register of new Set(offices.filter(({ isNeeded }) => isNeeded).map((office) => office.register)))
-    output.line(
-      sanitize(
-        `  No change of the offices of ${register} can be approved without this passkey. Appoint a second holder while it can sign: on a ledger, nothing can replace it (docs/staff.md).`,
-      ),
-    );
+  for (const office of listNeededOffices(offices)) {
+    const advice =
+      office.party === party
+        ? "Appoint a second holder while it can sign."
+        : "See docs/operate/office-recovery.md#replace-the-passkeys.";
+    output.line(sanitize(`  ${describeNeed(office)} ${advice}`));
+  }
 }
 
 export function printOfficeChange(change: RulesChange, output: Output): ExitCode {

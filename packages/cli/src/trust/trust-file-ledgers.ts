@@ -10,7 +10,7 @@ const hintByReason: Readonly<Record<TrustSources["omissions"][number]["reason"],
   "own-chain": "The notary runs that chain alone.",
   "block-hash-only": "Its blocks cannot be checked offline. A verifier asks a node: attestry verify --ledger URL",
   unavailable: "It cannot be read now. Run this again before you publish the file.",
-  "not-described": "Add it with --ledger-file (docs/trust.md).",
+  "not-described": "Add it with --ledger-file (docs/reference/commands.md#attestry-trust-new).",
 };
 
 /** A sentence for each ledger and authority that will not count, unless the file has an entry for it anyway. */

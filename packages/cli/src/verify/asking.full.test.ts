@@ -91,7 +91,7 @@ describe("asking the notary", () => {
     const asked: string[] = [];
     const url = await serve(t, (path) => (asked.push(path) && path === "/v1/status" ? shown : undefined), "");
     const ran = await runJson(["verify", file, "--trust", trust, "--server", url], { home });
-    assert.deepEqual([ran.code, ran.values[0].warnings, asked], [0, [], ["/v1/status"]]);
+    assert.deepEqual([ran.code, ran.values[0].warnings, asked], [0, [], ["/v1/status", "/trust.json"]]);
     assert.match(laterOf(ran).detail, /other keys than the ones trusted for this log\.$/);
   });
 

@@ -34,7 +34,7 @@ export function describeOtherParties({ signer, time }: VouchedBy, report: FileRe
   return sentences.join(" ");
 }
 
-function describeConfirmations({ notAfter, confirmedBy = [], lateConfirmation }: FileReport): string[] {
+export function describeConfirmations({ notAfter, confirmedBy = [], lateConfirmation }: FileReport): string[] {
   if (notAfter?.independent === false && notAfter.source !== "log" && confirmedBy.length === 0)
     return ["Nothing shows that anybody but the agency confirms it."];
   const confirmations = confirmedBy.map(({ organizations, since, isTimeOnly, isOfRecord }) => {
@@ -45,9 +45,13 @@ function describeConfirmations({ notAfter, confirmedBy = [], lateConfirmation }:
       ? `The time stamp of ${names} confirms only a time: it existed by ${formatUtcTime(since)}.`
       : `Also confirmed by ${names}, since ${formatUtcTime(since)}: the time, and that the log has one history.`;
   });
-  if (lateConfirmation !== undefined)
+  if (lateConfirmation?.timelyWitnesses !== undefined)
     confirmations.push(
-      `It is dated ${formatUtcTime(lateConfirmation.claimedAt)}, but the first outside time is ${formatUtcTime(lateConfirmation.confirmedAt)}.`,
+      `It is dated ${formatUtcTime(lateConfirmation.claimedAt)}, confirmed only by ${formatList(lateConfirmation.timelyWitnesses)}. Your trust file asks for more, and by its rules the first outside time is ${formatUtcTime(lateConfirmation.confirmedAt)}. If the date matters, rely on the later one, or ask the other witnesses when they joined.`,
+    );
+  else if (lateConfirmation !== undefined)
+    confirmations.push(
+      `It is dated ${formatUtcTime(lateConfirmation.claimedAt)}, but the first outside time is ${formatUtcTime(lateConfirmation.confirmedAt)}. If the date matters, rely on the later one, or ask the agency for earlier outside proof.`,
     );
   return confirmations;
 }

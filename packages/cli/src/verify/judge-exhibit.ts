@@ -1,4 +1,5 @@
 /** Calls core's `judgeContent`, and turns its result into a report. */
+
 import type { Verdict } from "@attestry/core";
 import {
   type Exhibit,
@@ -7,6 +8,7 @@ import {
   judgeContent,
   type Standing,
 } from "@attestry/core/client/judge";
+import { mayTrustBeOutdated } from "@attestry/core/internal/may-be-outdated";
 import { describeResult, type FileReport, type ReportContext } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type PinStore } from "../settings/pin-store.ts";
@@ -64,5 +66,7 @@ export async function buildReport(
     return { ...report, summary: [report.summary, judgement.why, remedy].join(" ") };
   }
   const isOwnNotary = judgement.contact === "reached" && connection.mirror === undefined;
-  return isOwnNotary ? { ...report, notaryLedgers: listLedgers(connection.status) } : report;
+  const fullReport = isOwnNotary ? { ...report, notaryLedgers: listLedgers(connection.status) } : report;
+  if (trust === undefined || connection.mirror !== undefined || !mayTrustBeOutdated(judgement)) return fullReport;
+  return (await import("../trust/outdated-trust.ts")).withOutdatedTrust(fullReport, trust, connection);
 }

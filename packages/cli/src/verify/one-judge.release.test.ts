@@ -51,15 +51,18 @@ async function openPortal(t: TestContext, url: string): Promise<Reader> {
       const panel = page.locator(".verdict");
       await panel.waitFor();
       const alerts = await page.locator(".usa-alert").allInnerTexts();
+      const explanations = await page.locator(".details > .panel__body > p").allTextContents();
       const [signer, time] = await Promise.all(
         ["signer", "time"].map(async (what) => {
-          const shown = panel.locator(`[data-${what}]`);
-          return (await shown.count()) === 0 ? undefined : shown.getAttribute(`data-${what}`);
+          const shown = page.locator(`.details [data-${what}]`);
+          return (await panel.locator(".verdict__basis").count()) === 0
+            ? undefined
+            : shown.getAttribute(`data-${what}`);
         }),
       );
       return {
         verdict: (await panel.getAttribute("data-outcome")) ?? "",
-        words: [await panel.innerText(), ...alerts].join("\n"),
+        words: [await page.locator(".verdict-with-notes").innerText(), ...alerts, ...explanations].join("\n"),
         vouchedBy: signer ? ({ signer, time } as Told["vouchedBy"]) : undefined,
       };
     },
@@ -129,7 +132,7 @@ testBoth("an entry registered after its key was lost is not trusted, and the rea
     const { verdict, words } = await reader.verify(file, given);
     assert.equal(verdict, "issuer_revoked");
     assert.match(words, /key lost with a laptop/);
-    assert.match(words, /Ask the agency before you rely on it/);
+    assert.match(words, /Ask (the agency before you rely|before relying) on it/);
   }
 });
 
@@ -244,7 +247,7 @@ test("the verdict says in short what it is based on", async (t) => {
   );
   const asked = await run(["verify", "deed.pdf", "--server", server.url], { home });
   const word =
-    /^✓ deed\.pdf: verified\. It is in force\.\n.*the notary's own clock.*The notary alone vouches for the signer\.\n$/s;
+    /^✓ deed\.pdf: verified\. It is in force\. Signed by a signer known only by a key\.\n.*the notary's own clock.*The notary alone vouches for the signer\.\n$/s;
   assert.match(asked.stdout, word);
   const { origin, verifierKeys, receiptKeyUri } = server.notary;
   const logs = [{ origin, verifierKeys, receiptKeys: [receiptKeyUri] }];

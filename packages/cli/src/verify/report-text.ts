@@ -4,7 +4,7 @@ import type { UnknownCause } from "@attestry/core/client/judge";
 import { describeParticulars } from "@attestry/core/internal/report";
 import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { describeBasis, describeOtherParties } from "./describe-basis.ts";
+import { describeBasis, describeConfirmations, describeOtherParties } from "./describe-basis.ts";
 import { describeLedger } from "./describe-ledger.ts";
 import type { FileReport } from "./judge-exhibit.ts";
 import { listDifferences } from "./manifest-tracker.ts";
@@ -58,6 +58,7 @@ function verdictLabelOf(report: FileReport): string {
     const word = (standing.state === "ended" ? standing.reason : standing.state).toUpperCase();
     return verdict === "verified" ? `genuine, but ${word}` : word;
   }
+  if (standing.state === "unknown" && standing.cause === "stored") return "stored, not certified";
   const caveat = verdict === "verified" ? caveatLabelOf(report) : undefined;
   return caveat === undefined ? verdictLabels[verdict] : `${verdictLabels[verdict]}, ${caveat}`;
 }
@@ -117,9 +118,21 @@ export function formatVerdictLines(file: string, report: FileReport, output: Out
   const { verdict, summary, vouchedBy } = report;
   const headline = formatHeadline(file, report, output);
   if (level === "brief" && verdict === "verified") return formatBriefLines(headline, report);
-  const basis = verdict === "verified" && vouchedBy !== undefined ? ` ${describeBasis(vouchedBy, report)}` : "";
+  const basis =
+    verdict === "verified" && vouchedBy !== undefined
+      ? ` ${describeBasis(vouchedBy, report)}`
+      : describeOpenBasis(report);
   const details = level === "hash" ? formatHashLines(report) : formatDetailLines(report, output, level);
   return [`${headline} ${sanitize(summary + basis)}`, ...details];
+}
+
+/** While a verdict is open, only what outsiders say tells a genuine old paper from a backdated one. */
+function describeOpenBasis(report: FileReport): string {
+  const { verdict, checks, notAfter } = report;
+  const isUnchanged = checks.some(({ name, status }) => name === "content" && status === "pass");
+  const isLogOpen = checks.some(({ name, status }) => (name === "log" || name === "witnesses") && status !== "pass");
+  if (verdict !== "incomplete" && verdict !== "untrusted") return "";
+  return isUnchanged && isLogOpen && notAfter?.independent ? ["", ...describeConfirmations(report)].join(" ") : "";
 }
 
 /** The rows that say who signed what, and when. */

@@ -63,8 +63,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "copy",
       { name: "copy.pdf", bytes: copy },
       {
-        en: /Verified as a copy · On record Kent County’s copy of instrument \d{4}-000001\. The office did not write it\..* Record number \d{4}-000001/,
-        es: /Verificado como copia · Inscrito Copia del documento \d{4}-000001, hecha por Kent County\. La oficina no lo redactó\./,
+        en: /Verified as a copy Kent County’s copy of instrument \d{4}-000001\. Unchanged\. On record\. Recording does not prove ownership or validity\..* Record number \d{4}-000001/,
+        es: /Verificado como copia Copia del documento \d{4}-000001, hecha por Kent County\. Sin cambios\. Inscrito\./,
         command: /verified.*?\. Kent County's copy of instrument \d{4}-000001\. Kent County did not write it\./,
       },
       reader,
@@ -90,8 +90,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "lesser-entry",
       deed,
       {
-        en: /Disputed .*another signer has withdrawn it\. That does not undo the recording.* by order/,
-        es: /En disputa .*otro firmante lo retiró\. Eso no deshace la inscripción.* by order/,
+        en: /Disputed: it stays recorded, but another signer withdrew it.* by order/,
+        es: /En disputa: sigue inscrito, pero otro firmante lo retiró.* by order/,
         command:
           /genuine, but DISPUTED.* did not issue the file.* also registered this file.*"by order"\. That does not undo/,
       },
@@ -101,8 +101,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "lesser-step",
       { ...deed, proof: entry },
       {
-        en: /Revoked .* A register has this file too\. Registered on record \d{4}-\d+/,
-        es: /Revocado .* Un registro también tiene este archivo\. Consta en la inscripción \d{4}-\d+/,
+        en: /Revoked\. .* A register has this file too\. Registered on record \d{4}-\d+/,
+        es: /Revocado\. .* Un registro también tiene este archivo\. Consta en la inscripción \d{4}-\d+/,
         command: /REVOKED.* A register has this file too\. Registered on instruments \d{4}-\d+/,
       },
       reader,
@@ -116,8 +116,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "closed",
       { name: "closed.pdf", bytes },
       {
-        en: /Not found\. .* closed to the public, in whole or in part, are not shown/,
-        es: /No encontrado\. .* No se muestran las inscripciones cerradas al público/,
+        en: /Not found\. .* shows no public record/,
+        es: /No encontrado\. .* no muestra ninguna entrada pública/,
         command: /not found\. .* closed to the public, in whole or in part, are not shown/,
       },
       reader,
@@ -162,8 +162,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "skipped-zip",
       { name: "papers.zip", bytes: zip },
       {
-        en: /Verified as a copy · On record copy\.pdf .*Not checked A file of the system or of an office program: \.DS_Store/,
-        es: /Verificado como copia · Inscrito copy\.pdf .*Sin comprobar Un archivo del sistema .*: \.DS_Store/,
+        en: /Verified as a copy copy\.pdf .*Not checked A file of the system or of an office program: \.DS_Store/,
+        es: /Verificado como copia copy\.pdf .*Sin comprobar Un archivo del sistema .*: \.DS_Store/,
         command: /papers\.zip\/\.DS_Store is skipped \(system_file\)/,
       },
       reader,
@@ -183,8 +183,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "ambiguous-zip",
       { name: "two.zip", bytes: twoNames },
       {
-        en: /Not opened .*different programs could unpack different files from it\. Ask its sender for a new one/,
-        es: /distintos programas podrían extraer de él archivos distintos/,
+        en: /Not opened: different programs could unpack different files from it\. Ask for a new one/,
+        es: /distintos programas podrían extraer archivos distintos/,
         command: /not opened\. .* Ask its sender for a new archive/,
       },
       reader,
@@ -206,8 +206,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
         `too-new-${title}`,
         { name: "deed.txt", bytes: content, proof },
         {
-          en: /this page is too old for it .* Reload this page\. If that does not help, use the verify page of the agency/,
-          es: /esta página es demasiado antigua .* Vuelva a cargar esta página/,
+          en: /This page is too old for it\. .* Reload this page, or check it on its own agency’s site/,
+          es: /Esta página es demasiado antigua\. .* Recargue la página/,
           command: /cannot tell yet\. .*Get a newer verifier/,
         },
         laterReader,

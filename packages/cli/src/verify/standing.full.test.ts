@@ -29,13 +29,15 @@ const wordsOf = (reports: readonly Json[]): Record<string, StandingWord> =>
   Object.fromEntries(reports.map(({ file, standing }) => [file, wordOf(standing)]));
 const jwtPartOf = (jwt: string): Json => JSON.parse(Buffer.from(jwt.split(/[.~]/)[1] ?? "", "base64url").toString());
 
-/** The standing as a person sees it: by the banner's color and its headline. */
+/** The standing as a person sees it: by the banner's color, its headline and its sentence. */
 async function readBanner(page: Page): Promise<StandingWord> {
   const banner = page.locator(".verdict").first();
   const title = await banner.locator("h2").innerText();
   if (/verdict--(good|fair)/.test((await banner.getAttribute("class")) ?? "")) return "in_force";
+  const text = await banner.innerText();
   const headlines = Object.entries({ ...verdicts.standing.ended, disputed: verdicts.standing.disputed });
-  return (headlines.find(([, headline]) => headline.title === title)?.[0] ?? "unknown") as StandingWord;
+  return (headlines.find(([, headline]) => headline.title === title && text.includes(headline.sentence))?.[0] ??
+    "unknown") as StandingWord;
 }
 
 test("a paper has one standing, wherever it is checked", { skip: noPlaces }, async (t) => {

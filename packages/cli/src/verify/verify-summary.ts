@@ -69,6 +69,8 @@ function* caveatsOf(
   hasTrustFile: boolean,
 ): Generator<string> {
   if (standing.state === "ended") yield `the paper is NOT IN FORCE: it is ${standing.reason}.`;
+  if (standing.state === "unknown" && standing.cause === "stored")
+    yield "the proof shows that the file was stored, not that it was certified.";
   if (standing.state === "disputed") yield "the paper is DISPUTED.";
   if (
     standing.state === "unknown" &&

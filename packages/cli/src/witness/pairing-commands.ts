@@ -32,7 +32,7 @@ export function addPairingCommands(witnessCommand: Command): void {
     const command = witnessCommand
       .command(name)
       .summary(summary)
-      .description(`${summary} A running server follows within seconds (docs/witness.md).`)
+      .description(`${summary} A running server follows within seconds (docs/trust/witness.md#run-a-witness-server).`)
       .argument("<address>", "the address of the other side")
       .option("--data <dir>", "your own data folder (default: $ATTESTRY_DATA or ~/.attestry)")
       .option("--json", "print one JSON object");

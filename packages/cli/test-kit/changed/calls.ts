@@ -34,7 +34,10 @@ export const triedThrough: Readonly<Record<string, string>> = {
 };
 
 /** Their purpose is to check a notary, and their own tests give them a dishonest one. */
-export const judging: readonly string[] = "custody mirror monitor verify verifyFile() verifyFolder()".split(" ");
+export const judging: readonly string[] = [
+  ..."custody mirror monitor verify verifyFile() verifyFolder()".split(" "),
+  "trust update",
+];
 
 /** They save or sign the notary's word: reports, drafts to edit, its keys and its log. Nothing says what it should be. */
 export const takingItsWord: readonly string[] = [

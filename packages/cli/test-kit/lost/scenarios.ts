@@ -45,7 +45,7 @@ export const sendingNoChange: readonly string[] = [
   ...below("staff", "list"),
   ...below("service", "install start status stop uninstall"),
   ...below("token", "list"),
-  ...below("trust", "export new show"),
+  ...below("trust", "export new show update"),
   ...below("vault", "cases classes list"),
   ...below("witness", "accept add remove"),
 ];

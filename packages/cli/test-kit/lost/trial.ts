@@ -83,7 +83,11 @@ export async function openOffice(): Promise<Office> {
     return JSON.parse(stdout.trim().split("\n").at(-1) || "null");
   }
   return {
-    ...{ suite, home, data: notary.data, url: notary.url, token },
+    suite,
+    home,
+    data: notary.data,
+    url: notary.url,
+    token,
     must: (line) => succeed([...line.split(/ +/), ...notaryArgs]),
     local: (line) => succeed(line.split(/ +/)),
     ask: async (line) => (await runJson([...line.split(/ +/), ...notaryArgs], { home })).values,

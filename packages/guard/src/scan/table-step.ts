@@ -97,7 +97,13 @@ export function createTableStep(
   const columnsByName = new Map(layout.columns.map((column) => [column.name, column]));
   const storedNames = oldColumns.map((column) => column.name);
   const reinsertions = createReinsertionCheck({
-    ...{ state, scanNumber, dialect, layout, rowWriter, keyColumns, keyLabelers },
+    state,
+    scanNumber,
+    dialect,
+    layout,
+    rowWriter,
+    keyColumns,
+    keyLabelers,
     storedColumns: oldColumns,
     fixedColumns: rules.fixedColumns,
     isKeyUnique: knownTable.primaryKey?.join() === keyColumns.map((column) => column.name).join(),

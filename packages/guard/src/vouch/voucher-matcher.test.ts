@@ -14,12 +14,15 @@ function createMatcher(t: TestContext, ...vouchers: (Values | "removed")[]) {
   const [inbox, matcher] = [openVoucherInbox(state.folder), openVoucherMatcher(state)];
   t.after(() => [inbox, matcher].forEach((opened) => void opened.close()));
   const toVoucher = (values: Values | "removed"): Voucher => ({
-    ...{ table: "deeds", key: "1", columns: [] },
+    table: "deeds",
+    key: "1",
+    columns: [],
     ...(values === "removed" ? { removed: true, values: {} } : { removed: false, values }),
   });
   inbox.add(vouchers.map(toVoucher));
   return {
-    ...{ state, matcher },
+    state,
+    matcher,
     vouch: (values: Values) => inbox.add([toVoucher(values)]),
     stored: () => inbox.findForRow("deeds", "1").map(({ voucher }) => voucher.values),
     change: (values: Values, isOneWrite = fromScan) =>

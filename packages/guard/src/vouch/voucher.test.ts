@@ -5,8 +5,11 @@ import { allowsValue, parseVouchers, type Voucher } from "./voucher.ts";
 const valid = { table: "deeds", key: 1, values: { owner: "Ada" } };
 const parse = (...changes: unknown[]): Voucher[] => parseVouchers(JSON.stringify({ changes }), ["deeds"]);
 const voucher = (values: Voucher["values"], columns: string[] = []): Voucher => ({
-  ...{ table: "deeds", key: "1", removed: false },
-  ...{ values, columns },
+  table: "deeds",
+  key: "1",
+  removed: false,
+  values,
+  columns,
 });
 
 test("a voucher names new values, further columns, or a removal", () => {

@@ -1,4 +1,4 @@
-/** A voucher: an application's announcement of a change that it is about to commit (docs/guard-reference.md). */
+/** A voucher: an application's announcement of a change that it is about to commit (docs/reference/guard-reference.md). */
 
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";

@@ -1,5 +1,5 @@
 /** Requests to the bridge of a Corda node (cordapp/), with errors mapped to ours. */
-import { type IncomingMessage, request as plainRequest } from "node:http";
+import { type Agent, type IncomingMessage, request as plainRequest } from "node:http";
 import { request as secureRequest } from "node:https";
 import { json } from "node:stream/consumers";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
@@ -22,6 +22,8 @@ export interface BridgeOptions {
   readonly token: string;
   /** PEM: the issuers of its TLS certificate. Default: the system's authorities. */
   readonly tlsRoots?: string | undefined;
+  /** Gives the agent of a proxy, if the bridge is reached through one. */
+  readonly findAgent?: ((url: URL) => Promise<Agent | undefined>) | undefined;
 }
 
 export interface CordaParty {
@@ -77,7 +79,7 @@ export interface Bridge {
 const timeoutMs = 60_000; // a node's first flow is slow, above all on a busy machine
 
 /** @throws USAGE unless the address is an http or https URL */
-export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
+export function openBridge({ url, token, tlsRoots, findAgent }: BridgeOptions): Bridge {
   const baseUrl = URL.parse(url);
   if (baseUrl === null || !/^https?:$/.test(baseUrl.protocol)) {
     throw new AttestryError("USAGE", "A bridge's address begins with http:// or https://.");
@@ -85,16 +87,24 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
   const notBridgeError = () =>
     new AttestryError("UNAVAILABLE_LEDGER", `The server at ${baseUrl.host} is not the bridge of a Corda node.`);
   const callBridge = async <T>(schema: Schema<T>, path: string, body?: object): Promise<T> => {
+    const agent = await findAgent?.(baseUrl);
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = {
         method: body === undefined ? "GET" : "POST",
         headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
         signal: AbortSignal.timeout(timeoutMs),
         ca: tlsRoots,
+        agent,
       };
       const request = baseUrl.protocol === "https:" ? secureRequest : plainRequest;
       request(new URL(path, baseUrl), options, resolve).on("error", reject).end(JSON.stringify(body));
     }).catch((cause: NodeJS.ErrnoException) => {
+      // Node's message may show the proxy's password.
+      if (cause.code === "ERR_PROXY_TUNNEL")
+        throw new AttestryError(
+          "UNAVAILABLE_LEDGER",
+          `The proxy did not connect to the Corda bridge at ${baseUrl.host}.`,
+        );
       const detail = /CERT|SIGNATURE/.test(String(cause.code))
         ? `has a certificate that is not trusted (${cause.code}). Put its CA certificate below the token, and use a host name that its certificate lists.`
         : "cannot be reached.";

@@ -427,6 +427,6 @@ for (const [hardfork, rule, most] of [
       costs.every((gas) => gas < most),
       String(costs),
     );
-    assert.ok(deployment < 3_050_000, String(deployment)); // docs/ledgers.md states these figures
+    assert.ok(deployment < 3_050_000, String(deployment)); // docs/reference/performance.md states these figures
   });
 }

@@ -129,7 +129,8 @@ async function resumeDownload(url: string, partialPath: string, { progress }: Do
 /** The HTTP status for a range that begins at the file's end. */
 const rangeNotSatisfiable = 416;
 
-const mirrorHint = "Without internet, name a mirror or a folder with --from (docs/networks.md).";
+const mirrorHint =
+  "Without internet, name a mirror or a folder with --from (docs/reference/commands.md#attestry-install).";
 
 async function request(
   url: string,

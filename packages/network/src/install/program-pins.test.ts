@@ -13,7 +13,7 @@ test("a pin is old after 90 days, and so is that of its Java", () => {
 });
 
 test("the guide has each pin with its date", () => {
-  const guide = readFileSync(new URL("../../../../docs/networks.md", import.meta.url), "utf8");
+  const guide = readFileSync(new URL("../../../../docs/trust/networks.md", import.meta.url), "utf8");
   for (const { title, version, pinnedOn } of Object.values(programPins))
     assert.ok(guide.includes(`| ${title} ${version} | ${pinnedOn} |`), `${title} ${version}`);
 });

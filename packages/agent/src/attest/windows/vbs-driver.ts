@@ -80,7 +80,8 @@ async function exchangeMessages(client: Client, session: bigint, serviceUrl: str
 }
 
 function loadClient(koffi: Koffi) {
-  const hint = "Put the folder bin of the NuGet package Microsoft.Attestation.Client on PATH: docs/evidence.md.";
+  const hint =
+    "Put the folder bin of the NuGet package Microsoft.Attestation.Client on PATH: docs/files/hardware-attestation.md#windows.";
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => isAbsolute(folder));
   const path = folders.map((folder) => join(folder, libraryName)).find((candidate) => existsSync(candidate));
   if (path === undefined) throw unavailableError(`${libraryName} is missing. ${hint}`);

@@ -58,7 +58,7 @@ export async function openVbsKey(koffi: Koffi, name: string | undefined): Promis
     },
     async openTpmKey(keyName) {
       const provider = await openProvider(cng, "Microsoft Platform Crypto Provider", "The machine needs a TPM 2.0.");
-      const hint = `As an administrator, create the TPM's attestation key "${keyName}" and let this user read it: docs/evidence.md.`;
+      const hint = `As an administrator, create the TPM's attestation key "${keyName}" and let this user read it: docs/files/hardware-attestation.md#windows.`;
       return callForHandle("NCryptOpenKey", hint, (out) =>
         cng.openKey(provider, out, keyName, 0, silentFlag | machineKeyFlag),
       );

@@ -241,8 +241,8 @@ test("the data disk is found on a machine with NVMe, and without it nothing star
 
 test("the guides name each size that a template bills by default", () => {
   for (const [page, files] of [
-    ["azure-notary.md", alone],
-    ["network-machines.md", makeFiles()],
+    ["set-up/azure-notary.md", alone],
+    ["trust/networks.md", makeFiles()],
   ] as const) {
     const guide = readFileSync(new URL(`../../../../../docs/${page}`, import.meta.url), "utf8");
     const sizes =
@@ -345,8 +345,8 @@ test("single sign-on has a group for each role of the staff, and the guides name
   assert.deepEqual(Object.values(rolesByGroup).flat().sort(), staffRoles.sort());
   const readGuide = (page: string): string =>
     readFileSync(new URL(`../../../../../docs/${page}`, import.meta.url), "utf8");
-  assert.deepEqual(JSON.parse(/"roles": (\{.*?\})/s.exec(readGuide("sign-in.md"))?.[1] ?? ""), rolesByGroup);
-  const registered = /for role in (.*); do/.exec(readGuide("network-machines.md"))?.[1]?.split(" ");
+  assert.deepEqual(JSON.parse(/"roles": (\{.*?\})/s.exec(readGuide("set-up/sign-in.md"))?.[1] ?? ""), rolesByGroup);
+  const registered = /for role in (.*); do/.exec(readGuide("set-up/sign-in.md"))?.[1]?.split(" ");
   assert.deepEqual(
     registered?.map((name) => `Attestry.${name}`),
     Object.keys(rolesByGroup),

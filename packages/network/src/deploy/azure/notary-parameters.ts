@@ -69,7 +69,7 @@ const commonParameters = {
     emptyDefault,
   ),
   notaryImage: stringParameter(
-    "In place of a package: an image with the drivers for Azure and PostgreSQL (docs/install.md).",
+    "In place of a package: an image with the drivers for Azure and PostgreSQL (docs/set-up/install.md#container).",
     emptyDefault,
   ),
   registry: stringParameter(

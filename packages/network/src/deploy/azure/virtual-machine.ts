@@ -44,7 +44,7 @@ export interface VirtualMachine {
 }
 
 /**
- * The default sizes (docs/sizing.md). A notary needs 2 cores, and 6 GiB while it redacts a video. A node's programs may
+ * The default sizes (docs/reference/performance.md). A notary needs 2 cores, and 6 GiB while it redacts a video. A node's programs may
  * take 9 GiB, beside their monitoring.
  */
 export const machineSizes = { notary: "Standard_D2s_v5", withNodes: "Standard_D4s_v5" } as const;

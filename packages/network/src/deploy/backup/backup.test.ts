@@ -103,7 +103,7 @@ const scripts = {
   systemd: systemd?.["court/court-1/backup.sh"],
   compose: compose?.["court/court-1.invalid/backup.sh"],
 };
-const manual = readFileSync(join(import.meta.dirname, "../../../../../docs/network-machines.md"), "utf8");
+const manual = readFileSync(join(import.meta.dirname, "../../../../../docs/trust/networks.md"), "utf8");
 const [, restoring = ""] = /### Restore a node.*?```sh\n(.*?)```/s.exec(manual) ?? [];
 const notLinux = process.platform !== "linux" && "the scripts are for Linux";
 

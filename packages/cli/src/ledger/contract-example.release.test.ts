@@ -1,4 +1,4 @@
-/** Follows docs/contracts.md on the built-in chain, with the real Hardhat. Only the tier for releases reads it to its end. */
+/** Follows docs/develop/contracts.md on the built-in chain, with the real Hardhat. Only the tier for releases reads it to its end. */
 import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -28,7 +28,7 @@ test("the example does what its guide says", { skip }, async (t) => {
   };
   const endHeading = skipUnlessRelease() ? "## 6. Follow a sale" : undefined;
   await followPages(
-    ["docs/contracts.md"],
+    ["docs/develop/contracts.md"],
     env,
     /^The register "land" is on a ledger\. If one key is lost.*\n$/,
     endHeading,
