@@ -67,6 +67,7 @@ async function build(stamp: string): Promise<void> {
       folder,
     );
     writeInputs(folder, inputs);
+    (await import("./page-list.ts")).writePageList(folder);
     await updateManual(root, folder); // after bundling, so that the service worker does not cache the manual
     writeFileSync(join(folder, stampFile), stamp);
     replaceDist(folder, stamp);

@@ -12,7 +12,7 @@ import { filesPath, type ManualNode, type ManualPage, pageHref, textOf } from ".
 
 const documents = ["docs/**/*.md", "*.md"];
 /** A file that matches these patterns is included only if a document of the manual links to it. */
-const attachments = ["docs/**/*", "deploy/**/*", "examples/**/*", "LICENSE"];
+const attachments = ["docs/**/*", "contributing/*.md", "deploy/**/*", "examples/**/*", "LICENSE"];
 const picture = /\.(png|svg)$/;
 
 /** Brings the manual in `portal` up to date with the documents below `root`. */
@@ -78,13 +78,16 @@ async function render(
     const blocks: ManualNode[] = renderMarkdown(markdown, (href) => resolve(file, href));
     const heading = blocks.find((block) => typeof block !== "string" && block[0] === "h1");
     const title = heading === undefined ? file : textOf(heading);
-    pages.push({ name: nameOf(file), title, blocks: blocks.filter((block) => block !== heading) });
+    pages.push({ name: nameOf(file), title, file, blocks: blocks.filter((block) => block !== heading) });
   }
   return { pages, pictures };
 }
 
-/** A page's name in the portal: `docs/format/README.md` becomes `format`. Files outside `docs/` go below `project`. */
+/**
+ * A page's name in the portal. It leaves out the folder, so that a guide keeps its address when it moves. Only the formats
+ * keep theirs: `docs/format/README.md` becomes `format`. Files outside `docs/` go below `project`.
+ */
 function nameOf(file: string): string {
-  const name = file.startsWith("docs/") ? file.slice("docs/".length) : `project/${file}`;
+  const name = file.startsWith("docs/") ? file.replace(/^docs\/((?!format\/)[^/]+\/)?/, "") : `project/${file}`;
   return name.replace(/(^|\/)README\.md$|\.md$/, "");
 }

@@ -58,8 +58,13 @@ export function App(): VNode | null {
       const url = new URL(href, location.href);
       const language = new URLSearchParams(location.search).get("lang");
       if (language !== null && !url.searchParams.has("lang")) url.searchParams.set("lang", language);
-      history.pushState(null, "", url);
-      void showPage(true);
+      loadInnerFrame().then(
+        ({ encryptTypedValues }) => {
+          history.pushState(null, "", encryptTypedValues(url));
+          return showPage(true);
+        },
+        () => setHasFailed(true), // harmless: reported
+      );
     },
     [showPage],
   );
@@ -113,22 +118,24 @@ export function App(): VNode | null {
   );
 }
 
-async function matchPage(url: URL): Promise<{ readonly page: PageEntry; readonly route: Route }> {
-  const route = { path: isMirror ? "/" : url.pathname, query: url.searchParams, params: {} };
-  if (frontPage.path.test(route.path)) return { page: frontPage, route };
-  const { findPage, notFoundPage, restoreDrafts } = await loadInnerFrame();
-  await restoreDrafts();
-  return findPage(url) ?? { page: notFoundPage, route };
+async function matchPage(
+  address: URL,
+): Promise<{ readonly page: PageEntry; readonly route: Route; readonly url: URL }> {
+  const route = { path: isMirror ? "/" : address.pathname, query: address.searchParams, params: {} };
+  if (frontPage.path.test(route.path)) return { page: frontPage, route, url: address };
+  const { findPage, notFoundPage, readPageAddress, restoreTabState } = await loadInnerFrame();
+  await restoreTabState();
+  const url = await readPageAddress(address);
+  return { url, ...(findPage(url) ?? { page: notFoundPage, route }) };
 }
 
 async function loadPage(language: Language): Promise<ShownPage> {
-  const url = new URL(location.href);
-  const match = await matchPage(url);
+  const match = await matchPage(new URL(location.href));
   const [{ words: commonWords }, page] = await Promise.all([
     commonWordLoaders[language](),
     match.page.load(language, match.route),
   ]);
-  return { ...page, language, commonWords, name: match.page.name, url };
+  return { ...page, language, commonWords, name: match.page.name, url: match.url };
 }
 
 /** The target of a click, if it is on this site and the user did not ask for a new tab or a download. */

@@ -2,7 +2,7 @@
  * Walks every page with every role, by following links. The public walks on a desk and on a phone; each role of the
  * staff takes one of the two, and axe looks once at each kind of address, and at each page of a role's menu.
  * Each kind of address must also fit 320 pixels. On a sample of the staff's pages, and on all in the tier for releases,
- * the session is ended in the middle of each form.
+ * the session is ended in the middle of each form. Staff then sign out, go back and reload, and nothing closed is left.
  * ATTESTRY_TEST_ALL_PAGES=1 looks at everything with every role in both sizes; ATTESTRY_TEST_SEED picks another sample.
  */
 import assert from "node:assert/strict";
@@ -13,7 +13,9 @@ import type { Role } from "../../server/src/access/roles.ts";
 import { checkAccessibility, checkNoSideways, checkReflow, openBrowser, screenshot } from "../test-kit/browser.ts";
 import { startBusyCounty } from "../test-kit/walk/busy-county.ts";
 import { checkForms } from "../test-kit/walk/check-forms.ts";
-import { type Stop, walkPages } from "../test-kit/walk/walk-pages.ts";
+import { findTracesBehind, signOut } from "../test-kit/walk/find-traces.ts";
+import { walkSealedOrder } from "../test-kit/walk/sealed-order.ts";
+import { type Stop, walkPages, watchRequests } from "../test-kit/walk/walk-pages.ts";
 import { pages } from "./page-routes.ts";
 
 const isWhole = Boolean(process.env["ATTESTRY_TEST_ALL_PAGES"]);
@@ -31,6 +33,16 @@ const machinery: Readonly<Record<string, RegExp>> = {
   "a word of the machine": /\b(notary|logs?|issuers?|checkpoints?|SHA-256|hash(es)?|sidecars?|rules engine)\b/i,
   "a missing value": /\b(undefined|NaN)\b|\[object /,
 };
+
+/** What only staff may read in the county. */
+const closedNames = /Burglary|Moreau|Child [12]/i;
+/** What staff type, or may see in a heading. The public finds it too, but not in the staff's history. */
+const typedValues = /abbott|Mill.Lane|Interview.26/i;
+
+function findNamesInHistory({ tab }: Stop, page: Page): string[] {
+  const texts = [tab, page.url()].filter((text) => closedNames.test(text) || typedValues.test(text));
+  return texts.map((text) => `leaves a name in the history: ${text}`);
+}
 
 /** The pages for operators and experts, which the public can open too. */
 const expertPath = /^\/(manual|status)\b/;
@@ -52,7 +64,9 @@ function findNamesakes(stop: Stop, earlierStops: readonly Stop[]): string[] {
   return [
     ...(sameTab ? [`has the tab of ${sameTab.shape}: ${stop.tab}`] : []),
     ...(stop.headings.length === 1 ? [] : [`has ${stop.headings.length} headings`]),
-    ...(stop.tab.startsWith(stop.headings[0] ?? "") ? [] : [`has a tab unlike its heading: ${stop.tab}`]),
+    ...(stop.tab.startsWith(stop.tabHeading ?? stop.headings[0] ?? "")
+      ? []
+      : [`has a tab unlike its heading: ${stop.tab}`]),
   ];
 }
 
@@ -72,6 +86,10 @@ async function failureOf(check: (page: Page) => Promise<void>, page: Page): Prom
     return [Array.isArray(error.actual) ? error.actual.join("; ") : error.message];
   }
 }
+
+test("a sealed order, from signing in to signing out", async (t) => {
+  if ((await openBrowser(t)) !== undefined) await walkSealedOrder(t);
+});
 
 test("every page, with every role", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -129,6 +147,7 @@ test("every page, with every role", async (t) => {
           ...(role === "public" && !expertPath.test(stop.url.pathname) ? findMachinery(stop) : []),
           ...(stop.menuText !== undefined && isRefused ? ["is in the menu, and refuses"] : []),
           ...findOtherName(stop),
+          ...(role === "public" ? [] : findNamesInHistory(stop, page)),
           ...(await failureOf(checkNoSideways, page)),
           ...(isExamined ? await failureOf(checkAccessibility, page) : []),
         ];
@@ -148,6 +167,13 @@ test("every page, with every role", async (t) => {
         }
         faults.push(...found.map((fault) => `${stop.shape} ${fault}`));
         stops.push(stop);
+      }
+      if (role !== "public") {
+        const lastStop = stops.findLast(({ mainText }) => closedNames.test(mainText));
+        if (lastStop !== undefined) await page.goto(lastStop.url.href);
+        await page.locator(".site-header__person").waitFor({ state: "attached" });
+        await signOut(page);
+        faults.push(...(await findTracesBehind(page, closedNames, 1, watchRequests(page))));
       }
       subtest.diagnostic(`${stops.length} pages`);
       assert.deepEqual(faults, []);

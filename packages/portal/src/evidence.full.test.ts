@@ -100,7 +100,7 @@ test("dock, file, redact, disclose, receive, verify offline, withdraw, dispose",
   const court = await openFromDisk(t, folder);
   assert.deepEqual(await checkFolder(court, folder), ["whole"]);
   assert.equal(await court.locator("[data-verdict]").innerText(), verdict);
-  assert.match(verdict, /a redacted copy.*unit-12\/file-\w{16}\.MP4.*R\. Diaz.*a minor/s);
+  assert.match(verdict, /a redacted copy.*R\. Diaz.*unit-12\/file-\w{16}\.MP4.*a minor/s);
   await look(court, "package-release");
   const videos = globSync(join(folder, "**/*.mp4"));
   assert.deepEqual(videos.map(showsFace), [false]);

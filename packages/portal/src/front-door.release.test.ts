@@ -41,7 +41,7 @@ test("the start page leads to each task, help is on every page, and empty pages 
   await look(page, "help");
   assert.deepEqual([...edges], [(await page.locator(".site-header__name").boundingBox())?.x], "pages have one width");
 
-  for (const path of ["/registers", "/search", "/status", "/vault"]) {
+  for (const path of ["/registers", "/search", "/status"]) {
     await page.goto(server.url + path);
     await page.locator(".first-step a").click();
     await heading(page, path === "/registers" ? /regist/i : "Certify a file");
@@ -83,11 +83,11 @@ test("the manual is loaded when asked for, and its search, links, anchors and pi
   await page.getByLabel("Search the manual").fill("no_proxy ranges");
   await page.keyboard.press("Enter");
   await page
-    .getByRole("link", { name: /› Behind a proxy$/ })
+    .getByRole("link", { name: /› Reach the internet through a proxy$/ })
     .first()
     .click();
-  await page.locator("h2#behind-a-proxy:focus").waitFor();
-  assert.equal(page.url(), `${server.url}/manual/install#behind-a-proxy`);
+  await page.locator("h2#reach-the-internet-through-a-proxy:focus").waitFor();
+  assert.equal(page.url(), `${server.url}/manual/deploy#reach-the-internet-through-a-proxy`);
   await look(page, "manual");
   assert.equal((await page.goto(`${server.url}/manual/deploy?lang=es#behind-a-proxy`))?.status(), 200);
   await page.locator("h2#behind-a-proxy:focus").waitFor();
@@ -101,6 +101,9 @@ test("the manual is loaded when asked for, and its search, links, anchors and pi
     .first()
     .evaluate((image: HTMLImageElement) => image.decode());
   await look(page, "manual-phone");
+  await page.goto(`${server.url}/manual/wallets?lang=en#limits`);
+  await page.locator("#limits-of-wallets:focus").waitFor();
+  assert.equal(page.url(), `${server.url}/manual/register-citizens?lang=en#limits-of-wallets`);
   await page.goto(`${server.url}/manual/nothing`);
   await heading(page, "The manual has no such page");
 });

@@ -18,6 +18,7 @@ test("a changed document appears in the manual and its search; markup and script
   assert.deepEqual(await built("# Fees\n\n<b>[Pay](javascript:pay) & [see](../secret.txt)<!-- hidden -->"), [
     {
       name: "fees",
+      file: "docs/fees.md",
       title: "Fees",
       blocks: [
         [
@@ -41,8 +42,9 @@ test("a changed document appears in the manual and its search; markup and script
 });
 
 test("the manual's search understands phrases, irregular forms, synonyms and typing errors", () => {
-  const page = (name: string, heading: string, text: string): ManualPage => ({
+  const page = (name: string, heading: string, text: string, folder = "operate"): ManualPage => ({
     name,
+    file: `docs/${folder}/page.md`,
     title: heading,
     blocks: [["p", {}, text]],
   });
@@ -51,9 +53,15 @@ test("the manual's search understands phrases, irregular forms, synonyms and typ
     page("sign-in", "Sign in", "Use your passkey."),
     page("staff", "When an employee leaves", "Their roles end."),
     page("tls", "Renew the certificate", "Replace it on the server."),
-    page("format/tls", "Renew the certificate", "Replace it."),
+    page("format/tls", "Renew the certificate", "Replace it.", "format"),
+    page("commands", "Renew the certificate", "Replace it.", "reference"),
     page("doctor", "Ask the doctor", "It suggests a cure."),
-    { name: "operate", title: "Operate", blocks: [["a", { href: "/manual/doctor" }, "Diagnose"]] },
+    {
+      name: "operate",
+      file: "docs/operate/operate.md",
+      title: "Operate",
+      blocks: [["a", { href: "/manual/doctor" }, "Diagnose"]],
+    },
   ];
   const found = (query: string): string[] => searchManual(pages, query).map(({ href }) => href);
   for (const [query, name] of [
@@ -63,6 +71,7 @@ test("the manual's search understands phrases, irregular forms, synonyms and typ
     ["a coworker quit", "staff"],
     ["certficate", "tls"],
     ["rnew", "tls"],
+    ["Commands", "commands"],
     ["docotr", "doctor"],
     ["pasword", "sign-in"],
   ] as const)

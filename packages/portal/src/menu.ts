@@ -67,7 +67,7 @@ export function listStaffPages(session: Session, registers: MenuRegisters): Menu
     listQueueRegisters(session, registers).length > 0 && { name: "work", href: "/staff/work" },
     dayBook !== undefined && { name: "dayBook", href: `/registers/${dayBook}/day-book`, isMinor: true },
     may("object:read") && { name: "cases", href: "/vault/cases", isMinor: true },
-    may("object:read", "custody:read") && { name: "vault", href: "/vault" },
+    may("object:read", "object:store", "custody:read") && { name: "vault", href: "/vault" },
     (may("object:store", "entry:notarize", "issuer:manage") || hasNoRole(session)) && {
       name: "notarize",
       href: "/notarize",

@@ -94,12 +94,19 @@ async function inSight(locator: Locator): Promise<void> {
  * drawn.
  */
 async function showsPdf(t: TestContext, page: Page, picture: string): Promise<void> {
-  await page.getByRole("link", { name: "Open the file" }).waitFor();
+  await page.locator(".preview :is(iframe, p)").waitFor();
   const skip = !(await page.evaluate(() => navigator.pdfViewerEnabled)) && "this browser has no PDF viewer";
   await t.test("the preview draws the PDF", { skip }, async () => {
     const deadline = AbortSignal.timeout(60_000);
     while ((await page.locator(".preview iframe").screenshot()).length < 5000) deadline.throwIfAborted();
     await screenshot(page, picture, { fullPage: false }); // the viewer goes blank while the screen is resized
+    const readHeight = (): Promise<number> => page.locator(".preview iframe").evaluate((frame) => frame.clientHeight);
+    const height = await readHeight();
+    const top = await page.evaluate(() => scrollY);
+    await press(page, "Enlarge");
+    assert.ok((await readHeight()) > height);
+    await press(page, "Reduce");
+    await page.evaluate((to) => scrollTo(0, to), top);
   });
 }
 
@@ -221,7 +228,7 @@ async function amend(office: Office): Promise<void> {
   await look(clerk, "office-replace");
   clerk.on("dialog", (dialog) => void dialog.accept());
   await press(clerk, "Replace");
-  await verdict(clerk, "superseded").getByText("price corrected").waitFor();
+  await verdict(clerk, "superseded").locator("..").getByText("price corrected").waitFor();
   await citizen.goto(url);
   await chooser(citizen).setInputFiles(deed);
   await verdict(citizen, "superseded").waitFor();
@@ -235,7 +242,7 @@ async function amend(office: Office): Promise<void> {
   await press(clerk, "Revoke");
   await verdict(clerk, "revoked").waitFor();
   await chooser(citizen).setInputFiles(corrected);
-  await verdict(citizen, "revoked").getByText("wrong county").waitFor();
+  await verdict(citizen, "revoked").locator("..").getByText("wrong county").waitFor();
 }
 
 async function recordings({ clerk, home, url }: Office): Promise<void> {

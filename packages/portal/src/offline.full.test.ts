@@ -22,7 +22,7 @@ test("once visited, the page works offline, in either language, and verifies a f
     .first()
     .setInputFiles([file, proof] as never);
   await page.locator('.verdict[data-outcome="verified"]').waitFor();
-  assert.match(await page.locator(".verdict").innerText(), /El sistema no responde/);
+  assert.match(await page.locator(".verdict-with-notes").innerText(), /El sistema no responde/);
   await screenshot(page, "offline-es");
   await page.locator(".next .file-drop input").setInputFiles([flipByte(file, 0), proof] as never);
   await page.locator('.verdict[data-outcome="altered"]').waitFor();

@@ -4,6 +4,7 @@
  */
 import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/internal/staff-client";
 import { type RegisterParty, writeApproval } from "@attestry/core/register";
+import { clearPass } from "./current-pass.ts";
 import { createPasskey, rememberPasskey, signWithAnyPasskey, signWithPasskey } from "./passkeys.ts";
 import { fetchAs, type Session } from "./session.ts";
 
@@ -21,6 +22,7 @@ export async function createPasskeySigner(name?: string): Promise<SignWithPasske
 /** @throws USAGE when the person declines; POLICY_FORBIDDEN for a passkey that is not of the staff; POLICY_SIGN_IN */
 export async function signIn(session: Session): Promise<void> {
   rememberPasskey(await createStaffClientFor(session).signIn(await createPasskeySigner()));
+  clearPass(); // it may be an earlier visitor's, and would count in place of the session
 }
 
 /** @throws as `signWithPasskey` and `StaffClient.accept` */
@@ -33,4 +35,5 @@ export async function acceptInvitation(
   await createStaffClientFor(session).acceptInvitation(secret, name, async (hash) => [
     writeApproval(await signWithPasskey(hash, new Set([party]))),
   ]);
+  clearPass();
 }

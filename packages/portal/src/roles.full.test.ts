@@ -10,8 +10,9 @@ import { startBusyCounty } from "../test-kit/walk/busy-county.ts";
 
 async function search(page: Page, text: string): Promise<void> {
   await page.getByRole("searchbox").fill(text);
+  const earlierAddress = page.url();
   await page.keyboard.press("Enter");
-  await page.waitForURL((url) => url.searchParams.get("q") === text);
+  await page.waitForURL((url) => url.href !== earlierAddress && url.searchParams.has("typed"));
 }
 
 const group = (page: Page, name: string): Locator => page.getByRole("region", { name, exact: true });

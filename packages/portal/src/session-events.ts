@@ -13,7 +13,12 @@ export interface SessionAnswer {
 }
 
 /** `hasEnded`: the session that this tab began with is over, and its user has not signed in again. */
-export const sessionState: { hasEnded: boolean; latest?: SessionAnswer } = { hasEnded: false };
+export const sessionState: {
+  hasEnded: boolean;
+  /** Whether signing out would discard files that this tab is storing. */
+  hasUnstoredFiles?: boolean;
+  latest?: SessionAnswer;
+} = { hasEnded: false };
 
 const events = new EventTarget();
 

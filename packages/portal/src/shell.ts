@@ -12,7 +12,7 @@ export interface Shell {
   readonly words: CommonWords;
   /** Name of the open page. */
   readonly pageName: string;
-  /** The address of the open page. The browser's own changes earlier, while the next page is loading. */
+  /** The open page's address, decrypted. The browser's own changes earlier, while the next page is loading. */
   readonly url: URL;
   /** Shows the open page anew, with none of its state. */
   reopenPage(): void;

@@ -4,9 +4,9 @@
  * A secret, such as a token or a one-time code, is held with plain `useState`.
  */
 import { type Dispatch, type StateUpdater, useLayoutEffect, useState } from "preact/hooks";
-import { deleteDraft, markDraft, readDraft, writeDraft } from "./drafts/draft-store.ts";
+import { deleteDraft, listLostFileNames, markDraft, readDraft, writeDraft } from "./drafts/draft-store.ts";
 import { type DraftValues, encodeValues } from "./drafts/encode-values.ts";
-import { revealRestoredText, setRestored } from "./drafts/restored-forms.ts";
+import { type RestoredForm, revealRestoredText, setRestored } from "./drafts/restored-forms.ts";
 import { useShell } from "./shell.ts";
 
 interface DraftField {
@@ -24,7 +24,7 @@ export interface Draft {
   discard(): void;
 }
 
-interface OpenDraft extends Draft {
+interface OpenDraft extends Draft, RestoredForm {
   name: string;
   /** The values at the last render. */
   seen?: DraftValues;
@@ -43,6 +43,7 @@ function openDraft(name: string): OpenDraft {
   const draft: OpenDraft = {
     name,
     restored: readDraft(name),
+    lostFileNames: listLostFileNames(name),
     fields: new Map(),
     quietSince: userActCount,
     discard() {
@@ -79,15 +80,20 @@ function keepValues(draft: OpenDraft, name: string): void {
   }
 }
 
+/** The name under which the store has the draft of a form of the open page. */
+export function useDraftName(formName: string): string {
+  const { pathname, search } = useShell().url;
+  const query = new URLSearchParams(search);
+  query.delete("lang");
+  return `${pathname}?${query} ${formName}`;
+}
+
 /**
  * @param formName unique in the page. A draft comes back only under the same name, so include whatever its values
  *   would be wrong without, such as the version that they change. Rename a field when its type changes.
  */
 export function useDraft(formName: string): Draft {
-  const { pathname, search } = useShell().url;
-  const query = new URLSearchParams(search);
-  query.delete("lang");
-  const name = `${pathname}?${query} ${formName}`;
+  const name = useDraftName(formName);
   const [draft] = useState(() => openDraft(name));
   useLayoutEffect(() => keepValues(draft, name));
   useLayoutEffect(() => {

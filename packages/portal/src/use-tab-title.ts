@@ -1,4 +1,7 @@
-/** Names the browser's tab as the page's heading does, also once that has changed. So no page sets a title. */
+/**
+ * Names the browser's tab as the page's heading does, also once that has changed. The browser's history keeps titles, so
+ * a heading that may name a person gives another in `data-tab-title`.
+ */
 import type { RefObject } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { siteName } from "./agency.ts";
@@ -10,14 +13,21 @@ export function useTabTitle(main: RefObject<HTMLElement | null>, fallback: strin
     if (page === null) return;
     const update = (): void => {
       // The link above a register's page tells the work queue of births from that of land.
-      const texts = ["h1", ".usa-breadcrumb a"].map((selector) => page.querySelector(selector)?.textContent);
-      // The page is inert while it is hidden behind the sign-in, and its heading may name a person.
+      const texts = ["h1", ".usa-breadcrumb a"]
+        .map((selector) => page.querySelector(selector))
+        .map((element) => element?.getAttribute("data-tab-title") ?? element?.textContent);
+      // The page is inert while it is hidden behind the sign-in.
       const title = [...(page.inert ? [] : [texts[0] || fallback, texts[1]]), siteName].filter(Boolean).join(" | ");
       if (document.title !== title) document.title = title;
     };
     update();
     const observer = new MutationObserver(update);
-    observer.observe(page, { subtree: true, childList: true, characterData: true, attributeFilter: ["inert"] });
+    observer.observe(page, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+      attributeFilter: ["inert", "data-tab-title"],
+    });
     return () => observer.disconnect();
   }, [fallback]);
 }

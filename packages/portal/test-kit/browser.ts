@@ -36,6 +36,8 @@ export interface OpenOptions extends BrowserContextOptions {
   readonly storageState?: StorageState;
   /** Gives the page a renderer that no earlier test has used, to measure its memory or time. */
   readonly isMeasured?: boolean;
+  /** For a page from disk: the one origin to which it may send requests. */
+  readonly allowedOrigin?: string;
 }
 
 let built: Promise<void> | undefined;
@@ -59,7 +61,16 @@ export async function startPortal(t: TestContext, options: Partial<ServerOptions
 export async function openPage(t: TestContext, url: string, options: OpenOptions = {}): Promise<Page | undefined> {
   const running = await openBrowser(t);
   if (running === undefined) return undefined;
-  const { width = "desktop", viewport, serviceWorker, signInLink, storageState, isMeasured, ...rest } = options;
+  const {
+    width = "desktop",
+    viewport,
+    serviceWorker,
+    signInLink,
+    storageState,
+    isMeasured,
+    allowedOrigin,
+    ...rest
+  } = options;
   const size = viewport ?? widths[width];
   const { origin } = new URL(url);
   const { page, end } = await (serviceWorker || isMeasured || Object.keys(rest).length > 0
@@ -67,7 +78,7 @@ export async function openPage(t: TestContext, url: string, options: OpenOptions
     : emptyContext(running, origin, size));
   const context = page.context();
   context.setDefaultTimeout(timeoutMs);
-  const faults = watchFaults(page, origin);
+  const faults = watchFaults(page, allowedOrigin ?? origin);
   t.after(async () => {
     await end();
     assert.deepEqual(faults, []);

@@ -50,6 +50,7 @@ export async function invite(administrator: Page, name: string, roles: readonly 
 export async function actOn(administrator: Page, name: string, label: string): Promise<void> {
   await goTo(administrator, "/admin/people");
   await administrator.getByRole("button", { name: `${label} ${name}`, exact: true }).click();
+  if (label === "Lost passkey") await administrator.getByRole("radio", { name: /^No\./ }).check();
   await administrator.getByRole("button", { name: label, exact: true }).click();
 }
 

@@ -1,11 +1,11 @@
-/** The county's cameras and its bus. Each is enrolled with a key of its own, and stores what it records. */
-import { readFileSync, writeFileSync } from "node:fs";
+/** The county's cameras, bus and drone. Each is enrolled with a key of its own, and stores what it records. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createDeviceClient, createVaultClient } from "@attestry/core/client";
 import type { DemoContext } from "../stage/demo-context.ts";
 import { characterNames, keyFileOf, loadCharacter } from "./county-people.ts";
 
 /** What the record numbers of their recordings begin with. */
-export const deviceNames = { camera: "camera-12", secondCamera: "camera-14", bus: "bus-9" } as const;
+export const deviceNames = { camera: "camera-12", secondCamera: "camera-14", bus: "bus-9", drone: "drone-3" } as const;
 export const evidenceClass = "evidence";
 
 export type DeviceRole = keyof typeof deviceNames;
@@ -17,12 +17,17 @@ const tokenFileOf = (role: DeviceRole): string => `people/${role}.token`;
 export async function enrollDevices(context: DemoContext): Promise<void> {
   const connection = context.getAdminConnection();
   await createVaultClient(connection).setRecordClass({ name: evidenceClass, retention: evidenceRetentionSeconds });
-  const devices = createDeviceClient(connection);
-  for (const role of deviceRoles) {
-    const { code } = await devices.invite(characterNames[role], evidenceClass);
-    const { token } = await devices.enrol(code, (await loadCharacter(context, role)).signer.publicKey);
-    writeFileSync(context.resolvePath(tokenFileOf(role)), `${token}\n`, { mode: 0o600 });
-  }
+  for (const role of deviceRoles) if (role !== "drone") await enrollDevice(context, role);
+}
+
+/** Does nothing for a device that has its token already. */
+export async function enrollDevice(context: DemoContext, role: DeviceRole): Promise<void> {
+  const tokenPath = context.resolvePath(tokenFileOf(role));
+  if (existsSync(tokenPath)) return;
+  const devices = createDeviceClient(context.getAdminConnection());
+  const { code } = await devices.invite(characterNames[role], evidenceClass);
+  const { token } = await devices.enrol(code, (await loadCharacter(context, role)).signer.publicKey);
+  writeFileSync(tokenPath, `${token}\n`, { mode: 0o600 });
 }
 
 /**

@@ -37,6 +37,7 @@ export const characterNames = {
   camera: "Body camera 12",
   secondCamera: "Body camera 14",
   bus: "Bus 9",
+  drone: "Drone 3",
 } as const;
 
 export type CharacterRole = keyof typeof characterNames;

@@ -118,6 +118,12 @@ export const busRoute: readonly Point[] = [
   bend(westBridgeX, 118),
 ];
 
+/** A survey flight in lanes between the bridges. */
+export const droneRoute: readonly Point[] = [150, 250].flatMap((y) => [
+  ...horizontalLine(y, westBridgeX, eastBridgeX),
+  ...horizontalLine(y + 50, eastBridgeX, westBridgeX),
+]);
+
 /** Longitude and latitude (RFC 7946), on a prairie where there is no town. */
 export function toCoordinates([x, y]: Point): readonly [longitude: number, latitude: number] {
   return [Number((-101.9 + x / 79_000).toFixed(7)), Number((44.8 - y / 111_320).toFixed(7))];

@@ -1,13 +1,13 @@
 /** The sheriff's evidence: a crash with its videos, a redacted copy and a disclosure, and two smaller cases. */
 import { randomBytes } from "node:crypto";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import type { Recipe } from "@attestry/core";
 import { createVaultClient, type HttpOptions, type Notes, type VaultClient } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import type { DemoContext } from "../stage/demo-context.ts";
 import { hasFfmpeg } from "../stage/find-missing-tools.ts";
 import { type DeviceRole, deviceNames, evidenceClass, recordOnDevice } from "./county-devices.ts";
-import { busRoute, toCoordinates } from "./county-survey.ts";
+import { recordRoute } from "./device-routes.ts";
 import { signIn } from "./passkeys.ts";
 import { storePaper } from "./store-paper.ts";
 import { waitForMail } from "./wait-for-mail.ts";
@@ -70,8 +70,7 @@ const leaveOutDriver: Recipe = { boxes: [], mutes: [], without: [{ from: 8, to: 
 export async function recordMoreEvidence(context: DemoContext): Promise<void> {
   copyFileSync(secondVideoUrl, context.resolvePath("files/second-camera.mp4"));
   await recordOnDevice(context, "secondCamera", "files/second-camera.mp4", "1s");
-  writeFileSync(context.resolvePath("files/bus-9.gpx"), createBusTrack());
-  await recordOnDevice(context, "bus", "files/bus-9.gpx", "1k");
+  await recordRoute(context, "bus");
 }
 
 export async function fileSmallCases(context: DemoContext): Promise<void> {
@@ -127,7 +126,7 @@ async function openCase(context: DemoContext, custodian: HttpOptions, countyCase
 }
 
 /** Files that device's recording in the case of the crash, and returns its id. */
-async function fileRecording(vault: VaultClient, device: DeviceRole, title: string): Promise<string> {
+async function fileRecording(vault: VaultClient, device: Exclude<DeviceRole, "drone">, title: string): Promise<string> {
   const [recording] = (await vault.find({ device: deviceNames[device], withoutParts: true })).objects.slice(-1);
   if (recording === undefined) throw new Error(`The vault has no recording of ${deviceNames[device]}.`);
   const { id } = recording;
@@ -139,15 +138,4 @@ async function fileRecording(vault: VaultClient, device: DeviceRole, title: stri
       thumbnail: readFileSync(thumbnailUrls[device], "base64"),
     });
   return id;
-}
-
-/** A bus trip that ended just now, as GPX 1.1. */
-function createBusTrack(): string {
-  const points = busRoute.map((point, index) => {
-    const [longitude, latitude] = toCoordinates(point);
-    const time = new Date(Date.now() - (busRoute.length - index) * 5000).toISOString();
-    return `<trkpt lat="${latitude}" lon="${longitude}"><time>${time}</time></trkpt>`;
-  });
-  const head = '<gpx version="1.1" creator="bus-9" xmlns="http://www.topografix.com/GPX/1/1"><trk><trkseg>';
-  return ['<?xml version="1.0" encoding="UTF-8"?>', head, ...points, "</trkseg></trk></gpx>\n"].join("\n");
 }

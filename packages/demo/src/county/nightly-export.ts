@@ -1,5 +1,5 @@
 /**
- * The recording system of the county's annex, which a feed follows (docs/feeds.md). It has a register of its own, since a
+ * The recording system of the county's annex, which a feed follows (docs/set-up/feeds.md). It has a register of its own, since a
  * followed register has no counter. Its exports are written and taken only when a visitor opens the deputy's door.
  */
 

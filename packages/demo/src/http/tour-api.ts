@@ -12,6 +12,7 @@ import { createLock } from "@attestry/core/lock";
 import type { Chapter, ChapterContent } from "../chapters/chapter.ts";
 import { readCountyMap } from "../county/county-map.ts";
 import { characterNames, doorCharacters } from "../county/county-people.ts";
+import { prepareRoutePage } from "../county/device-routes.ts";
 import { createAuditCommand } from "../county/run-audit.ts";
 import { countyTimeZone } from "../stage/county-agency.ts";
 import { type DemoContext, notaryStoppedError } from "../stage/demo-context.ts";
@@ -54,6 +55,8 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
   addRoute("GET office", context.office.getProgress);
   addRoute("GET mail", context.listMails);
   for (const [name, answer] of listDoorRoutes(context)) addRoute(name, answer);
+  for (const vehicle of ["bus", "drone"] as const)
+    addRoute(`POST routes/${vehicle}`, () => prepareRoutePage(context, vehicle));
   addRoute("GET map", () => readCountyMap(context));
   addRoute("GET parcels/*", (_, number) => createRegisterClient(context.getAdminConnection()).record("land", number));
   addRoute("POST notary/stop", context.stopCommand.run);
@@ -81,7 +84,7 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
   return {
     async handle(name, input) {
       // These wait until the office is filled. Not within the lock, so that the tour goes on meanwhile.
-      if (name === "GET office" || name.startsWith("POST doors/")) await context.office.waitUntilIdle();
+      if (name === "GET office" || /^POST (doors|routes)\//.test(name)) await context.office.waitUntilIdle();
       const [, prefix, lastSegment = ""] = /^(.*)\/([\w-]+)$/.exec(name) ?? [];
       const handler = routes.get(name) ?? routes.get(`${prefix}/*`) ?? throwNotFound;
       return lock.run(() => handler(input, lastSegment));

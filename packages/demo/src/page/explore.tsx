@@ -1,9 +1,8 @@
 /** After the chapters: the rest of the county in the portal, and how to start your own notary. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { useTexts } from "./parts/language.ts";
-import { callApi, useTour } from "./parts/tour-client.ts";
-import { signInAsAdministrator } from "./parts/visit.ts";
+import { StaffPlaces } from "./parts/staff-places.tsx";
+import { callApi } from "./parts/tour-client.ts";
 
 const en = {
   title: "Look around",
@@ -22,7 +21,6 @@ const en = {
     "/admin/people": ["The staff", "Who works here, and what each may do."],
     "/status": ["System status", "Its audit trail, and who vouches for it."],
   },
-  failed: "The county’s server does not answer.",
   ownNotaryIntro: "For a system of your own, without demo data and shortcuts:",
   orInClone: "or, in a clone,",
   manual: "Read the manual",
@@ -44,7 +42,6 @@ const es: typeof en = {
     "/admin/people": ["El personal", "Quién trabaja aquí y qué puede hacer."],
     "/status": ["El estado del sistema", "Su historial de auditoría y quién responde de él."],
   },
-  failed: "El servidor del condado no responde.",
   ownNotaryIntro: "Para un sistema propio, sin datos de demo ni atajos:",
   orInClone: "o, en un clon,",
   manual: "Leer el manual",
@@ -52,18 +49,10 @@ const es: typeof en = {
 
 export function Explore(): VNode {
   const texts = useTexts({ en, es });
-  const { notifyChange } = useTour();
-  const [hasFailed, setFailed] = useState(false);
 
-  async function openAsStaff(path: string): Promise<void> {
-    try {
-      await callApi("office"); // some of these records are still being made just after the first start
-      await signInAsAdministrator();
-      location.assign(path);
-    } catch {
-      setFailed(true); // harmless: reported
-      notifyChange();
-    }
+  async function preparePage(path: string): Promise<string> {
+    await callApi("office"); // some of these records are still being made just after the first start
+    return path;
   }
 
   return (
@@ -71,16 +60,7 @@ export function Explore(): VNode {
       <div class="sheet">
         <h2 id="explore-title">{texts.title}</h2>
         <p class="intro">{texts.intro}</p>
-        <ul class="places">
-          {Object.entries(texts.destinations).map(([path, [name, description]]) => (
-            <li key={path}>
-              <button type="button" onClick={() => openAsStaff(path)}>
-                <strong>{name}</strong> {description}
-              </button>
-            </li>
-          ))}
-        </ul>
-        <p role="alert">{hasFailed && texts.failed}</p>
+        <StaffPlaces places={texts.destinations} preparePage={preparePage} />
         <p>
           {texts.ownNotaryIntro} <code>attestry up</code> {texts.orInClone} <code>npm run up</code>.{" "}
           <a href="/manual" target="portal">

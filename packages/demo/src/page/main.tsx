@@ -19,6 +19,7 @@ import {
 } from "./parts/language.ts";
 import { callApi, TourContext, useRemote } from "./parts/tour-client.ts";
 import { useSessionStateFor } from "./parts/use-session-state.ts";
+import { ShortTourLink, shortTour } from "./short-tour.tsx";
 
 const en = {
   documentTitle: "Tour of the demo | Attestry",
@@ -30,7 +31,7 @@ const en = {
   title: "Try to cheat Larkspur County",
   intro:
     "Attestry anchors each record’s signed thumbprint on a blockchain, and keeps the file off the chain, encrypted. A neighboring office confirms the history, so nobody can change it unnoticed. Both offices are invented. Their systems are real, and run on your computer.",
-  chapters: "Take the five-minute tour",
+  chapters: "The five-minute tour: chapters 1, 3 and 5",
   stopped: "The county’s server is stopped.",
   start: "Start it",
   demoUnreachable: "The demo does not answer. Start it again in your terminal.",
@@ -46,7 +47,7 @@ const es: typeof en = {
   title: "Intente engañar al condado de Larkspur",
   intro:
     "Attestry ancla la huella firmada de cada documento en una cadena de bloques y guarda el archivo aparte, cifrado. Una oficina vecina confirma el historial: nadie puede cambiarlo sin que se note. Ambas oficinas son inventadas. Sus sistemas son reales y funcionan en su computadora.",
-  chapters: "Haga el recorrido de cinco minutos",
+  chapters: "En cinco minutos: capítulos 1, 3 y 5",
   stopped: "El servidor del condado está detenido.",
   start: "Iniciarlo",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
@@ -134,7 +135,7 @@ function Tour({ finishedChapters }: { readonly finishedChapters: readonly string
             <h2 id="contents-title">{texts.chapters}</h2>
             <ol class="contents">
               {chapterPages.map(({ name, texts: chapterTexts }, index) => (
-                <li key={name}>
+                <li key={name} data-short-tour={shortTour.includes(name)}>
                   <a href={`#${name}`} data-done={finishedChapters.includes(name)} onClick={() => expandChapter(name)}>
                     <NumberedTitle
                       number={index + 1}
@@ -158,7 +159,9 @@ function Tour({ finishedChapters }: { readonly finishedChapters: readonly string
           page={page}
           number={index + 1}
           isFinished={finishedChapters.includes(page.name)}
-        />
+        >
+          <ShortTourLink chapter={page.name} />
+        </ChapterSection>
       ))}
       <Explore />
     </>

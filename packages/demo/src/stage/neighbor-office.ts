@@ -1,4 +1,4 @@
-/** The invented office next door: a second notary in this process, which is paired with the county (docs/witness.md). */
+/** The invented office next door: a second notary in this process, which is paired with the county (docs/trust/witness.md). */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";

@@ -5,7 +5,15 @@
  */
 import { readStored, writeStored } from "../storage.ts";
 import { decryptDrafts, encryptDrafts } from "./draft-cipher.ts";
-import { type DraftValues, decodeValues, encodeValues } from "./encode-values.ts";
+import { deleteDraftFile, readDraftFile, storeDraftFile } from "./draft-files.ts";
+import {
+  type DraftValues,
+  decodeValues,
+  encodeValues,
+  type FileReference,
+  listFileReferences,
+  listFiles,
+} from "./encode-values.ts";
 
 const storageKey = "attestry.drafts";
 /** A visitor never signs out, so the next person at a public computer could go back to their form. */
@@ -15,9 +23,12 @@ interface Entry {
   readonly values: DraftValues;
   /** When its form was closed, in milliseconds of Unix time; undefined while the form is open. */
   readonly closedAt?: number;
+  /** The attached files that could not be read again after a reload. */
+  readonly lostFileNames?: readonly string[] | undefined;
 }
 
 const entries = new Map<string, Entry>();
+const storedFiles = new Map<File, FileReference>();
 let key: string | undefined;
 /** Counts the changes of `entries`. */
 let revision = 0;
@@ -48,9 +59,37 @@ function dropExpired(): void {
     if (closedAt !== undefined && Date.now() - closedAt > visitorDraftLifetimeMs) entries.delete(name);
 }
 
+/** Stores the drafts' new files, and deletes those that no draft has any more. */
+async function storeFiles(): Promise<void> {
+  const files = new Set(listFiles(entries));
+  for (const [file, reference] of storedFiles) {
+    if (files.has(file)) continue;
+    storedFiles.delete(file);
+    deleteDraftFile(reference).catch(() => {}); // harmless: clean-up; its key is gone
+  }
+  for (const file of files) {
+    // harmless: reported; the browser asks before leaving
+    const reference = storedFiles.get(file) ?? (await storeDraftFile(file).catch(() => undefined));
+    if (reference !== undefined) storedFiles.set(file, reference);
+  }
+}
+
+async function readFiles(references: readonly FileReference[]): Promise<Map<string, File>> {
+  const filesById = new Map<string, File>();
+  for (const reference of references) {
+    if (filesById.has(reference.id)) continue;
+    const file = await readDraftFile(reference).catch(() => undefined); // harmless: reported
+    if (file === undefined) continue;
+    filesById.set(reference.id, file);
+    storedFiles.set(file, reference);
+  }
+  return filesById;
+}
+
 async function storeRevision(wanted: number): Promise<void> {
+  if (wanted === revision && key !== undefined) await storeFiles();
   if (wanted !== revision || key === undefined) return;
-  const encoded = [...entries].map(([name, { values }]) => ({ name, ...encodeValues(values) }));
+  const encoded = [...entries].map(([name, { values }]) => ({ name, ...encodeValues(values, storedFiles) }));
   const plaintext = JSON.stringify(Object.fromEntries(encoded.map(({ name, text }) => [name, text])));
   const text = entries.size === 0 ? undefined : await encryptDrafts(key, plaintext);
   if (wanted !== revision) return;
@@ -67,6 +106,8 @@ export function readDraft(name: string): DraftValues | undefined {
   return entries.get(name)?.values;
 }
 
+export const listLostFileNames = (name: string): readonly string[] => entries.get(name)?.lostFileNames ?? [];
+
 export function writeDraft(name: string, values: DraftValues): void {
   entries.set(name, { values });
   noteChange();
@@ -78,8 +119,9 @@ export function deleteDraft(name: string): void {
 
 /** Says whether a draft's form is on the screen. */
 export function markDraft(name: string, state: "open" | "closed"): void {
-  const values = entries.get(name)?.values;
-  if (values !== undefined) entries.set(name, { values, ...(state === "closed" && { closedAt: Date.now() }) });
+  const { values, lostFileNames } = entries.get(name) ?? {};
+  if (values !== undefined)
+    entries.set(name, { values, lostFileNames, ...(state === "closed" && { closedAt: Date.now() }) });
 }
 
 /** Takes the signed-in user's key, and reads their stored drafts. Those of another user are deleted. */
@@ -89,9 +131,14 @@ export function unlockDrafts(newKey: string): Promise<void> {
   const stored = storedText;
   work = work.then(async () => {
     const plaintext = stored && (await decryptDrafts(newKey, stored));
+    const texts = Object.entries<string>(JSON.parse(plaintext ?? "{}"));
+    const filesById = await readFiles(texts.flatMap(([, text]) => listFileReferences(text)));
     if (key !== newKey) return;
-    for (const [name, text] of Object.entries<string>(JSON.parse(plaintext ?? "{}")))
-      if (!entries.has(name) && text !== "{}") entries.set(name, { values: decodeValues(text) });
+    for (const [name, text] of texts) {
+      if (entries.has(name) || text === "{}") continue;
+      const lostFileNames = listFileReferences(text).flatMap((file) => (filesById.has(file.id) ? [] : file.name));
+      entries.set(name, { values: decodeValues(text, filesById), lostFileNames });
+    }
     noteChange();
   });
   return work;
@@ -101,6 +148,7 @@ export function unlockDrafts(newKey: string): Promise<void> {
 export function destroyDrafts(): void {
   key = undefined;
   entries.clear();
+  storedFiles.clear();
   revision += 1;
   store(undefined);
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeValues, encodeValues } from "./encode-values.ts";
+import { decodeValues, encodeValues, listFileReferences, listFiles } from "./encode-values.ts";
 
 test("a form's values come back with their types", () => {
   const values = {
@@ -13,7 +13,19 @@ test("a form's values come back with their types", () => {
   assert.equal(isComplete, true);
 });
 
-test("files are left out with what describes them, and the draft counts as incomplete", () => {
+test("a stored file comes back, and one that has vanished is left out with what describes it", () => {
+  const file = new File(["deed"], "deed.pdf");
+  const reference = { id: "1", key: "key", name: file.name, type: "" };
+  const values = { form: { name: "Ada", documents: [{ file, hash: "00" }] } };
+  assert.deepEqual(listFiles(values), [file]);
+  const { text, isComplete } = encodeValues(values, new Map([[file, reference]]));
+  assert.equal(isComplete, true);
+  assert.deepEqual(listFileReferences(text), [reference]);
+  assert.deepEqual(decodeValues(text, new Map([["1", file]])), values);
+  assert.deepEqual(decodeValues(text), { form: { name: "Ada", documents: [] } });
+});
+
+test("unstored files are left out with what describes them, and the draft counts as incomplete", () => {
   const file = new File(["deed"], "deed.pdf");
   const { text, isComplete } = encodeValues({ file, form: { name: "Ada", documents: [{ file, hash: "00" }] } });
   assert.deepEqual(decodeValues(text), { form: { name: "Ada", documents: [] } });

@@ -1,8 +1,16 @@
-/** The values of a form as JSON, and back. Files cannot be written down, and are left out. */
+/** The values of a form as JSON, and back. A file is written as a reference, or else left out. */
 import { isObject } from "../plain-json.ts";
 
 /** A form's values, by the names of its fields. */
 export type DraftValues = Readonly<Record<string, unknown>>;
+
+/** Where `draft-files.ts` has stored a file. */
+export interface FileReference {
+  readonly id: string;
+  readonly key: string;
+  readonly name: string;
+  readonly type: string;
+}
 
 export interface EncodedValues {
   readonly text: string;
@@ -13,21 +21,30 @@ export interface EncodedValues {
 const tagName = "\u0000type";
 const tagged = (type: string, value: unknown): unknown => ({ [tagName]: type, value });
 
-/** A file, or an object that describes one and is useless without it. */
-const holdsFile = (value: unknown): boolean =>
-  value instanceof Blob || (isObject(value) && Object.values(value).some((member) => member instanceof Blob));
+/** Whether it is a missing file, or an object that describes one and is useless without it. */
+const needsFile = (value: unknown, isMissing: (member: unknown) => boolean): boolean =>
+  isMissing(value) || (isObject(value) && Object.values(value).some(isMissing));
 
-export function encodeValues(values: DraftValues): EncodedValues {
+export function listFiles(value: unknown): File[] {
+  if (value instanceof File) return [value];
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return [];
+  return (value instanceof Map || value instanceof Set ? [...value] : Object.values(value)).flatMap(listFiles);
+}
+
+export function encodeValues(values: DraftValues, references?: ReadonlyMap<Blob, FileReference>): EncodedValues {
   let isComplete = true;
+  const isLeftOut = (value: unknown): boolean =>
+    needsFile(value, (member) => member instanceof Blob && !references?.has(member));
   const text = JSON.stringify(values, (name, value: unknown) => {
-    if (name !== "" && holdsFile(value)) {
+    if (name !== "" && isLeftOut(value)) {
       isComplete = false;
       return undefined;
     }
-    if (Array.isArray(value) && value.some(holdsFile)) {
+    if (Array.isArray(value) && value.some(isLeftOut)) {
       isComplete = false;
-      return value.filter((item) => !holdsFile(item));
+      return value.filter((item) => !isLeftOut(item));
     }
+    if (value instanceof Blob) return tagged("file", references?.get(value));
     if (value instanceof Map) return tagged("map", [...value]);
     if (value instanceof Set) return tagged("set", [...value]);
     if (value instanceof Uint8Array) return tagged("bytes", [...value]);
@@ -36,10 +53,25 @@ export function encodeValues(values: DraftValues): EncodedValues {
   return { text, isComplete };
 }
 
-/** @param text a result of `encodeValues`. It is not checked, since its encryption shows that the portal wrote it. */
-export function decodeValues(text: string): DraftValues {
-  return JSON.parse(text, (_name, member) => {
+/** @param text a result of `encodeValues` */
+export function listFileReferences(text: string): FileReference[] {
+  const references: FileReference[] = [];
+  JSON.parse(text, (_name, member) => (member?.[tagName] === "file" ? references.push(member.value) : member));
+  return references;
+}
+
+/**
+ * @param text a result of `encodeValues`. It is not checked, since its encryption shows that the portal wrote it.
+ * @param filesById a file that is not among them is left out
+ */
+export function decodeValues(text: string, filesById?: ReadonlyMap<string, File>): DraftValues {
+  const missingFile = Symbol();
+  return JSON.parse(text, (name, member) => {
+    if (name === "") return Object.fromEntries(Object.entries(member).filter(([, value]) => value !== missingFile));
     const type = member?.[tagName];
+    if (type === "file") return filesById?.get(member.value.id) ?? missingFile;
+    if (Array.isArray(member)) return member.filter((item) => item !== missingFile);
+    if (needsFile(member, (value) => value === missingFile)) return missingFile;
     if (type === "map") return new Map(member.value);
     if (type === "set") return new Set(member.value);
     if (type === "bytes") return Uint8Array.from(member.value);

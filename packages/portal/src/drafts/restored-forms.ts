@@ -1,6 +1,7 @@
 /** The open forms that began with a draft. The frame says so, and offers to discard them. */
 
 export interface RestoredForm {
+  readonly lostFileNames: readonly string[];
   discard(): void;
 }
 

@@ -4,15 +4,17 @@ import { manifestName, whyLitter } from "@attestry/core";
 /**
  * The files, including those within folders, ordered by path. A folder that cannot be read is returned as an unreadable
  * file, which is reported later. Call it while the drop event is handled, since the browser clears the data afterwards.
+ * @param includesSystemFolders whether to read folders such as the recycle bin
  */
-export function readDroppedFiles({ items, files }: DataTransfer): Promise<File[]> {
+export function readDroppedFiles({ items, files }: DataTransfer, includesSystemFolders = false): Promise<File[]> {
   if (![...items].some((item) => item.webkitGetAsEntry()?.isDirectory)) return Promise.resolve([...files]);
   const droppedItems = [...items].filter(({ kind }) => kind === "file");
   const fileLists = droppedItems.map((item) => {
     const entry = item.webkitGetAsEntry();
     const file = item.getAsFile();
-    // harmless: reported
-    if (entry !== null && isFolder(entry)) return filesIn(entry).catch(() => (file === null ? [] : [file]));
+    if (entry !== null && isFolder(entry))
+      // harmless: reported
+      return filesIn(entry, includesSystemFolders).catch(() => (file === null ? [] : [file]));
     return file === null ? [] : [file];
   });
   return Promise.all(fileLists).then((lists) => lists.flat());
@@ -44,12 +46,12 @@ function isFolder(entry: FileSystemEntry): entry is FileSystemDirectoryEntry {
   return entry.isDirectory;
 }
 
-async function filesIn(folder: FileSystemDirectoryEntry): Promise<File[]> {
+async function filesIn(folder: FileSystemDirectoryEntry, includesSystemFolders: boolean): Promise<File[]> {
   const entries = (await entriesOf(folder)).sort((a, b) => (a.name < b.name ? -1 : 1));
   const files: File[] = [];
   for (const entry of entries) {
-    if (isFolder(entry) && whyLitter(entry.name, true) !== undefined) continue;
-    if (isFolder(entry)) files.push(...(await filesIn(entry)));
+    if (!includesSystemFolders && isFolder(entry) && whyLitter(entry.name, true) !== undefined) continue;
+    if (isFolder(entry)) files.push(...(await filesIn(entry, includesSystemFolders)));
     else {
       const file = await fileOf(entry as FileSystemFileEntry);
       if (file.name === manifestName) foldersByManifest.set(file, folder);

@@ -14,6 +14,8 @@ export interface FileDropProps {
   readonly accept?: string;
   /** Small, for use beside other elements. */
   readonly compact?: boolean;
+  /** Also takes the files in folders such as the recycle bin, which may be evidence. */
+  readonly includesSystemFolders?: boolean;
   onFiles(files: readonly File[]): void;
 }
 
@@ -36,7 +38,8 @@ export function FileDrop(props: FileDropProps): VNode {
       onDrop={(event) => {
         event.preventDefault();
         setDragOver(false);
-        if (event.dataTransfer !== null) readDroppedFiles(event.dataTransfer).then(acceptFiles);
+        if (event.dataTransfer !== null)
+          readDroppedFiles(event.dataTransfer, props.includesSystemFolders).then(acceptFiles);
       }}
     >
       <label>

@@ -12,16 +12,10 @@ import { useShell } from "../shell.ts";
 import { useRemote } from "../use-remote.ts";
 import { publicRegisters, useViewer } from "../use-viewer.ts";
 import { AgencyContact } from "./agency-contact.tsx";
-import { AlarmNotices } from "./alarm-notices.tsx";
-import { ClosedNotice } from "./closed-notice.tsx";
 import { Icon } from "./icons.tsx";
 import { NotarizeProgress } from "./notarize-progress.tsx";
-import { UserMenu } from "./user-menu.tsx";
 
 const homeHref = isMirror ? location.pathname : "/";
-
-/** The pages on which the header tells visitors that the notary is closed. The verify page works all the same. */
-const closablePages = ["search", "registers", "vault", "admin", "notarize", "guards", "staff", "status"];
 
 /** None until it is known who is looking, so that staff are not shown the public's menu first. */
 function listItems({ value: viewer, problem }: ReturnType<typeof useViewer>): MenuItem[] {
@@ -30,10 +24,11 @@ function listItems({ value: viewer, problem }: ReturnType<typeof useViewer>): Me
   return listMenuItems(viewer?.session, viewer?.registers ?? publicRegisters);
 }
 
-/** The code for sessions, which a visitor of the front page does not need. */
+/** The code for sessions and notices, which a visitor of the front page does not need. */
 interface SessionParts {
   SessionNotices(): VNode;
-  signOut(session: Session): Promise<void>;
+  UserMenu(props: { readonly session: Session; readonly hasEnded: boolean }): VNode;
+  HeaderNotices(props: { readonly session: Session | undefined; readonly hasEnded: boolean }): VNode;
 }
 
 export function Header({ loadSessionParts }: { readonly loadSessionParts: () => Promise<SessionParts> }): VNode {
@@ -97,12 +92,8 @@ export function Header({ loadSessionParts }: { readonly loadSessionParts: () => 
               </a>
             ))}
           </nav>
-          {session?.signedIn === true && (
-            <UserMenu
-              session={session}
-              hasEnded={hasEnded}
-              onSignOut={async () => (await loadSessionParts()).signOut(session)}
-            />
+          {sessionParts && session?.signedIn === true && (
+            <sessionParts.UserMenu session={session} hasEnded={hasEnded} />
           )}
           {session?.signedIn === false && (
             <div class="site-header__staff">
@@ -111,10 +102,7 @@ export function Header({ loadSessionParts }: { readonly loadSessionParts: () => 
           )}
         </div>
         <NotarizeProgress />
-        {!hasEnded && (session?.signedIn === true || pageName === "status") && (
-          <AlarmNotices showsGuards={pageName !== "guards" && session?.permissions.includes("guard:read") === true} />
-        )}
-        {(session?.signedIn === true || closablePages.includes(pageName)) && <ClosedNotice session={session} />}
+        {sessionParts && <sessionParts.HeaderNotices session={session} hasEnded={hasEnded} />}
       </header>
       {sessionParts && <sessionParts.SessionNotices />}
     </>

@@ -3,9 +3,9 @@
 import type { LaterStatement } from "@attestry/core";
 import type { VNode } from "preact";
 import { isMirror } from "../mirror.ts";
+import { isKeyName } from "./signer-label.ts";
 import { Time } from "./time.tsx";
 import type { VerdictWords } from "./verdict-banner.tsx";
-import { isKeyName } from "./verification-facts.tsx";
 
 interface LaterStatementNoteProps {
   readonly words: VerdictWords;

@@ -7,8 +7,11 @@ import type { ServerOptions } from "../../../server/src/app/server.ts";
 import { startWitness } from "../../../server/src/notary/witness/start-witness.ts";
 import type { TestServer } from "../../../server/test-kit/notary.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { openCourt, register } from "../../../server/test-kit/registers/court.ts";
 import { startStandInAuthority } from "../../../server/test-kit/tsa.ts";
 import { look, openBrowser, openPage, startPortal } from "../../test-kit/browser.ts";
+import { openTask } from "../../test-kit/checklist.ts";
+import { testFile } from "../../test-kit/records.ts";
 
 /** Registers a record, and returns its entry's index once it has a time stamp. */
 async function registerStamped(office: TestServer, daysAgo = 0): Promise<number> {
@@ -40,11 +43,12 @@ test("a visitor follows a witness's name to its page, which confirms the genuine
   const first = await startPortal(t, { ...settings, data });
   const admin = await openPage(t, `${first.url}/admin`, { signInLink: first.makePortalLink() });
   assert.ok(admin);
-  const item = admin.locator('[data-check="time-stamps"]');
+  const item = await openTask(admin, "time-stamps");
   await item.getByText("Only a hash leaves the office").waitFor();
   await look(admin, "checklist-time-stamps");
   await item.getByRole("button", { name: "Turn on public time stamps" }).click();
   await item.getByText("The notary asks Stamps Inc. for time stamps.").waitFor();
+  await openTask(admin, "trust-file");
   await admin.getByText("The file trusts, as run by Stamps Inc.:").waitFor();
   await admin.goto("about:blank");
   await first.close();
@@ -68,13 +72,19 @@ test("a visitor follows a witness's name to its page, which confirms the genuine
   await registerStamped(office); // the witness is now ahead of the first record's receipt
   const visitor = await openPage(t, `${office.url}/entry/${index}`);
   assert.ok(visitor);
+  const box = visitor.locator(".verdict--open");
+  await box.getByText(/^Registration cosigned by State Archives \(.*\), the office says\.$/).waitFor();
+  await visitor.locator(".details > summary").click();
   await visitor.getByText(/^Time stamp of Stamps Inc\., .* An authority confirms only a time\./).waitFor();
   await visitor.getByText("For whose they are, it has only the word of Kent County").waitFor();
-  assert.doesNotMatch(await visitor.locator(".verdict").innerText(), /and when, rests solely|Also confirmed|is dated/);
+  assert.doesNotMatch(await visitor.locator("main").innerText(), /and when, rests solely|Also confirmed|is dated/);
   await look(visitor, "verdict-named-signers");
-  const link = (await visitor.getByRole("link", { name: /^State Archives/ }).getAttribute("href")) ?? "";
+  const link = (await box.getByRole("link", { name: /^State Archives/ }).getAttribute("href")) ?? "";
   assert.equal(await readOutcome(t, link, "witness-confirms"), "confirmed");
   assert.equal((await fetch(`${witness.url}/?log=another`)).status, 404);
+  await visitor.context().route("**/trust.json", (route) => route.abort(), { times: 1 });
+  await visitor.reload();
+  await box.getByText("No outside confirmation could be checked.").waitFor();
 
   // The office rebuilds its log with a backdated record, and signs as "State Archives" with a key of its own.
   const rebuilt = await startPortal(t, { ...witnessed, data: earlyCopy, witnesses: [await startNamedWitness()] });
@@ -84,8 +94,23 @@ test("a visitor follows a witness's name to its page, which confirms the genuine
   assert.ok(misled);
   await misled.getByText(/^It is dated .*, but the first outside time is/).waitFor();
   assert.doesNotMatch(await misled.locator(".verdict").innerText(), /confirmed by/i);
+  assert.equal(await misled.locator(".verdict--open .verdict__late").count(), 1);
   await look(misled, "verdict-backdated");
+  await misled.locator(".details > summary").click();
   const forgedLink = new URL((await misled.getByRole("link", { name: /^State Archives/ }).getAttribute("href")) ?? "");
   forgedLink.host = new URL(witness.url).host;
   assert.equal(await readOutcome(t, forgedLink.href, "witness-refuses"), "different");
+});
+
+test("an original order has the time stamp of its step, whose proof is not offered for saving", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const publicAuthorities = [await startStandInAuthority(t, "Stamps Inc.")];
+  const office = await startPortal(t, { registers: [register], publicAuthorities, publicTimeStamps: true });
+  const order = await (await openCourt(office)).enter("PO-1");
+  await registerStamped(office);
+  const visitor = (await openPage(t, office.url, { width: "phone" })) ?? assert.fail();
+  await visitor.locator(".verify > .file-drop input").setInputFiles(testFile("order.pdf", order));
+  await visitor.getByText("Time-stamped by Stamps Inc., the office says.").waitFor();
+  // Nor does a link open the order in a tab of its own, which would outlast a session.
+  assert.equal(await visitor.locator('a[href^="blob:"]').count(), 0);
 });

@@ -2,51 +2,50 @@
  * Who else confirms a record. With the visitor's own trust file, the verdict knows that. Without one, the page has only
  * the office's word for whose keys signed, says so, and sends the visitor to each witness's own page.
  */
-import type { Confirmation, LateConfirmation, Report } from "@attestry/core";
+import type { Confirmation, Report } from "@attestry/core";
 import type { VNode } from "preact";
-import { isMirror, serverUrl } from "../mirror.ts";
 import { useShell } from "../shell.ts";
-import { requestNamedSigners } from "../verify/verifier.ts";
 import type { NamedSigner, VerifyResult } from "../verify/verify-messages.ts";
-import { confirmations as english } from "../words/en/confirmations.ts";
-import { confirmations as spanish } from "../words/es/confirmations.ts";
+import { confirmations as en } from "../words/en/confirmations.ts";
+import { confirmations as es } from "../words/es/confirmations.ts";
+import { describeBasis } from "./describe-basis.ts";
 import { Time } from "./time.tsx";
-import { isInThisLog } from "./verdict-basis.ts";
+import { useNamedSigners } from "./use-named-signers.ts";
+import { keeperNameOf } from "./verdict-basis.ts";
 
-export interface OutsideConfirmations {
-  readonly view: VNode;
-  /** Whether the view has outside times that the verdict lacks. */
-  readonly hasFurtherTimes: boolean;
-}
-
-export interface ConfirmationSubject {
+interface OutsideConfirmationsProps {
   readonly report: Report;
-  readonly result: VerifyResult | undefined;
-  readonly keeper: string;
+  readonly result: VerifyResult;
 }
 
-type Words = typeof english;
+type Words = typeof en;
 
-export async function loadOutsideConfirmations(
-  { report, result, keeper }: ConfirmationSubject,
-  language: string,
-): Promise<OutsideConfirmations> {
-  const words = language === "es" ? spanish : english;
-  const asksOffice = result !== undefined && result.basis !== "trust_file" && isInThisLog(result) && !isMirror;
-  const named =
-    asksOffice && result.proof !== undefined
-      ? await requestNamedSigners({ notary: serverUrl, proof: result.proof, language })
-      : undefined;
+export function OutsideConfirmations({ report, result }: OutsideConfirmationsProps): VNode | null {
+  const words = { en, es }[useShell().language];
+  const state = useNamedSigners(result);
+  const { vouchedBy, issuedBy } = report;
+  if (vouchedBy === undefined) return null;
+  const named = typeof state === "string" ? undefined : state;
   const signers = named?.signers ?? [];
-  const late = report.lateConfirmation ?? named?.lateConfirmation;
-  const view = (
+  const keeper = keeperNameOf(result) ?? words.vouched.unnamedKeeper;
+  const hasFurtherTimes = signers.some(({ kind }) => kind !== "record");
+  return (
     <>
-      {late && <BothTimes words={words} late={late} />}
+      {(issuedBy?.capacity === "copy" || result.behindSteps) && <p>{words.notAuthor}</p>}
+      {issuedBy?.capacity === "unknown" && <p>{words.unknownCapacity}</p>}
+      <p data-signer={vouchedBy.signer} data-time={vouchedBy.time}>
+        {hasFurtherTimes
+          ? `${words.vouched.signer(keeper)[vouchedBy.signer]}.`
+          : describeBasis(words.vouched, vouchedBy, report.notAfter, keeper)}
+      </p>
+      {(report.lateConfirmation ?? named?.lateConfirmation) && (
+        <p>{report.lateConfirmation?.timelyWitnesses ? words.lateQuorum : words.late}</p>
+      )}
       {report.confirmedBy?.map((confirmation) => (
         <ConfirmedBy key={JSON.stringify(confirmation)} words={words} confirmation={confirmation} />
       ))}
       {signers.length > 0 && (
-        <div class="verdict__basis" data-named-signers>
+        <div data-named-signers>
           <p>{words.named(keeper)}</p>
           <ul>
             {signers.map((signer) => (
@@ -57,24 +56,12 @@ export async function loadOutsideConfirmations(
       )}
     </>
   );
-  return { view, hasFurtherTimes: signers.some(({ kind }) => kind !== "record") };
-}
-
-function BothTimes({ words, late }: { readonly words: Words; readonly late: LateConfirmation }): VNode {
-  return (
-    <p data-late-confirmation>
-      <strong>
-        {words.late.claimed} <Time at={late.claimedAt} />, {words.late.confirmed} <Time at={late.confirmedAt} />.
-      </strong>{" "}
-      {words.late.meaning}
-    </p>
-  );
 }
 
 function ConfirmedBy({ words, confirmation }: { readonly words: Words; readonly confirmation: Confirmation }): VNode {
   const names = new Intl.ListFormat(useShell().language).format(confirmation.organizations);
   return (
-    <p class="verdict__basis">
+    <p>
       {confirmation.isTimeOnly ? words.timeOnly(names) : words.history(names)} <Time at={confirmation.since} />
       {!confirmation.isTimeOnly && (confirmation.isOfRecord ? words.recordMeaning : words.historyMeaning)}
     </p>

@@ -2,6 +2,7 @@
 import { decodeSavedText } from "@attestry/core";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Button } from "./button.tsx";
 import { formatBytes } from "./format-bytes.ts";
 import { Icon } from "./icons.tsx";
 import { useBlobUrl } from "./use-blob-url.ts";
@@ -29,7 +30,7 @@ const signatures: readonly (readonly [RegExp, string])[] = [
 const maxInMemoryBytes = 100 * 1024 * 1024;
 
 interface PreviewProps {
-  readonly words: Pick<VerdictWords["summary"], "preview" | "noPreview" | "open">;
+  readonly words: Pick<VerdictWords["summary"], "preview" | "noPreview" | "enlarge" | "shrink">;
   readonly file: File;
 }
 
@@ -58,18 +59,31 @@ export function Preview({ words, file }: PreviewProps): VNode {
   );
 }
 
+/** Enlarging moves the frame out of its column. */
+const scrollToFrame = (frame: HTMLElement | null): void => void frame?.scrollIntoView();
+
 function Media({ words, blob, onError }: Pick<PreviewProps, "words"> & { blob: Blob; onError(): void }): VNode {
   const src = useBlobUrl(blob);
+  // A PDF is enlarged in place, since a tab of its own would outlast the session.
+  const [isEnlarged, setEnlarged] = useState(false);
   const playerProps = { src, onError, controls: true, preload: "metadata", "aria-label": words.preview } as const;
   if (blob.type.startsWith("image/")) return <img src={src} alt={words.preview} onError={onError} />;
   if (blob.type.startsWith("video/")) return <video {...playerProps} playsInline />;
   if (blob.type.startsWith("audio/")) return <audio {...playerProps} />;
   return (
     <>
-      {navigator.pdfViewerEnabled && <iframe src={`${src}#toolbar=0&navpanes=0&view=FitH`} title={words.preview} />}
-      <a href={src} target="_blank" rel="noopener">
-        {words.open}
-      </a>
+      <iframe
+        key={isEnlarged}
+        ref={isEnlarged ? scrollToFrame : null}
+        class={isEnlarged ? "preview__enlarged" : undefined}
+        src={`${src}#toolbar=${Number(isEnlarged)}&navpanes=0&view=FitH`}
+        title={words.preview}
+      />
+      <Button
+        variant="unstyled"
+        label={isEnlarged ? words.shrink : words.enlarge}
+        onClick={() => setEnlarged(!isEnlarged)}
+      />
     </>
   );
 }
@@ -78,6 +92,7 @@ function Media({ words, blob, onError }: Pick<PreviewProps, "words"> & { blob: B
 async function readPreviewContent(file: File): Promise<Blob | string | undefined> {
   const start = new Uint8Array(await file.slice(0, 1200).arrayBuffer());
   const [, type] = signatures.find(([signature]) => signature.test(String.fromCharCode(...start))) ?? [];
+  if (type === "application/pdf" && !navigator.pdfViewerEnabled) return undefined;
   if (type !== undefined)
     return file.size <= maxInMemoryBytes || /^(video|audio)/.test(type) ? file.slice(0, file.size, type) : undefined;
   const text = decodeSavedText(start, "replace");

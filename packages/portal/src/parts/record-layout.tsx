@@ -7,15 +7,17 @@ interface RecordHeadingProps {
   readonly parents: readonly Crumb[];
   /** What it is, such as "Mortgage 2026-000002". */
   readonly title: string;
+  /** For the browser's tab and history, so with a number in place of any name. */
+  readonly tabTitle: string;
   /** A line under the title: state, number, date. */
   readonly children?: ComponentChildren;
 }
 
-export function RecordHeading({ parents, title, children }: RecordHeadingProps): VNode {
+export function RecordHeading({ parents, title, tabTitle, children }: RecordHeadingProps): VNode {
   return (
     <>
       <Breadcrumb parents={parents} />
-      <h1>
+      <h1 data-tab-title={tabTitle}>
         <bdi>{title}</bdi>
       </h1>
       {children && <p class="record-about">{children}</p>}

@@ -4,7 +4,6 @@ import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
 import { useRemote } from "../use-remote.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
-import { LaterInstruments } from "./later-instruments.tsx";
 import { formatIsoDate, Time } from "./time.tsx";
 
 interface StandingDetailsProps {
@@ -19,10 +18,15 @@ export function StandingDetails(props: StandingDetailsProps): VNode {
   return (
     <>
       <Dates {...props} />
-      <LaterInstruments instruments={props.standing.laterInstruments} register={props.register} />
+      {props.standing.laterInstruments && <LazyLaterInstruments {...props} />}
       {order && <LazyOrderNotes order={order} />}
     </>
   );
+}
+
+function LazyLaterInstruments({ standing, register }: StandingDetailsProps): VNode | null {
+  const { value: code } = useRemote(() => import("./later-instruments.tsx"), "instruments");
+  return code ? <code.LaterInstruments instruments={standing.laterInstruments} register={register} /> : null;
 }
 
 function LazyOrderNotes({ order }: { readonly order: OrderStatus }): VNode | null {

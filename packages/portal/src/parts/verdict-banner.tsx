@@ -1,123 +1,69 @@
-/** Shows a verdict as a sentence, a symbol and a colour. Each of the three can be understood by itself. */
-import type { Check, IssuedBy, Report } from "@attestry/core";
-import type { Standing } from "@attestry/core/client";
+/** Shows a verdict as a sentence, a symbol and a color. Each of the three can be understood by itself. */
 import type { ComponentChildren, Ref, VNode } from "preact";
 import { isMirror } from "../mirror.ts";
-import type { JudgeOutcome, VerifyResult } from "../verify/verify-messages.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
 import { Icon } from "./icons.tsx";
-import { signerLabelOf } from "./signer-label.ts";
 import { StandingDetails } from "./standing-details.tsx";
-import { useOutsideConfirmations } from "./use-outside-confirmations.ts";
-import { describeBasis } from "./verdict-basis.ts";
-import { appearanceOf, verdictHeadlineOf } from "./verdict-headline.ts";
-import { describeSigner } from "./verification-facts.tsx";
+import { Time } from "./time.tsx";
+import { useNamedSigners } from "./use-named-signers.ts";
+import { type BoxPart, type BoxSubject, verdictBoxOf } from "./verdict-box.ts";
+import { type Headline, verdictHeadlineOf } from "./verdict-headline.ts";
 
 export type VerdictWords = typeof verdicts;
 
 export interface VerdictBannerProps {
   readonly words: VerdictWords;
-  readonly outcome: JudgeOutcome;
-  readonly standing: Standing;
-  /** The register whose step has the file. */
-  readonly register?: string | undefined;
-  /** Replaces the usual sentence where that would overstate the result. */
-  readonly sentence?: string | undefined;
-  readonly title?: string | undefined;
-  /** If nothing is wrong, it says who stands behind the document, and who vouches for that. */
-  readonly report?: Report | undefined;
-  /** With it, a visitor without a trust file also sees the outside signatures that the office names. */
-  readonly result?: VerifyResult | undefined;
-  /** The agency that registered the document, from `keeperNameOf`. */
-  readonly keeperName?: string | undefined;
-  /** The first check that prevents a better verdict. */
-  readonly reason?: Check | undefined;
+  readonly result: BoxSubject;
+  /** Replaces the usual headline where that would overstate the result. */
+  readonly headline?: Headline | undefined;
   /** Receives the focus when the verdict is new. */
   readonly headingRef?: Ref<HTMLHeadingElement>;
-  /** Further important information. */
+  /** What has happened to this paper, shown below the box. Explanations belong under Details. */
   readonly children?: ComponentChildren;
 }
 
-export function VerdictBanner({
-  words,
-  outcome,
-  standing,
-  register,
-  title,
-  sentence,
-  report,
-  result,
-  keeperName,
-  reason,
-  headingRef,
-  children,
-}: VerdictBannerProps): VNode {
-  const { tone: defaultTone, icon } = appearanceOf({ outcome, standing });
-  const vouchedBy = outcome === "verified" || outcome === "registered" ? report?.vouchedBy : undefined;
-  const keeper = keeperName ?? words.vouched.unnamedKeeper;
-  const outside = useOutsideConfirmations(vouchedBy && report && { report, result, keeper });
-  // A fair paper holds as far as the user trusts the notary.
-  const tone = defaultTone === "good" && vouchedBy?.independent === false ? "fair" : defaultTone;
-  const { title: defaultTitle, sentence: defaultSentence } = verdictHeadlineOf(words, {
-    outcome,
-    standing,
-    report,
-    reason,
-  });
-  const paperRegister = register ?? /^register:([^/]+)\//.exec(report?.statement?.subject ?? "")?.[1];
+export function VerdictBanner({ words, result, headline, headingRef, children }: VerdictBannerProps): VNode {
+  const { outcome, standing, report, behindSteps } = result;
+  const named = useNamedSigners(result);
+  const { tone, icon, title, lines } = verdictBoxOf(words, result, headline ?? verdictHeadlineOf(words, result), named);
+  const register = behindSteps?.[0]?.register ?? /^register:([^/]+)\//.exec(report?.statement?.subject ?? "")?.[1];
   // A signer's own withdrawal is told by `LaterStatementNote`, with a link to it.
   const isToldElsewhere = standing.state === "ended" && standing.note !== undefined;
   return (
-    <section class={`verdict verdict--${tone}`} data-outcome={outcome} data-standing={standing.state}>
-      <div class="verdict__symbol">
-        <Icon name={icon} size={40} />
-      </div>
-      <div class="verdict__words">
-        <h2 tabIndex={-1} {...(headingRef && { ref: headingRef })}>
-          {title ?? defaultTitle}
-        </h2>
-        {vouchedBy !== undefined && report?.issuedBy !== undefined && (
-          <IssuerLine words={words} issuedBy={report.issuedBy} name={describeSigner(words.facts, report)} />
-        )}
-        <p>{sentence ?? defaultSentence}</p>
-        {!isToldElsewhere && (
-          <StandingDetails words={words} standing={standing} register={isMirror ? undefined : paperRegister} />
-        )}
-        {vouchedBy !== undefined && (
-          <p class="verdict__basis" data-signer={vouchedBy.signer} data-time={vouchedBy.time}>
-            {outside?.hasFurtherTimes
-              ? `${words.vouched.signer(keeper)[vouchedBy.signer]}.`
-              : describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}
-          </p>
-        )}
-        {outside?.view}
-        {children}
-      </div>
-    </section>
+    <div class="verdict-with-notes">
+      <section class={`verdict verdict--${tone}`} data-outcome={outcome} data-standing={standing.state}>
+        <div class="verdict__symbol">
+          <Icon name={icon} size={40} />
+        </div>
+        {/* Outside signatures and QR codes are read after the verdict, and may change its headline. */}
+        <div class="verdict__words" aria-live="polite">
+          <h2 tabIndex={-1} {...(headingRef && { ref: headingRef })}>
+            {title}
+          </h2>
+          {lines.map(({ kind, parts }) => (
+            <p key={kind} class={`verdict__${kind}`}>
+              {parts.map(renderPart)}
+            </p>
+          ))}
+        </div>
+      </section>
+      {!isToldElsewhere && (
+        <StandingDetails words={words} standing={standing} register={isMirror ? undefined : register} />
+      )}
+      {children}
+    </div>
   );
 }
 
-/** Who signed, and in which capacity. */
-function IssuerLine({ words, issuedBy, name }: { words: VerdictWords; issuedBy: IssuedBy; name: string }): VNode {
-  const signer = (
-    <strong>
-      <bdi>{name}</bdi>
-    </strong>
-  );
-  if (issuedBy.capacity === "copy") {
-    const { before, after } = words.facts.copyOf(issuedBy.instrument);
-    return (
-      <p class="verdict__issuer">
-        {before}
-        {signer}
-        {after}
-      </p>
-    );
-  }
+function renderPart(part: BoxPart): ComponentChildren {
+  if (typeof part === "string") return part;
+  if ("at" in part) return <Time {...part} />;
+  const name = <bdi>{part.name}</bdi>;
+  if (part.href === undefined) return <strong>{name}</strong>;
+  // The office chose both the name and the address, so the visitor must see where the link leads.
   return (
-    <p class="verdict__issuer">
-      {signerLabelOf(words, issuedBy)}: {signer}
-      {issuedBy.capacity === "unknown" && `. ${words.facts.unknownCapacity}`}
-    </p>
+    <a href={part.href} target="_blank" rel="noreferrer">
+      {name} ({new URL(part.href).host})
+    </a>
   );
 }

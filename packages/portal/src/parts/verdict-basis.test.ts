@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { IssuedBy, Report } from "@attestry/core";
-import { verdicts } from "../words/en/verdicts.ts";
-import { describeBasis, keeperNameOf } from "./verdict-basis.ts";
+import { confirmations } from "../words/en/confirmations.ts";
+import { describeBasis } from "./describe-basis.ts";
+import { keeperNameOf } from "./verdict-basis.ts";
 
 const reportBy = (issuedBy: Omit<IssuedBy, "origin">): Report => ({
   verdict: "verified",
@@ -25,15 +26,15 @@ test("a verdict is put in this agency's name only if its own log has the entry",
 test("the agency's own witnesses and ledgers do not pass for somebody else's word", () => {
   const vouchedBy = { signer: "log", time: "ledger", independent: false } as const;
   assert.equal(
-    describeBasis(verdicts.vouched, vouchedBy, { independent: false }, "Kent County"),
+    describeBasis(confirmations.vouched, vouchedBy, { independent: false }, "Kent County"),
     "Who signed it, and when, rests solely on the records of Kent County.",
   );
   assert.equal(
-    describeBasis(verdicts.vouched, vouchedBy, { independent: true }),
+    describeBasis(confirmations.vouched, vouchedBy, { independent: true }),
     "Who signed it rests solely on the records of the office that registered it, and a ledger proves the time.",
   );
   assert.equal(
-    describeBasis(verdicts.vouched, { ...vouchedBy, signer: "trust_file", time: "nobody" }, undefined),
+    describeBasis(confirmations.vouched, { ...vouchedBy, signer: "trust_file", time: "nobody" }, undefined),
     "Your trust file confirms who signed it, and nobody confirms the time.",
   );
 });

@@ -18,9 +18,7 @@ export interface Appearance {
 
 type Judged = Pick<VerifyResult, "outcome" | "standing">;
 
-type HeadlineInput = Judged &
-  Pick<VerifyResult, "report" | "reason"> &
-  Partial<Pick<VerifyResult, "contact" | "behindSteps">>;
+type HeadlineInput = Judged & Partial<Pick<VerifyResult, "report" | "reason" | "contact" | "behindSteps">>;
 
 export function verdictHeadlineOf(words: typeof verdicts, result: HeadlineInput): Headline {
   return withStanding(words, result, outcomeHeadlineOf(words, result));
@@ -31,10 +29,13 @@ export function outcomeHeadlineOf(words: typeof verdicts, { outcome, report, rea
   if (outcome === "incomplete" && isTooNew(reason)) return words.tooNew;
   // Lists and screen readers give the title alone, where a copy must not pass for the agency's own document.
   if (outcome === "verified" && report?.issuedBy?.capacity === "copy") return words.copy;
-  return words.outcomes[outcome];
+  const headline = words.outcomes[outcome];
+  const hasManyCauses = outcome === "incomplete" || outcome === "untrusted" || outcome === "invalid";
+  if (reason === undefined || !hasManyCauses || isTooNew(reason)) return headline;
+  return { ...headline, sentence: `${words.checks[reason.status][reason.name]} ${headline.sentence}` };
 }
 
-/** Puts the standing first. A verified file keeps its sentence, which says what is genuine about it. */
+/** Puts the standing first. A verified file that has not ended keeps its sentence, which says what is genuine about it. */
 export function withStanding(words: typeof verdicts, result: HeadlineInput, headline: Headline): Headline {
   const { outcome, standing, contact } = result;
   // A page that asks nobody, such as a court package's, says so itself, and shows the time of a status proof.
@@ -42,10 +43,18 @@ export function withStanding(words: typeof verdicts, result: HeadlineInput, head
   const usual = isOffline ? undefined : standingHeadlineOf(words, standing);
   const ofStanding = isRemoved(result) ? words.standing.removed : usual;
   if (ofStanding === undefined) return headline;
-  if (outcome !== "verified") return ofStanding;
+  // A redacted copy must still say that it is one.
+  if (outcome === "verified" && isOnlyStored(standing) && result.report?.statement?.isCopyOfStored)
+    return { title: ofStanding.title, sentence: headline.sentence };
+  if (outcome !== "verified" || standing.state === "ended" || isOnlyStored(standing)) return ofStanding;
   // A copy that is on record must still be called a copy.
-  const title = standing.state === "in_force" ? `${headline.title} · ${ofStanding.title}` : ofStanding.title;
-  return { title, sentence: `${ofStanding.sentence} ${headline.sentence}` };
+  if (standing.state === "in_force")
+    return { title: headline.title, sentence: `${headline.sentence} ${ofStanding.title}. ${ofStanding.sentence}` };
+  return { title: ofStanding.title, sentence: `${ofStanding.sentence} ${headline.sentence}` };
+}
+
+export function isOnlyStored(standing: Standing): boolean {
+  return standing.state === "unknown" && standing.cause === "stored";
 }
 
 /** The standing of a removed record's file is `revoked`, although nobody has revoked the file. */
@@ -59,7 +68,7 @@ export function standingHeadlineOf({ standing: words }: typeof verdicts, standin
   if (standing.state === "in_force") return standing.isOnRecord && words.onRecord;
   if (standing.state !== "unknown") return standing.state === "ended" ? words.ended[standing.reason] : words.disputed;
   const { cause } = standing;
-  if (cause === "pending" || cause === "review" || cause === "attachment") return words[cause];
+  if (cause === "pending" || cause === "review" || cause === "attachment" || cause === "stored") return words[cause];
   if (cause === "later_instruments") return words.laterInstruments;
   if (cause === "unproven" || cause === "signer" || cause === "not_asked") return undefined;
   // Only the command and the library take a proof's own keys, or ask a notary of the user's choice.
@@ -97,7 +106,9 @@ export function appearanceOf({ outcome, standing }: Judged): Appearance {
     case "disputed":
       return caution;
     default:
-      return standing.cause === "not_asked" ? { tone: "open", icon: "info" } : appearanceByOutcome[outcome];
+      return standing.cause === "not_asked" || standing.cause === "stored"
+        ? { tone: "open", icon: "info" }
+        : appearanceByOutcome[outcome];
   }
 }
 

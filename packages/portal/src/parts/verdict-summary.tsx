@@ -6,12 +6,12 @@ import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import type { JudgeOutcome, VerifyResult } from "../verify/verify-messages.ts";
 import { Preview } from "./preview.tsx";
-import { signerLabelOf } from "./signer-label.ts";
+import { describeSigner, signerLabelOf } from "./signer-label.ts";
 import { Time } from "./time.tsx";
 import { useBlobUrl } from "./use-blob-url.ts";
 import type { VerdictWords } from "./verdict-banner.tsx";
 import { isInThisLog } from "./verdict-basis.ts";
-import { describeSigner } from "./verification-facts.tsx";
+import { extractOf } from "./verdict-box.ts";
 
 export interface VerdictSummaryProps {
   readonly words: VerdictWords;
@@ -28,12 +28,6 @@ const captions: { readonly [outcome in JudgeOutcome]?: "ofProof" | "claims" } = 
   untrusted: "claims",
   invalid: "claims",
 };
-
-/** The record and version that an extract from a register shows, if the check of its history passed. */
-function extractOf(report: VerifyResult["report"]): [record: string, version: string] | undefined {
-  const facts = report?.checks.find(({ name, status }) => name === "register" && status === "pass")?.facts;
-  return facts && [String(facts["record"]), String(facts["version"])];
-}
 
 export function VerdictSummary({ words, result, file, proofName }: VerdictSummaryProps): VNode {
   const { language } = useShell();

@@ -6,6 +6,7 @@ import { currentLanguage } from "../language.ts";
 import { isMirror } from "../mirror.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
 import { HashText } from "./hash-text.tsx";
+import { describeSigner, isKeyName } from "./signer-label.ts";
 import { Time } from "./time.tsx";
 
 export interface VerificationFactsProps {
@@ -23,23 +24,6 @@ export function VerificationFacts(props: VerificationFactsProps): VNode {
       <LogFacts {...props} />
     </dl>
   );
-}
-
-/** The name of who signed. Where nothing is proven, it is the name that the statement claims. */
-export function describeSigner(
-  words: VerificationFactsProps["words"],
-  { issuedBy, statement }: VerificationFactsProps["report"],
-): string {
-  if (issuedBy?.role === "keeper") return words.keeper;
-  if (issuedBy?.role === "notary") return issuedBy.name ?? words.ownNotary(issuedBy.origin);
-  const name = issuedBy === undefined ? statement?.issuer : issuedBy.name;
-  const signer = name === undefined || isKeyName(name) ? words.unnamedSigner : name;
-  return issuedBy?.isKeyHeld ? words.notaryFor(signer) : signer;
-}
-
-/** Whether an issuer's name is only its key's thumbprint (RFC 9679). */
-export function isKeyName(issuer: string): boolean {
-  return issuer.startsWith("urn:ietf:params:oauth:ckt:");
 }
 
 function SignerFacts({ words, report, record }: VerificationFactsProps): VNode | null {

@@ -1,6 +1,7 @@
 /** What the frame says about the session and about drafts, on every page. */
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
+import { encryptedParameter } from "../addresses/typed-values.ts";
 import { listRestoredForms, onRestoredFormsChange } from "../drafts/restored-forms.ts";
 import { Alert } from "../parts/alert.tsx";
 import { Button } from "../parts/button.tsx";
@@ -43,6 +44,11 @@ export function SessionNotices(): VNode {
       {phase === "ended" && <EndedDialog words={words} />}
       {phase === "left" && <SessionDialog heading={words.ended.heading} text={words.left} hidesPage />}
       {phase === "active" && url.pathname + url.search === renewedPath && <RenewedNotice words={words} />}
+      {url.searchParams.has(encryptedParameter) && (
+        <div class="sheet session-notice">
+          <Alert tone="info" isSlim text={words.unreadableAddress} />
+        </div>
+      )}
       {!sessionState.hasEnded && <RestoredNotice words={words} />}
     </>
   );
@@ -100,6 +106,7 @@ function RestoredNotice({ words }: NoticeProps): VNode | null {
   const { reopenPage } = useShell();
   useSubscription(onRestoredFormsChange);
   if (listRestoredForms().length === 0) return null;
+  const lostFileNames = [...new Set(listRestoredForms().flatMap((form) => form.lostFileNames))];
   const discard = (): void => {
     for (const form of listRestoredForms()) form.discard();
     reopenPage();
@@ -109,6 +116,7 @@ function RestoredNotice({ words }: NoticeProps): VNode | null {
       <Alert tone="info" isSlim text={words.restored.text}>
         <Button variant="unstyled" label={words.restored.discard} onClick={discard} />
       </Alert>
+      {lostFileNames.length > 0 && <Alert tone="warning" isSlim text={words.restored.lostFiles(lostFileNames)} />}
     </div>
   );
 }

@@ -5,6 +5,7 @@
  * Only the notary can say that a session goes on, since another tab may have extended it. The clock can say that it
  * has ended, so that a laptop which wakes up without a network hides its page too.
  */
+import { clearPass, lacksPassSession } from "../current-pass.ts";
 import {
   areDraftsOutdated,
   destroyDrafts,
@@ -14,6 +15,9 @@ import {
 } from "../drafts/draft-store.ts";
 import { postChange, requestSession, type Session } from "../session.ts";
 import { announce, listenTo, sessionState } from "../session-events.ts";
+import { clearOutdatedTabSecrets, clearTabSecrets, markSignOut, readSignOutMark } from "../tab-secrets.ts";
+import { clearStoredWork } from "./clear-stored-work.ts";
+import { otherTabs } from "./other-tabs.ts";
 import { phaseOf, type SessionEnd, type SessionPhase } from "./session-phase.ts";
 
 const tickMs = 1000;
@@ -41,7 +45,7 @@ let askedAt = Date.now();
 let reportedAt = Date.now();
 let draftsUnlocked: Promise<void> | undefined;
 const listeners = new Set<() => void>();
-const otherTabs = new BroadcastChannel("attestry-session");
+const signOutMark = readSignOutMark();
 
 /** Whether the user came by a link that the notary printed. Nobody else can have this name. */
 export const isOperator = (): boolean => userName === "administrator";
@@ -60,6 +64,7 @@ function setPhase(next: WatchedPhase): void {
   phase = next;
   phaseSince = Date.now();
   sessionState.hasEnded = next === "ended" || next === "left";
+  if (next === "ended") clearPass();
   for (const listener of listeners) listener();
   if (sessionState.hasEnded !== hadEnded) announce(hadEnded ? "resumed" : "ended");
 }
@@ -77,14 +82,22 @@ export function extendSession(): Promise<void> {
 
 function leave(): void {
   destroyDrafts();
+  clearTabSecrets();
   setPhase("left");
+}
+
+function leaveAndReload(): void {
+  leave();
+  location.reload();
 }
 
 /** @throws as `postChange`; the user then stays signed in, and keeps their drafts */
 export async function signOut(session: Session): Promise<void> {
   const { next } = (await postChange(session, "/auth/logout", {})) as { next: string };
+  markSignOut();
   leave();
   otherTabs.postMessage("signed-out");
+  await clearStoredWork();
   location.assign(next); // a page of the portal, or the provider's, which signs the user out there too
 }
 
@@ -92,6 +105,7 @@ function takeAnswer(): void {
   if (sessionState.latest === undefined || phase === "left") return;
   const { session, askedAt: answerAskedAt } = sessionState.latest;
   const { draftKey, secondsLeft = 0, isExtendable = false } = session;
+  if (lacksPassSession()) clearPass();
   if (account === undefined && session.account === undefined) return;
   if (account !== undefined && session.signedIn && session.account !== account) {
     leave();
@@ -111,9 +125,9 @@ function takeAnswer(): void {
   setPhase(phaseOf(end, Date.now()));
 }
 
-/** Resolves when a page's forms can read the drafts that an earlier document of this tab has stored. */
-export async function restoreDrafts(): Promise<void> {
-  if (draftsUnlocked === undefined && hasStoredDrafts()) await checkSession();
+/** Resolves when a page can read the drafts and the pass that an earlier document of this tab has stored. */
+export async function restoreTabState(): Promise<void> {
+  if (lacksPassSession() || (draftsUnlocked === undefined && hasStoredDrafts())) await checkSession();
   await draftsUnlocked;
 }
 
@@ -151,18 +165,16 @@ setInterval(tick, tickMs);
 for (const event of activityEvents) addEventListener(event, reportActivity, { capture: true, passive: true });
 document.addEventListener("visibilitychange", tick);
 addEventListener("focus", () => phase !== "active" && checkIfWatched());
-addEventListener("beforeunload", (event) => hasUnstoredDrafts() && event.preventDefault());
+addEventListener("beforeunload", (event) => phase !== "left" && hasUnstoredDrafts() && event.preventDefault());
 addEventListener("pageshow", ({ persisted }) => {
   if (!persisted) return;
+  // This only hides the page: what the tab has stored since then belongs to its next user.
+  if (signOutMark !== readSignOutMark()) setPhase("left");
   if (phase === "left" || areDraftsOutdated()) return location.reload();
   tick();
   checkIfWatched();
 });
-otherTabs.onmessage = ({ data }): void => {
-  if (data !== "signed-out") checkIfWatched();
-  else if (account !== undefined) {
-    leave();
-    location.reload();
-  } else if (hasStoredDrafts()) destroyDrafts();
-};
+// A tab that was opened before the sign-in knows of no account, but has read with the session's cookie too.
+otherTabs.onmessage = ({ data }): void => (data === "signed-out" ? leaveAndReload() : checkIfWatched());
+clearOutdatedTabSecrets();
 takeAnswer();

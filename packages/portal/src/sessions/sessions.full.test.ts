@@ -60,6 +60,14 @@ test("typed work and the session", async (t) => {
   await startInstruments(server);
   const { link } = await createStaffClient({ url: server.url, token: server.token }).invite("Rita", ["registrar"]);
   const page = (await openPage(t, link)) ?? assert.fail();
+  const earlierTab = await page.context().newPage();
+  await earlierTab.goto(new URL("/", link).href);
+  await earlierTab
+    .locator("input[type=file]")
+    .first()
+    .setInputFiles(testFile("sealed.pdf", await paper("Sealed")));
+  await earlierTab.getByText("sealed.pdf").first().waitFor();
+  await page.bringToFront();
   await createPasskey(page);
   const signInWithPasskey = (): Promise<void> => button(page, "Sign in with your passkey").click();
 
@@ -92,6 +100,23 @@ test("typed work and the session", async (t) => {
       await screenshot(page, "draft-restored", { fullPage: false });
     },
   );
+
+  await t.test("a better scan keeps the index, and is not recorded until its hidden areas are checked", async () => {
+    await button(page, counterWords.scan.add).click();
+    await page.locator(".counter__area").waitFor();
+    await page
+      .locator("input[type=file]")
+      .first()
+      .setInputFiles(testFile("better.pdf", await paper("Better")));
+    await page.getByText(counterWords.lostEdits.text).waitFor();
+    assert.equal(await grantorField(page).inputValue(), grantor);
+    assert.equal(await page.locator(".counter__area").count(), 0);
+    await button(page, counterWords.record).click();
+    await page.locator("#lost-edits button:focus").waitFor();
+    await screenshot(page, "counter-scanned-again");
+    await button(page, counterWords.lostEdits.done).click();
+    await page.locator("#field-kind").focus();
+  });
 
   await t.test("a warning comes before the idle time is over, and one key extends it", async () => {
     await pass(29 * minute);
@@ -185,6 +210,11 @@ test("typed work and the session", async (t) => {
     await page.evaluate((text) => sessionStorage.setItem("attestry.drafts", text), copy);
     await signInWithPasskey();
     await checkCounterIsEmpty(page);
+  });
+
+  await t.test("that has also emptied a tab of the front page, which was opened before she signed in", async () => {
+    await earlierTab.getByText("sealed.pdf").first().waitFor({ state: "detached" });
+    await earlierTab.close();
   });
 
   await t.test("somebody else who signs in on the spot does not get the form", async () => {

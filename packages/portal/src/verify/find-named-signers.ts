@@ -43,7 +43,7 @@ export async function findNamedSigners({ notary, proof, language }: NamedSigners
         const url = connection.status.witnesses?.find((witness) => witness.name === name)?.url;
         const organization = runBy.find((other) => other.signers.includes(name))?.organization;
         const link = createWitnessLink(url, cosigned, { notary, proof, language });
-        signers.push({ kind: "witness", name: organization ?? name, since, link });
+        signers.push({ kind: "witness", name: organization ?? name, since, link, isOwn: organization === undefined });
       }
   }
   for (const { organizations, since, isTimeOnly, isOfRecord } of anchored?.confirmedBy ?? []) {
@@ -59,7 +59,7 @@ export async function findNamedSigners({ notary, proof, language }: NamedSigners
   return { signers, lateConfirmation };
 }
 
-/** The witness's page for this entry (docs/witness.md). The witness's server learns only the log's name. */
+/** The witness's page for this entry (docs/trust/witness.md). The witness's server learns only the log's name. */
 function createWitnessLink(
   witnessUrl: string | undefined,
   { entry }: Report,

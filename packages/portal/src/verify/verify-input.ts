@@ -17,7 +17,20 @@ import type { EntryLink, Pin, VerifyInput, VerifyResult, VerifyWarning } from ".
  * @throws MALFORMED_TRUST_FILE; as `checkFirstContact`; USAGE_FILE when the file cannot be read any more
  */
 export async function verifyInput(
-  { notary, hash, file: content, name, proof: savedProof, link, paper, copy, trust, pass, source }: VerifyInput,
+  {
+    notary,
+    hash,
+    file: content,
+    name,
+    proof: savedProof,
+    link,
+    paper,
+    copy,
+    trust,
+    pass,
+    source,
+    isInPackage = false,
+  }: VerifyInput,
   customFetch?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<VerifyResult> {
@@ -50,6 +63,7 @@ export async function verifyInput(
     paper,
     copy,
     record: recordOf(link),
+    isInPackage: () => isInPackage,
     findSource: async () =>
       source && {
         content: contentOf(source.file),

@@ -35,6 +35,8 @@ export interface VerifyInput {
   /** Bytes of a given proof file. */
   readonly proof?: Uint8Array;
   readonly link?: EntryLink;
+  /** Set for an exhibit of a package or of the vault. See `Exhibit.isInPackage`. */
+  readonly isInPackage?: boolean;
   /** Shows who is asking, so that a paper of their own closed record is found. */
   readonly pass?: string | undefined;
   readonly trust: TrustInput;
@@ -61,6 +63,8 @@ export interface NamedSigner {
   readonly name: string;
   /** Whole seconds of Unix time. */
   readonly since: number;
+  /** Whether it is a witness for which the office names no other organization. */
+  readonly isOwn?: boolean;
   /** A witness's own page for this entry. */
   readonly link?: string | undefined;
 }

@@ -1,4 +1,4 @@
-/** Checks the vocabulary of the portal, the papers, the mails, the demo and the guides. docs/glossary.md has the choices. */
+/** Checks the vocabulary of the portal, the papers, the mails, the demo and the guides. docs/reference/glossary.md has the choices. */
 import assert from "node:assert/strict";
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -138,7 +138,7 @@ test("the guides and the commands' help use none of the retired English words", 
   // The glossary explains the older words. The other three pages quote released names and messages.
   const isGuide = ([place]: [string, string]): boolean =>
     !/(glossary|errors|library-reference|settings)\.md/.test(place);
-  const guides = new Map([...readLines("README.md", "docs/*.md")].filter(isGuide));
+  const guides = new Map([...readLines("README.md", "docs/README.md", "docs/!(format)/*.md")].filter(isGuide));
   assert.deepEqual(findRetired(guides, [...retiredEverywhere, [/\*\*Evidence\*\*/, "Stored files"]]), []);
 });
 

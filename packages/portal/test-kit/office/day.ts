@@ -27,6 +27,10 @@ export const heading = (page: Page, name: string): Promise<void> =>
   page.getByRole("heading", { name }).first().waitFor();
 export const sees = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
 
+/** The link that the open application offers for its other approvers. */
+export const sharedLinkOn = async (page: Page): Promise<string> =>
+  (await page.locator(".hand-over__link").textContent()) ?? assert.fail();
+
 /** Approves the application whose page is open. */
 export async function approve(page: Page, becomes = "You have approved"): Promise<void> {
   await press(page, "Approve with your passkey");

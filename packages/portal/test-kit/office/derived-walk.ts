@@ -55,8 +55,10 @@ function moveOf(rules: Rules, profile: Profile, step: string, record: Played): M
 /** Takes each step once. Steps that leave a state come after those that stay in it, and dead ends last. */
 export function deriveWalk(rules: Rules, profile: Profile): Walk {
   const blank = (number: number, state: string, fields: string[] = []): Played => ({
-    ...{ number: String(number), state },
-    ...{ entries: new Set(), fields: new Set(fields) },
+    number: String(number),
+    state,
+    entries: new Set(),
+    fields: new Set(fields),
   });
   const old = rules.steps["take-over"]?.to ?? "";
   const columns = [...new Set([...requiredIn(rules, old), ...Object.keys(rules.fields).slice(0, 1)])];

@@ -17,6 +17,7 @@ import {
   press,
   save,
   sees,
+  sharedLinkOn,
   showAndApprove,
   verify,
 } from "./day.ts";
@@ -78,7 +79,7 @@ async function identify(day: Day, name: string, known?: PasskeyHolder): Promise<
   await press(page, "Apply");
   await approve(page);
   const who = known ?? (await phone.created());
-  const address = page.url();
+  const address = await sharedLinkOn(page);
   // Only the applicant has signed so far, so the application is hidden. The senior officer has no account.
   await phone.open(people.senior, address);
   await press(page, "Show with your passkey");
@@ -165,7 +166,7 @@ export async function sell(day: Day): Promise<void> {
   await press(page, "Apply");
   await approve(page);
 
-  await phone.open(cleo, page.url());
+  await phone.open(cleo, await sharedLinkOn(page));
   await heading(page, "Your approval is needed");
   await sees(page, "Kent Bank");
   await sees(page, "If it concerns you, show your passkey before you approve.");

@@ -123,8 +123,16 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
       ({ state, reason }) => state !== "waiting" || reason !== undefined,
     );
   return {
-    ...{ server, isOnLedger, site: url.replace("127.0.0.1", "localhost"), smtp, home, people },
-    ...{ anybody, registrar, administrator, settled },
+    server,
+    isOnLedger,
+    site: url.replace("127.0.0.1", "localhost"),
+    smtp,
+    home,
+    people,
+    anybody,
+    registrar,
+    administrator,
+    settled,
     async passNotices() {
       const seconds = 50 * 86_400;
       await chain?.passTime(seconds);

@@ -10,6 +10,8 @@ export interface Stop {
   readonly route: PageEntry;
   readonly headings: readonly string[];
   readonly tab: string;
+  /** What the heading gives for the tab, in place of a text that may name somebody. */
+  readonly tabHeading: string | undefined;
   /** What is in view in the page's main part, so without the contents of closed Details. */
   readonly mainText: string;
   /** The same, with header and footer. */
@@ -65,6 +67,7 @@ function readPage() {
   return {
     headings: [...document.querySelectorAll("h1")].map(({ innerText }) => innerText),
     tab: document.title,
+    tabHeading: document.querySelector("h1")?.dataset["tabTitle"],
     mainText: document.querySelector("main")?.innerText ?? "",
     text: document.body.innerText,
     links: linksOf("a[href]:not([download])").map(({ href }) => href),
@@ -73,7 +76,7 @@ function readPage() {
 }
 
 /** Returns a function that waits until the page has nothing left to load, and no effect that asks for more. */
-function watchRequests(page: Page): () => Promise<void> {
+export function watchRequests(page: Page): () => Promise<void> {
   const pending = new Set<Promise<unknown>>();
   page.on("request", (request) => pending.add(request.response()));
   return async () => {

@@ -7,8 +7,9 @@ import type { OptionalTool } from "../../stage/office-protocol.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
 import { PortalScreen } from "../parts/portal-screen.tsx";
+import { StaffPlaces } from "../parts/staff-places.tsx";
 import { VerdictOutcome, verifyOutputOf } from "../parts/step-outcome.tsx";
-import { useRemote } from "../parts/tour-client.ts";
+import { callApi, useRemote } from "../parts/tour-client.ts";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 import { useSessionState } from "../parts/use-session-state.ts";
@@ -16,8 +17,7 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Cut a video",
   title: "Cut four seconds out of a video",
-  intro:
-    "A body camera saw who hit the mailbox, and signed every second. A real device can sign in an enclave; this one has none. Make the red car disappear.",
+  intro: "A body camera saw who hit the mailbox, and signed every second. Make the red car disappear.",
   finishedSummary: "The missing seconds were named.",
   verify: { title: "Check the recording as it is", button: "Verify the video" },
   cut: { title: "Choose four seconds, and cut them", button: "Cut and verify" },
@@ -30,13 +30,21 @@ const en = {
   copy: "Your cut copy",
   originalCaption: "A drawn street, without sound. At 0:10 a red car knocks a mailbox over.",
   cutCaption: "Seconds that the file lacks are marked on the strip.",
+  enclave: {
+    question: "Could somebody copy the camera’s key?",
+    answer:
+      "A device can keep it in an enclave: a part of its processor that other programs cannot read. The chip then vouches for the program that signed. This camera has none, and that feature is untested on real chips.",
+  },
+  vehicles: {
+    drone: ["The drone", "It flew over the town, and signed its path."],
+    bus: ["The bus", "It passed the scene, and signed its route."],
+  },
   withFfmpeg: "With ffmpeg installed, the evidence custodian can also cover faces in a video.",
 };
 const es: typeof en = {
   shortTitle: "Corte un video",
   title: "Corte cuatro segundos de un video",
-  intro:
-    "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Un dispositivo real puede firmar en un enclave; este no lo tiene. Haga desaparecer el carro rojo.",
+  intro: "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Haga desaparecer el carro rojo.",
   finishedSummary: "Se señaló qué segundos faltan.",
   verify: { title: "Compruebe la grabación tal como está", button: "Verificar el video" },
   cut: { title: "Elija cuatro segundos y córtelos", button: "Cortar y verificar" },
@@ -49,6 +57,15 @@ const es: typeof en = {
   copy: "Su copia cortada",
   originalCaption: "Una calle dibujada, sin sonido. En 0:10 un carro rojo derriba un buzón.",
   cutCaption: "Los segundos que faltan en el archivo están marcados en la tira.",
+  enclave: {
+    question: "¿Podría alguien copiar la clave de la cámara?",
+    answer:
+      "Un dispositivo puede guardarla en un enclave: una parte de su procesador que otros programas no pueden leer. El chip responde entonces del programa que firmó. Esta cámara no lo tiene, y esa función no se ha probado en chips reales.",
+  },
+  vehicles: {
+    drone: ["El dron", "Sobrevoló el pueblo y firmó su ruta."],
+    bus: ["El autobús", "Pasó por el lugar y firmó su trayecto."],
+  },
   withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además cubrir caras en un video.",
 };
 
@@ -89,29 +106,39 @@ function Body(): VNode {
   const shownResults = chapter.resultsByStep[shownStep];
   const files = shownResults ? [shownStep === "cut" ? "cut.mp4" : "body-camera.mp4", "body-camera.mp4.proof"] : [];
   return (
-    <Scene screen={<PortalScreen path="/" files={files} revision={shownResults} />} illustration={picture}>
-      <Step
-        chapter={chapter}
-        name="verify"
-        {...texts.verify}
-        renderOutcome={renderOutcome}
-        onRun={() => begin("verify")}
-      />
-      <Step chapter={chapter} name="cut" {...texts.cut} renderOutcome={renderOutcome} onRun={() => begin("cut")}>
-        <ThumbnailStrip missingSpans={missingSpansOf(cutResult)} selectedSpan={selection} durationSeconds={seconds} />
-        <label class="field field--range">
-          {texts.from} {describeSpan(selection)}
-          <input
-            type="range"
-            min={0}
-            max={seconds - cutSeconds}
-            value={from}
-            onInput={({ currentTarget }) => setFrom(() => currentTarget.valueAsNumber)}
-          />
-        </label>
-      </Step>
-    </Scene>
+    <>
+      <Scene screen={<PortalScreen path="/" files={files} revision={shownResults} />} illustration={picture}>
+        <Step
+          chapter={chapter}
+          name="verify"
+          {...texts.verify}
+          renderOutcome={renderOutcome}
+          onRun={() => begin("verify")}
+        />
+        <Step chapter={chapter} name="cut" {...texts.cut} renderOutcome={renderOutcome} onRun={() => begin("cut")}>
+          <ThumbnailStrip missingSpans={missingSpansOf(cutResult)} selectedSpan={selection} durationSeconds={seconds} />
+          <label class="field field--range">
+            {texts.from} {describeSpan(selection)}
+            <input
+              type="range"
+              min={0}
+              max={seconds - cutSeconds}
+              value={from}
+              onInput={({ currentTarget }) => setFrom(() => currentTarget.valueAsNumber)}
+            />
+          </label>
+        </Step>
+      </Scene>
+      <p class="enclave">
+        <strong>{texts.enclave.question}</strong> {texts.enclave.answer}
+      </p>
+      <StaffPlaces places={texts.vehicles} preparePage={prepareRoutePage} />
+    </>
   );
+}
+
+async function prepareRoutePage(vehicle: string): Promise<string> {
+  return (await callApi<{ path: string }>(`routes/${vehicle}`, "POST")).path;
 }
 
 interface PlayerProps {

@@ -2,7 +2,7 @@
  * A chapter on the page. It folds to its heading when the visitor has finished it and takes a step in another chapter.
  * Scrolling alone folds nothing, since the keyboard's focus or a screen reader may still be in the chapter.
  */
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { Icon } from "./icon.tsx";
 import { useTexts } from "./language.ts";
 import type { ChapterPage } from "./tour-step.tsx";
@@ -12,9 +12,16 @@ export interface ChapterSectionProps {
   readonly page: ChapterPage;
   readonly number: number;
   readonly isFinished: boolean;
+  /** Shown at the chapter's end. */
+  readonly children?: ComponentChildren;
 }
 
-export function ChapterSection({ page: { name, texts, Body }, number, isFinished }: ChapterSectionProps): VNode {
+export function ChapterSection({
+  page: { name, texts, Body },
+  number,
+  isFinished,
+  children,
+}: ChapterSectionProps): VNode {
   const { title, intro, finishedSummary } = useTexts(texts);
   const [isOpen, setOpen] = useSessionState(`${name} open`, true);
   return (
@@ -34,6 +41,7 @@ export function ChapterSection({ page: { name, texts, Body }, number, isFinished
         </summary>
         <p class="intro">{intro}</p>
         <Body />
+        {children}
       </details>
     </section>
   );
@@ -44,7 +52,7 @@ export function NumberedTitle({
   number,
   isFinished,
   text,
-}: Omit<ChapterSectionProps, "page"> & { readonly text: string }): VNode {
+}: Omit<ChapterSectionProps, "page" | "children"> & { readonly text: string }): VNode {
   const doneText = useTexts({ en: "done", es: "hecho" });
   return (
     <>

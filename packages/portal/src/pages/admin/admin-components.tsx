@@ -50,7 +50,11 @@ export interface ConfirmButtonProps {
   readonly prompt?: { readonly label: string; readonly hint: string };
   readonly children?: ComponentChildren;
   readonly isDangerous?: boolean;
+  /** Disables the confirmation. */
+  readonly isIncomplete?: boolean;
   onConfirm(text: string): Promise<unknown>;
+  /** Called when the dialog closes, whether it was confirmed or cancelled. */
+  onClose?(): void;
   onDone(): void;
 }
 
@@ -65,7 +69,9 @@ export function ConfirmButton({
   prompt,
   children,
   isDangerous = true,
+  isIncomplete = false,
   onConfirm,
+  onClose,
   onDone,
 }: ConfirmButtonProps): VNode {
   const draft = useDraft(id);
@@ -98,11 +104,13 @@ export function ConfirmButton({
     if (!(await run(() => onConfirm(input.trim())))) return;
     wasConfirming.current = false;
     setConfirming(false);
+    onClose?.();
     onDone();
   };
   const cancel = (): void => {
     draft.discard();
     setConfirming(false);
+    onClose?.();
   };
   return (
     <form class="ask" aria-labelledby={`${id}-title`} tabIndex={-1} ref={formRef} onSubmit={submit}>
@@ -118,7 +126,7 @@ export function ConfirmButton({
       <div class="ask__buttons">
         <SubmitButton
           variant={isDangerous ? "secondary" : "primary"}
-          disabled={busy || (prompt !== undefined && input.trim() === "")}
+          disabled={busy || isIncomplete || (prompt !== undefined && input.trim() === "")}
           label={label}
         />
         <Button label={words.cancel} onClick={cancel} />

@@ -43,7 +43,7 @@ function Witnesses({ words, status }: { readonly words: AnchoringWords; readonly
       <h3>{words.witnesses}</h3>
       {witnesses.length === 0 && (
         <p>
-          {words.noWitnesses} <a href="/manual/witness">{words.addWitness}</a>
+          {words.noWitnesses} <a href="/manual/witness#pair">{words.addWitness}</a>
         </p>
       )}
       <ul class="listed">

@@ -13,7 +13,7 @@ import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./admin-context.ts";
 import { TrustedSigners } from "./trusted-signers.tsx";
 
-export interface ChecklistItemProps extends Pick<Checklist, "trustFile" | "trustOmissions"> {
+export interface ChecklistItemProps extends Pick<Checklist, "items" | "trustFile" | "trustOmissions"> {
   readonly context: AdminContext;
   readonly item: ChecklistItem;
   readonly backups: BackupState;
@@ -35,24 +35,31 @@ const settingsByCode: Partial<Record<ChecklistCode, string>> = {
     "notices:\n  mail:\n    server: smtp://mail.example.gov:587\n    from: notary@example.gov\n    to: it@example.gov",
 };
 
-const manualPageByCheck: Partial<Record<ChecklistItem["check"], string>> = {
-  https: "deploy",
-  recovery: "office-recovery",
-  "time-stamps": "time-stamps",
-  witnesses: "witness",
-  notices: "notices",
-  backup: "restore",
-  restore: "restore",
-  "trust-file": "trust",
+const manualHrefByCheck: Partial<Record<ChecklistItem["check"], string>> = {
+  https: "/manual/deploy#behind-a-proxy",
+  recovery: "/manual/office-recovery#make-the-recovery-key",
+  "time-stamps": "/manual/time-stamps#turn-on-the-public-authorities",
+  witnesses: "/manual/witness#pair",
+  notices: "/manual/notices#send-notices-by-email-or-webhook",
+  backup: "/manual/backup#turn-it-on",
+  restore: "/manual/backup#practice",
+  "trust-file": "/manual/trust",
 };
 
 export function Remedy(props: ChecklistItemProps): VNode {
   const { context, item } = props;
-  const { running, isSetUp } = props.backups;
+  const { running, isSetUp, isIsolated = false } = props.backups;
+  const canBackUp = isSetUp && !isIsolated;
+  const settingsOf = ({ check, code, result }: ChecklistItem): string | undefined =>
+    check === "backup" && result !== "pass" && !isSetUp ? "backupTo: FOLDER" : settingsByCode[code];
+  // Each task shows all missing settings, so that one restart is enough.
+  const missingSettings = [...new Set(props.items.flatMap((other) => settingsOf(other) ?? []))].join("\n");
   const { checklist: words } = context.words;
   const { check, code, result } = item;
   const isUnresolved = result !== "pass";
-  const manualPage = code.startsWith("backup-lock-") ? "s3" : manualPageByCheck[check];
+  const manualHref = code.startsWith("backup-lock-")
+    ? "/manual/storage#a-backup-stays-locked"
+    : manualHrefByCheck[check];
   const areStampsOn = code === "outside-time-on" || code === "outside-time-failing";
   const toAction = (job: () => Promise<unknown>) => () => job().then(() => "");
   const sendTestNotice = async (): Promise<string> => {
@@ -61,8 +68,7 @@ export function Remedy(props: ChecklistItemProps): VNode {
   };
   return (
     <>
-      {settingsByCode[code] !== undefined && <CodeSample intro={words.setting} text={settingsByCode[code]} />}
-      {check === "backup" && isUnresolved && !isSetUp && <CodeSample intro={words.setting} text="backupTo: FOLDER" />}
+      {settingsOf(item) !== undefined && <CodeSample intro={words.setting} text={missingSettings} />}
       {code === "witness-missing" && (
         <a class="usa-button usa-button--outline" href="/admin/partners">
           {words.pair}
@@ -83,7 +89,7 @@ export function Remedy(props: ChecklistItemProps): VNode {
           {words.openRecovery}
         </a>
       )}
-      {check === "notices" && code !== "notices-missing" && (
+      {check === "notices" && code !== "notices-missing" && code !== "not-checked" && !isIsolated && (
         <ActionButton {...props} label={words.test} action={sendTestNotice} />
       )}
       {(code === "outside-time-missing" || code === "outside-time-configured") && <p>{words.stamps.offer}</p>}
@@ -94,19 +100,19 @@ export function Remedy(props: ChecklistItemProps): VNode {
           action={toAction(() => context.access.choosePublicTimeStamps(!areStampsOn))}
         />
       )}
-      {check === "backup" && (
+      {check === "backup" && canBackUp && (
         <ActionButton {...props} label={words.backUp} action={toAction(context.access.startBackup)} />
       )}
-      {check === "restore" && (
+      {check === "restore" && canBackUp && (
         <ActionButton {...props} label={words.tryRestore} action={toAction(context.access.startRestoreTrial)} />
       )}
       {running !== undefined && check === (running === "backup" ? "backup" : "restore") && (
         <p role="status">{words.started}</p>
       )}
       {check === "trust-file" && <PublishTrustFile {...props} />}
-      {isUnresolved && manualPage !== undefined && (
+      {isUnresolved && manualHref !== undefined && (
         <p>
-          <a href={`/manual/${manualPage}`}>{words.manual(words.checks[check].title)}</a>
+          <a href={manualHref}>{words.manual(words.checks[check].title)}</a>
         </p>
       )}
     </>
@@ -149,6 +155,7 @@ function PublishTrustFile({ context, item, trustFile, trustOmissions, onChange }
   const fingerprint = encodeHex(sha256(encodeUtf8(trustFile)));
   const address = new URL("/trust.json", location.href).href;
   const hasOutdatedCopy = item.code === "trust-outdated" && URL.parse(item.about ?? "", address)?.href !== address;
+  const isWhole = !trustOmissions?.some(({ reason }) => reason === "unavailable");
   const download = (): void => saveFile(new Blob([trustFile], { type: "application/json" }), "trust.json");
   return (
     <>
@@ -161,7 +168,7 @@ function PublishTrustFile({ context, item, trustFile, trustOmissions, onChange }
       <p>
         {item.result === "pass" ? words.fingerprint : words.announce} <HashText hex={fingerprint} />
       </p>
-      {item.result !== "pass" && (
+      {item.result !== "pass" && isWhole && (
         <ActionForm
           words={words}
           label={words.mark}

@@ -11,7 +11,8 @@ import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { createPerson } from "../../../../server/test-kit/register.ts";
 import { countyAt } from "../../../../server/test-kit/registers/county.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../test-kit/browser.ts";
-import { acceptInvitation, goTo } from "../../../test-kit/people.ts";
+import { openTask } from "../../../test-kit/checklist.ts";
+import { acceptInvitation } from "../../../test-kit/people.ts";
 
 test("the checklist says what is missing, as the doctor does, and follows what is done", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -20,8 +21,16 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   const server = await startPortal(t, settings);
   const { url, token } = server;
   const page = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
-  await goTo(page, "/admin");
+  await page.goto(server.makePortalLink().replace(url, new URL(page.url()).origin));
+  await page.getByRole("heading", { name: "Three ways to begin" }).waitFor();
+  await page.getByRole("link", { name: "Set up a nightly export" }).click();
+  await page.getByRole("link", { name: "Recorded deeds and liens" }).waitFor();
+  await page.goBack();
+  await page.getByRole("link", { name: "Before you go live" }).click();
   const item = (check: string) => page.locator(`[data-check="${check}"]`);
+  await item("name").waitFor();
+  assert.equal(await page.locator(".checklist p:visible").count(), 0, "each task is one line");
+  for (const check of ["admins", "staff", "officers", "restore", "backup", "trust-file"]) await openTask(page, check);
   await item("admins").getByText("There is only one administrator.").waitFor();
   await item("staff").getByText("1 person signs in with a passkey.").waitFor();
   await item("officers").getByText("Land register: nobody is appointed as registrar and second registrar.").waitFor();
@@ -68,6 +77,7 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   await assert.rejects(stale, { code: "CONFLICT_EXISTS" });
   const phone = await openPage(t, `${named.url}/admin?lang=es`, { width: "phone", signInLink: named.makePortalLink() });
   assert.ok(phone);
+  for (const check of ["name", "time-zone", "trust-file", "backup", "restore"]) await openTask(phone, check);
   for (const text of [
     "nombran a Kent County",
     "usan America/Detroit",
@@ -76,7 +86,8 @@ test("the checklist says what is missing, as the doctor does, and follows what i
     "No se pueden enviar correos",
   ])
     await phone.getByText(text).waitFor();
-  await phone.getByRole("button", { name: "Hacer una copia ahora" }).click();
-  await phone.getByText("No se ha indicado dónde guardar las copias.").waitFor();
+  await phone.getByText("backupTo: FOLDER").filter({ visible: true }).waitFor();
+  const backupButtons = phone.locator("[data-check=backup] button, [data-check=restore] button");
+  assert.equal(await backupButtons.count(), 0, "without a place for backups, they could only fail");
   await look(phone, "checklist-phone-es");
 });

@@ -7,8 +7,16 @@ import { look, openBrowser, openPage, startPortal, tabTo, widths } from "../../.
 import { assessDevice } from "./device-health.ts";
 
 const well: DeviceReport = {
-  ...{ time: "2026-12-18T16:00:00Z", problems: [], sources: 1, recording: 1, waiting: 1, waitedFor: 1 },
-  ...{ uploads: 0, uploadBytes: 0, diskFree: 90, diskSize: 100 },
+  time: "2026-12-18T16:00:00Z",
+  problems: [],
+  sources: 1,
+  recording: 1,
+  waiting: 1,
+  waitedFor: 1,
+  uploads: 0,
+  uploadBytes: 0,
+  diskFree: 90,
+  diskSize: 100,
 };
 
 test("a recorder's state follows from its health and the content of its last report", () => {

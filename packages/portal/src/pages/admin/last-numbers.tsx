@@ -34,7 +34,10 @@ export function LastNumbers({ context }: { readonly context: AdminContext }): VN
       {questions.map((question) => (
         <LastNumberForm
           key={`${question.register} ${question.year}`}
-          {...{ context, client, words, question }}
+          context={context}
+          client={client}
+          words={words}
+          question={question}
           title={[titleOf(question.register), question.year].filter(Boolean).join(", ")}
           onSaved={reload}
         />

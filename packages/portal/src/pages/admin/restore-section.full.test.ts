@@ -16,9 +16,13 @@ test("the page lists who would come back, ends them again, and reopens the notar
   const [location, data] = [temporaryFolder(t), temporaryFolder(t)];
   const first = await startDiscloser(t, { registers: ["land"] });
   const admin = { url: first.url, token: first.token };
-  await acceptLink(first.url, (await createStaffClient(admin).invite("Lee Leaver", ["custodian"])).link);
+  const lee = await acceptLink(
+    first.url,
+    (await createStaffClient(admin).invite("Lee Leaver", ["administrator"])).link,
+  );
+  await acceptLink(first.url, (await createStaffClient(admin).invite("Deputy", ["administrator"])).link);
   const addToken = async (name: string) =>
-    (await createAccessClient(admin).addToken({ name, roles: ["reader"] })).token;
+    (await createAccessClient({ url: first.url, fetch: lee.fetch }).addToken({ name, roles: ["reader"] })).token;
   const tokens = [await addToken("Old system"), await addToken("Permit system")];
   const { link = "" } = await first.sender.disclose(wishFor([(await first.store(randomContent(10))).id]));
   await backUp({ data: first.data, location });
@@ -45,13 +49,18 @@ test("the page lists who would come back, ends them again, and reopens the notar
   await page.getByRole("heading", { name: "What to publish" }).waitFor();
   await page.getByText("Shielded names and blacked-out areas").waitFor();
   await look(page, "after-a-restore");
-  for (const [label, name] of Object.entries({
-    "Has left": "Lee Leaver",
-    Revoke: "Old system",
-  })) {
-    await confirm(label, name);
-    await page.getByRole("listitem").filter({ hasText: name }).waitFor({ state: "detached" });
-  }
+  await confirm("Revoke", "Old system");
+  await page.getByRole("listitem").filter({ hasText: "Old system" }).waitFor({ state: "detached" });
+
+  assert.equal(await page.getByRole("button", { name: "Has left" }).count(), 0, "it would end all of Lee's tokens");
+  await page.getByRole("link", { name: "under People" }).click();
+  await page.getByRole("button", { name: "Has left Lee Leaver" }).click();
+  await page.getByRole("group", { name: "Permit system" }).getByRole("radio", { name: /^Keep/ }).check();
+  await page.locator("form.ask").getByRole("button", { name: "Has left" }).click();
+  await page.locator("form.ask").waitFor({ state: "detached" });
+  await page.goBack();
+  await page.getByRole("heading", { name: "Staff and invitations" }).waitFor();
+  assert.equal(await page.getByText("Lee Leaver").count(), 0);
 
   await confirm("Let these work again");
   await page.getByText("Confirmed. Staff, programs and links work again.").waitFor();

@@ -3,7 +3,6 @@
 import type { RestoredGrant, RestoreReview } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
-import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { VNode } from "preact";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatTime, Time } from "../../parts/time.tsx";
@@ -84,7 +83,7 @@ function ReopeningSteps({ context, client, review, reloads, reload }: ReopeningS
   if (closed === "behind")
     return (
       <p>
-        {words.behind} <a href="/manual/restore">{words.behindLink}</a>
+        {words.behind} <a href="/manual/restore#when-lost-entries-turn-up">{words.behindLink}</a>
       </p>
     );
   if (closed === undefined && gap?.isRepeated !== false)
@@ -140,19 +139,18 @@ interface GrantListProps {
   onChange(): void;
 }
 
+/** A person leaves under People, whose dialog asks which of their tokens go on working. */
 function GrantList({ context, kind, grants, onChange }: GrantListProps): VNode {
   const { restore: words, issuers: issuerWords } = context.words;
-  const { heading, ...texts } = words.grants[kind];
   const listed = grants.filter((grant) => grant.kind === kind);
   const endByKind = {
-    person: (id: string) => createStaffClient(clientOptionsOf(context)).remove(id),
     token: (id: string) => context.access.revokeToken(id),
     issuer: (id: string, reason: string) => context.notary.revokeIssuer(id, reason),
     link: (id: string) => createDisclosureSenderClient(clientOptionsOf(context)).withdraw(id),
   };
   return (
     <>
-      <h4>{heading}</h4>
+      <h4>{words.grants[kind].heading}</h4>
       {listed.length === 0 && <p>{words.access.none}</p>}
       <ul class="listed">
         {listed.map(({ id, name, roles, since }) => (
@@ -167,15 +165,17 @@ function GrantList({ context, kind, grants, onChange }: GrantListProps): VNode {
                 <RoleTags words={context.words} roles={roles} /> {words.access.since} <Time at={since} />
               </p>
             </div>
-            <ConfirmButton
-              words={context.words}
-              id={`end-${id}`}
-              targetName={name}
-              {...texts}
-              {...(kind === "issuer" && { prompt: { label: issuerWords.reason, hint: issuerWords.reasonHint } })}
-              onConfirm={(reason) => endByKind[kind](id, reason)}
-              onDone={onChange}
-            />
+            {kind !== "person" && (
+              <ConfirmButton
+                words={context.words}
+                id={`end-${id}`}
+                targetName={name}
+                {...words.grants[kind]}
+                {...(kind === "issuer" && { prompt: { label: issuerWords.reason, hint: issuerWords.reasonHint } })}
+                onConfirm={(reason) => endByKind[kind](id, reason)}
+                onDone={onChange}
+              />
+            )}
           </li>
         ))}
       </ul>

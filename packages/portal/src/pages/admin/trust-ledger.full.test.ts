@@ -7,6 +7,7 @@ import { covered, notarize, readStatus } from "../../../../cli/test-kit/anchors.
 import { type Json, run, runJson, type Scope, startNotary, temporaryHome } from "../../../../cli/test-kit/program.ts";
 import { noGeth } from "../../../../ledger/test-kit/geth.ts";
 import { builtPortal, look, openBrowser } from "../../../test-kit/browser.ts";
+import { openTask } from "../../../test-kit/checklist.ts";
 import { acceptInvitation, goTo } from "../../../test-kit/people.ts";
 
 test("a proof verifies offline with its anchor counted, also after a member has joined, but not on another chain of that id", {
@@ -54,6 +55,7 @@ test("a proof verifies offline with its anchor counted, also after a member has 
     copyFileSync(await saved.path(), join(home, name));
   };
   await goTo(page, "/admin");
+  await openTask(page, "trust-file");
   await item.getByText("With this file, no other organization confirms the agency’s records.").waitFor();
   assert.equal(await item.getByText(/^Signer on chain/).count(), 3);
   await download("first.json");
@@ -65,6 +67,7 @@ test("a proof verifies offline with its anchor counted, also after a member has 
   await attestry("network", "up", "health");
   assert.ok((await attestry("network", "accept", "n", "health/request.json", "--fingerprint", fingerprint)).decided);
   await page.reload();
+  await openTask(page, "trust-file");
   await item.getByText("Announce the new fingerprint.").waitFor();
   await item.getByText("The file trusts, as run by health:").waitFor();
   await look(page, "checklist-ledger");

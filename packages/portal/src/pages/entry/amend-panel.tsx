@@ -10,12 +10,12 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDroppedFile } from "../../parts/hash-dropped-file.ts";
 import { Panel } from "../../parts/panel.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
-import { fetchSession } from "../../session.ts";
+import { fetchSession, type Session } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
 import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
 import { openDatabase } from "../notarize/device-database.ts";
-import { findDeviceKey } from "../notarize/device-key.ts";
+import { findDeviceKey, findUnclaimedKey } from "../notarize/device-key.ts";
 import { findCopies, signAmendment, submitAmendment } from "./amendment.ts";
 import type { EntryWords } from "./entry-words.ts";
 
@@ -27,9 +27,10 @@ export interface AmendPanelProps {
 
 export function AmendPanel(props: AmendPanelProps): VNode | null {
   const { words, statement } = props;
-  const isStaff = useRemote(fetchSession, "session").value?.signedIn === true;
+  const { value: session } = useRemote(fetchSession, "session");
+  const isStaff = session?.signedIn === true;
   const { value: key, problem } = useRemote(
-    async () => (isStaff ? findIssuerKey(statement.issuer) : undefined),
+    async () => (isStaff ? findIssuerKey(statement.issuer, session) : undefined),
     `${isStaff}`,
   );
   if (!isStaff || statement.relation?.kind === "revokes" || key === "notary") return null;
@@ -37,20 +38,23 @@ export function AmendPanel(props: AmendPanelProps): VNode | null {
     <Panel title={words.heading} className="amend">
       {problem && <ProblemAlert error={problem} />}
       {key === "another" && <p>{words.otherIssuer(statement.issuer)}</p>}
+      {key === "unreadable" && <p>{words.unreadableKeys}</p>}
       {typeof key === "object" && <AmendForm {...props} signer={key} />}
     </Panel>
   );
 }
 
 /**
- * Returns this browser's key if it is enrolled under that issuer name. Otherwise returns who holds the issuer's key:
- * "notary" or "another".
+ * Returns the user's key if it is enrolled under that issuer name. Otherwise returns who holds the issuer's key:
+ * "notary" or "another"; or "unreadable" if the browser's storage fails.
  */
-async function findIssuerKey(name: string): Promise<Signer | "another" | "notary"> {
+async function findIssuerKey(name: string, session: Session): Promise<Signer | "another" | "notary" | "unreadable"> {
   const enrolledKeys = (await notary.listIssuers()).filter(({ issuer, revokedAt }) => issuer === name && !revokedAt);
   if (enrolledKeys.some(({ isNotary }) => isNotary)) return "notary";
-  const key = await openDatabase().then(findDeviceKey, () => undefined); // harmless: reported
-  return key && enrolledKeys.some(({ id }) => id === encodeBase64Url(key.thumbprint)) ? key : "another";
+  const database = await openDatabase().catch(() => undefined); // harmless: reported
+  if (database === undefined) return "unreadable";
+  const keys = [await findDeviceKey(database, session), await findUnclaimedKey(database)];
+  return keys.find((key) => key && enrolledKeys.some(({ id }) => id === encodeBase64Url(key.thumbprint))) ?? "another";
 }
 
 function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { readonly signer: Signer }): VNode {
@@ -97,7 +101,15 @@ function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { rea
         value={kind}
         onChange={(value) => setKind(value === "revoke" ? value : "replace")}
       />
-      {kind === "replace" && <VersionField {...{ words, statement, version, isSubmitted }} onChange={setVersion} />}
+      {kind === "replace" && (
+        <VersionField
+          words={words}
+          statement={statement}
+          version={version}
+          isSubmitted={isSubmitted}
+          onChange={setVersion}
+        />
+      )}
       <TextField
         id="amend-reason"
         label={words.reason}

@@ -155,10 +155,10 @@ test("a revocation shows first, on a phone and in Spanish, with a link to its st
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "entry-revoked-phone-es");
-  await tabTo(page, ".verdict a");
+  await tabTo(page, ".verdict-with-notes a");
   await page.keyboard.press("Enter");
   await page.locator(".intro", { hasText: "entrada 1" }).waitFor();
-  await page.locator(".verdict[data-outcome=revoked]").getByText("Esta entrada revoca una anterior").waitFor();
+  await page.locator(".verdict[data-outcome=revoked] ~ p").getByText("Esta entrada revoca una anterior").waitFor();
   await page.locator(".details > summary").click();
   await page.getByText("Revoca la entrada con el hash de hoja").waitFor();
   assert.match(page.url(), /\/entry\/1\?lang=es/);
@@ -188,4 +188,20 @@ test("a missing entry, a changed proof and an unreachable notary have their own 
   await page.goto(`${server.url}/entry/0`);
   await page.locator(".verdict[data-outcome=unreachable]").waitFor();
   await checkAccessibility(page);
+});
+
+test("a clerk whose browser cannot read its keys is told so, and not that the entry is another's", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const { entries } = await server.batch([await server.issuer.statement({ digest: sha256(content) })]);
+  const page = (await openPage(t, server.url, { signInLink: server.makePortalLink() })) ?? assert.fail();
+  await page.goto(`${server.url}/entry/${entries[0]?.get("index")}`);
+  await page.getByText("Only its signer").waitFor({ state: "attached" });
+  await page.addInitScript(() => {
+    indexedDB.open = () => {
+      throw new DOMException("blocked", "SecurityError");
+    };
+  });
+  await page.reload();
+  await page.getByText("This browser cannot read its signing keys").waitFor({ state: "attached" });
 });

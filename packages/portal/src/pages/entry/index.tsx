@@ -11,8 +11,7 @@ import { LaterStatementNote } from "../../parts/later-statement.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { VerdictBanner } from "../../parts/verdict-banner.tsx";
-import { keeperNameOf } from "../../parts/verdict-basis.ts";
-import { isTooNew } from "../../parts/verdict-headline.ts";
+import { VerdictExplanation } from "../../parts/verdict-explanation.tsx";
 import { VerdictSummary } from "../../parts/verdict-summary.tsx";
 import { VerificationFacts } from "../../parts/verification-facts.tsx";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
@@ -78,7 +77,7 @@ interface EntryResultProps {
 }
 
 function EntryResult({ words, index, state, result, onFiles }: EntryResultProps): VNode | null {
-  const { outcome, report, basis, record, reason, ended } = result;
+  const { outcome, report, basis, record, ended } = result;
   const { contents, file, isUserInitiated } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -92,27 +91,13 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
   const isScan = outcome === "registered" && report?.statement?.contentType === guardScanContentType;
   const isInForce = result.standing.state === "in_force" && !result.standing.isOnRecord;
   const ownHeadline = isScan ? words.scan : outcome === "registered" && isInForce && words.inForce;
-  const headline = ownHeadline && { title: ownHeadline.title, sentence: ownHeadline.sentence };
   return (
     <>
-      <VerdictBanner
-        words={verdicts}
-        outcome={outcome}
-        standing={result.standing}
-        {...headline}
-        report={report}
-        result={result}
-        keeperName={keeperNameOf(result)}
-        reason={reason}
-        headingRef={heading}
-      >
+      <VerdictBanner words={verdicts} result={result} headline={ownHeadline || undefined} headingRef={heading}>
         {isScan && (
           <p>
             <a href="/">{words.scan.verify}</a>
           </p>
-        )}
-        {reason !== undefined && reason.name !== "content" && !isTooNew(reason) && (
-          <p>{verdicts.checks[reason.status][reason.name]}</p>
         )}
         {ended !== undefined && outcome === "issuer_revoked" && (
           <p class="verdict__reason">
@@ -141,6 +126,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
       {(outcome === "registered" || outcome === "altered") && !isScan && <PaperInstructions words={words.paper} />}
       {report !== undefined && (
         <Panel title={verdicts.summary.details} className="details">
+          <VerdictExplanation result={result} />
           {report.statement !== undefined && (
             <VerificationFacts words={verdicts.facts} report={report} record={record} />
           )}

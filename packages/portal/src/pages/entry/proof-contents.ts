@@ -14,6 +14,7 @@ import {
   readAnchor,
   receiptRoot,
   type Statement,
+  withInheritedReceipts,
 } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
 import { fallbackIf, ifValid } from "@attestry/core/internal/fallback";
@@ -69,15 +70,18 @@ export interface AnchorContents {
 export async function readProofContents(bytes: Uint8Array, status: NotaryStatus | undefined): Promise<ProofContents> {
   const { statement, evidence, receipts } = parseProofFile(bytes);
   const entryLeafHash = leafHash(statement.entry);
-  const anchors = receipts.flatMap((receipt) => receipt.evidence.anchors ?? []);
-  const timeStampTokens = receipts.flatMap((receipt) => receipt.evidence.timeStamps ?? []);
+  const anchors = withInheritedReceipts(receipts).flatMap((receipt) => receipt.evidence.anchors ?? []);
+  const timeStampTokens = withInheritedReceipts(receipts).flatMap((receipt) => receipt.evidence.timeStamps ?? []);
   const [receipt] = receipts;
+  const inheritedNotes = receipts.flatMap((own) => own.evidence.inherited ?? []).map(({ checkpoint }) => checkpoint);
+  const notes = [...inheritedNotes, receipt?.evidence.checkpoint];
+  const cosignatures = (await Promise.all(notes.map((note) => readCosignatures(note, status)))).flat();
   return {
     statement,
     leafHash: entryLeafHash,
     certificates: await readCertificates(evidence.chain ?? []),
     receipt: receipt && readReceipt(receipt, entryLeafHash),
-    cosignatures: await readCosignatures(receipt?.evidence.checkpoint, status),
+    cosignatures: cosignatures.filter(({ name }, at) => cosignatures.findIndex((first) => first.name === name) === at),
     anchors: (await Promise.all(anchors.map(readAnchorContents))).filter((anchor) => anchor !== undefined),
     timeStamps: await Promise.all(timeStampTokens.map(readTimeStamp)),
   };
@@ -120,8 +124,12 @@ async function findCosignatureTime(
   name: string,
   status: NotaryStatus | undefined,
 ): Promise<number | undefined> {
-  const verifierKeys = status?.witnesses?.find((witness) => witness.name === name)?.verifierKeys ?? [];
-  const [first] = await findValidSignatures(note, verifierKeys.map(parseVerifierKey));
+  const { witnesses = [], formerWitnessKeys = [] } = status ?? {};
+  const keys = [...witnesses.flatMap(({ verifierKeys }) => verifierKeys), ...formerWitnessKeys].map(parseVerifierKey);
+  const [first] = await findValidSignatures(
+    note,
+    keys.filter((key) => key.name === name),
+  );
   return first?.time;
 }
 

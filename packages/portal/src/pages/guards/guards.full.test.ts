@@ -140,7 +140,7 @@ test("the proof of a row verifies without the notary, and shows its columns only
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   await server.close();
   await page.reload();
-  await verdictOn(text, "Not known to be in force");
+  await verdictOn(text, "Ask before relying on it");
   const row =
     /^Table deeds, at scan 1 of rows\s+id\s+“42”\s+owner\s+“<b>Ada<\/b> Moreau”\s+lien\s+no value\s+One column is/;
   assert.match(await page.locator(".shown-row").innerText(), row);

@@ -13,6 +13,8 @@ export type ManualElement = readonly [
 export interface ManualPage {
   /** What follows `/manual/` in its address; empty for the first page. */
   readonly name: string;
+  /** Its path in the repository. */
+  readonly file: string;
   readonly title: string;
   /** Without the title. */
   readonly blocks: readonly ManualNode[];
@@ -36,6 +38,15 @@ export function textOf(content: ManualNode): string {
   if (typeof content === "string") return content;
   const [tag, , ...children] = content;
   return children.map(textOf).join("") + (/^(p|li|td|th|pre|br)$/.test(tag) ? " " : "");
+}
+
+/** The elements with this tag, at any depth. */
+export function findElements(nodes: readonly ManualNode[], tag: string): ManualElement[] {
+  return nodes.flatMap((node) => {
+    if (typeof node === "string") return [];
+    const [ownTag, , ...children] = node;
+    return ownTag === tag ? [node] : findElements(children, tag);
+  });
 }
 
 export function sectionsOf({ title, blocks }: ManualPage): ManualSection[] {

@@ -1,6 +1,7 @@
 /** Searches the manual's sections, in the browser. */
 import MiniSearch from "minisearch";
-import { type ManualNode, type ManualPage, pageHref, sectionsOf, textOf } from "./manual-content.ts";
+import { findElements, type ManualPage, pageHref, sectionsOf, textOf } from "./manual-content.ts";
+import { aliasPageName } from "./old-addresses.ts";
 import { createSpeller, type Speller } from "./spelling.ts";
 import { everydayWords, synonymsOf, termsOf, wordsOf } from "./terms.ts";
 
@@ -28,12 +29,8 @@ interface SearchIndex {
   readonly correctSpelling: Speller;
 }
 
-/** Pages that rank lower because few queries mean them, or they have nearly every word: contents, references, SQL. */
-const lowPriorityPages = [
-  /^\/manual(#|$)/,
-  /^\/manual\/(commands|errors|format|decisions|\w+-reference|corda|fabric|network|evidence|tested|databases#roles)/,
-  /^\/manual\/project\/(?!SECURITY|examples(#|$))/,
-];
+/** The guides, and the pages on threats and sizes. Few queries mean the others, or they have nearly every word. */
+const guideFiles = /^docs\/(?!reference\/|format\/)[^/]+\/|^SECURITY\.md$|\/performance\.md$/;
 /** Names for Attestry as a whole, as in "update the software". */
 const vagueTerms = new Set(termsOf(wordsOf("attestry software system product tool app")));
 
@@ -49,7 +46,6 @@ const weights = {
   wholeHeading: 1.3,
   /** For each two words that follow each other as in the query. */
   adjacentPair: 1.1,
-  commonQuestion: 1.2,
   lowPriority: 0.5,
   /** For each better section of its page, so that one page does not fill the list. */
   samePage: 0.9,
@@ -65,13 +61,16 @@ const indexes = new WeakMap<readonly ManualPage[], SearchIndex>();
 
 /** The sections that contain words of the query, allowing for typos, prefixes and synonyms; the best first. */
 export function searchManual(pages: readonly ManualPage[], query: string): ManualSearchResult[] {
-  const index = indexes.get(pages) ?? buildIndex(pages);
+  const index = indexes.get(pages) ?? buildIndex(pages.filter(({ name }) => name !== aliasPageName));
   indexes.set(pages, index);
   const terms = termsOf(
     wordsOf(query).map((word, position, queryWords) => index.correctSpelling(word, position === queryWords.length - 1)),
   );
   const searchTerms = [...terms, ...terms.flatMap(synonymsOf)];
-  return rank(index, terms)
+  // A query that is a page's name, such as "accessibility", means that page, whatever its folder.
+  const name = wordsOf(query).join("-");
+  const named = name === "" ? undefined : index.entries.find(({ page }) => page.name === name);
+  return [...new Set([...(named ? [named] : []), ...rank(index, terms)])]
     .slice(0, maxResults)
     .map(({ href, page, heading, text }) => ({
       href,
@@ -103,9 +102,8 @@ function rank(index: SearchIndex, terms: readonly string[]): IndexedSection[] {
   return scoredSections.sort(bestFirst).map(({ entry }) => entry);
 }
 
-function weightOf({ href, page }: IndexedSection): number {
-  if (page.name === "questions") return weights.commonQuestion;
-  return lowPriorityPages.some((pattern) => pattern.test(href)) ? weights.lowPriority : 1;
+function weightOf({ page }: IndexedSection): number {
+  return guideFiles.test(page.file) ? 1 : weights.lowPriority;
 }
 
 /** Each section's score for a term, or for its best synonym. A synonym gains nothing by being the rarer word. */
@@ -122,9 +120,10 @@ function scoresOf({ entries, miniSearch }: SearchIndex, term: string): Map<numbe
 }
 
 function buildIndex(pages: readonly ManualPage[]): SearchIndex {
+  // A link's label says in other words what its target is about.
   const links = Map.groupBy(
-    pages.flatMap(({ blocks }) => blocks.flatMap(linksOf)),
-    ({ href }) => href,
+    pages.flatMap(({ blocks }) => findElements(blocks, "a")),
+    ([, attributes]) => attributes["href"],
   );
   const wordCounts = new Map<string, number>(everydayWords.map((word) => [word, 1]));
   const extractTerms = (text: string): string[] => {
@@ -139,7 +138,7 @@ function buildIndex(pages: readonly ManualPage[]): SearchIndex {
     for (const { anchor, heading, text } of sectionsOf(page).filter((section) => section.text.trim() !== "")) {
       const href = pageHref(page.name, anchor);
       const headingTerms = extractTerms(heading);
-      const labels = new Set(links.get(href)?.map(({ label }) => label));
+      const labels = new Set(links.get(href)?.map(textOf));
       const bodyTerms = [page.title, ...labels, text].flatMap(extractTerms);
       const repeatedHeadingTerms = Array.from({ length: headingRepeats }, () => headingTerms).flat();
       const terms = ` ${[...repeatedHeadingTerms, ...bodyTerms].join(" ")} `;
@@ -147,14 +146,6 @@ function buildIndex(pages: readonly ManualPage[]): SearchIndex {
       entries.push({ href, page, heading, text, headingTerms, terms });
     }
   return { entries, miniSearch, correctSpelling: createSpeller(wordCounts) };
-}
-
-/** A link's label says in other words what its target is about. */
-function linksOf(content: ManualNode): { href: string; label: string }[] {
-  if (typeof content === "string") return [];
-  const [, attributes, ...children] = content;
-  const href = attributes["href"];
-  return href === undefined ? children.flatMap(linksOf) : [{ href, label: textOf(content) }];
 }
 
 function excerptOf(text: string, terms: readonly string[]): string {

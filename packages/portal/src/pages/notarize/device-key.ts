@@ -1,18 +1,25 @@
 /**
  * The user's signing key: P-256, created by the browser (Web Cryptography API) so that no script can read its private
- * half, and stored on this device.
+ * half, and stored on this device. Each person has their own, so the next one at a desk does not sign under their name.
  *
  * A compromised page can misuse the key while the page is open, but cannot export it. The price is that a clerk who
  * loses the device must enroll a new key.
  */
+
 import { keyThumbprint, type PublicKey, publicKey, type Signer } from "@attestry/core";
+import type { Session } from "../../session-type.ts";
 import type { DeviceDatabase } from "./device-database.ts";
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256" } as const;
-const keyId = "own";
+/** Versions up to 0.5.0 kept one key for the whole browser, and did not note whose it is. */
+const unclaimedId = "own";
+
+/** A client certificate has a name, but no account. */
+const keyIdOf = ({ account, name }: Session): string =>
+  account === undefined ? `certificate ${name}` : `account ${account}`;
 
 interface StoredKey {
-  readonly id: typeof keyId;
+  readonly id: string;
   readonly privateKey: CryptoKey;
   /** Uncompressed point, 65 bytes. */
   readonly publicKey: Uint8Array;
@@ -24,15 +31,27 @@ export interface DeviceKey extends Signer {
   readonly thumbprint: Uint8Array;
 }
 
-/** The key of this device, created if there is none. @throws DOMException if the browser's storage is unavailable */
-export async function loadDeviceKey(database: DeviceDatabase): Promise<DeviceKey> {
-  return (await findDeviceKey(database)) ?? toDeviceKey(await generateKey(database));
+/** Creates the key if the user has none here. @throws DOMException if the browser's storage is unavailable */
+export async function loadDeviceKey(database: DeviceDatabase, session: Session): Promise<DeviceKey> {
+  return (await findDeviceKey(database, session)) ?? toDeviceKey(await generateKey(database, keyIdOf(session)));
 }
 
-/** The key of this device, if it has one. */
-export async function findDeviceKey(database: DeviceDatabase): Promise<DeviceKey | undefined> {
-  const stored = await database.get<StoredKey>("keys", keyId);
+export async function findDeviceKey(database: DeviceDatabase, session: Session): Promise<DeviceKey | undefined> {
+  const stored = await database.get<StoredKey>("keys", keyIdOf(session));
   return stored && toDeviceKey(stored);
+}
+
+/** An earlier version's key, until somebody says that it is theirs. */
+export async function findUnclaimedKey(database: DeviceDatabase): Promise<DeviceKey | undefined> {
+  const stored = await database.get<StoredKey>("keys", unclaimedId);
+  return stored && toDeviceKey(stored);
+}
+
+export async function claimKey(database: DeviceDatabase, session: Session): Promise<void> {
+  const stored = await database.get<StoredKey>("keys", unclaimedId);
+  if (stored === undefined) return;
+  await database.put("keys", { ...stored, id: keyIdOf(session) });
+  await database.remove("keys", [unclaimedId]);
 }
 
 function toDeviceKey(stored: StoredKey): DeviceKey {
@@ -48,10 +67,10 @@ function toDeviceKey(stored: StoredKey): DeviceKey {
   };
 }
 
-async function generateKey(database: DeviceDatabase): Promise<StoredKey> {
+async function generateKey(database: DeviceDatabase, id: string): Promise<StoredKey> {
   const pair = await crypto.subtle.generateKey(algorithm, false, ["sign", "verify"]);
   const raw = new Uint8Array(await crypto.subtle.exportKey("raw", pair.publicKey));
-  const storedKey: StoredKey = { id: keyId, privateKey: pair.privateKey, publicKey: raw };
+  const storedKey: StoredKey = { id, privateKey: pair.privateKey, publicKey: raw };
   await database.put("keys", storedKey);
   await navigator.storage?.persist?.(); // asks the browser not to delete it; it may refuse
   return storedKey;

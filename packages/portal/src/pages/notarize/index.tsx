@@ -20,6 +20,7 @@ import { Enrollment } from "./enrollment.tsx";
 import { FilesSection } from "./files-section.tsx";
 import { createJournal, type Journal } from "./journal.ts";
 import type { NotarizeWords } from "./notarize-words.ts";
+import { UnclaimedKey } from "./unclaimed-key.tsx";
 import "../../style/notarize.scss";
 import { Alert } from "../../parts/alert.tsx";
 
@@ -53,7 +54,7 @@ function DeviceDataLoader({
   readonly words: NotarizeWords;
   readonly session: Session;
 }): VNode | null {
-  const deviceData = useDeviceData();
+  const deviceData = useDeviceData(session);
   if (deviceData === undefined) return null;
   if (deviceData !== "none") return <NotarizeView words={words} session={session} deviceData={deviceData} />;
   return <Alert tone="error" text={words.storageUnavailable} />;
@@ -73,6 +74,7 @@ function NotarizeView({ words, session, deviceData: { key, journal } }: Notarize
     <>
       {problem && <ProblemAlert error={problem} />}
       {issuer?.revokedAt !== undefined && <RevokedNotice words={words.enrolment} issuer={issuer} />}
+      {lookup && issuer === undefined && <UnclaimedKey words={words.enrolment.unclaimed} session={session} />}
       {lookup && issuer === undefined && (
         <Enrollment words={words.enrolment} session={session} ownKey={key} onChange={reload} />
       )}
@@ -100,10 +102,10 @@ function RevokedNotice({
 }
 
 /** The key and the journal of this device; "none" if the browser's storage is unavailable. */
-function useDeviceData(): DeviceData | "none" | undefined {
+function useDeviceData(session: Session): DeviceData | "none" | undefined {
   const [deviceData, setDeviceData] = useState<DeviceData | "none">();
   useEffect(() => {
-    deviceDataPromise ??= loadDeviceData();
+    deviceDataPromise ??= loadDeviceData(session);
     deviceDataPromise.then(setDeviceData, () => {
       deviceDataPromise = undefined; // harmless: reported; the next visit tries again
       setDeviceData("none");
@@ -115,10 +117,10 @@ function useDeviceData(): DeviceData | "none" | undefined {
 /** The key and the journal are opened once per tab, because notarizing continues while other pages are open. */
 let deviceDataPromise: Promise<DeviceData> | undefined;
 
-async function loadDeviceData(): Promise<DeviceData> {
+async function loadDeviceData(session: Session): Promise<DeviceData> {
   const database = await openDatabase();
   await pinNotaryKeys(); // receipts are checked with the keys that are pinned now
-  return { key: await loadDeviceKey(database), journal: createJournal(database) };
+  return { key: await loadDeviceKey(database, session), journal: createJournal(database) };
 }
 
 /** The key's enrollment; `issuer` is undefined when it is not enrolled. */

@@ -79,6 +79,12 @@ export interface RefusedEntry extends JournalEntryBase {
 
 export type JournalEntry = DroppedEntry | SignedEntry | RegisteredEntry | RefusedEntry;
 
+/** Whether the notary has yet to answer the file's statement, or its upload. */
+export function isUnfinished(entry: JournalEntry): boolean {
+  if (entry.state !== "registered") return entry.state !== "refused";
+  return entry.keep !== undefined && entry.keep.object === undefined && entry.keep.refused === undefined;
+}
+
 export interface Journal {
   /** Reads the entries that are stored on this device, oldest first. */
   read(): Promise<JournalEntry[]>;

@@ -6,7 +6,7 @@ import { encodeBase64Url, encodeHex } from "@attestry/core";
 import { createSignerClient, createVaultClient, type VaultClient } from "@attestry/core/client";
 import { hashFile } from "../../hash/hash-file.ts";
 import { fetchAs, hasPermission, type Session } from "../../session.ts";
-import { listenTo } from "../../session-events.ts";
+import { listenTo, sessionState } from "../../session-events.ts";
 import { buildTrust, checkStoredKeys } from "../../verify/build-trust.ts";
 import { loadTrustInput } from "../../verify/trust-store.ts";
 import type { DeviceKey } from "./device-key.ts";
@@ -118,6 +118,7 @@ function startWork({ key, issuer, journal, session: initialSession }: NotarizeWo
     notarizer?.resume(entries);
   });
   const warnBeforeUnload = (event: BeforeUnloadEvent): void => {
+    if (sessionState.hasEnded) return; // signing out has asked already
     if (notarizer?.isReading === true || uploader?.isBusy === true) event.preventDefault();
   };
   addEventListener("beforeunload", warnBeforeUnload);

@@ -132,7 +132,7 @@ test("proof files among the chosen files are skipped and counted", async (t) => 
   assert.equal(await said("skipped").count(), 0);
 });
 
-test("no script can read the key, and it survives a reload", async (t) => {
+test("no script can read the key, it survives a reload, and it signs only for its owner", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   const shown = await page.locator(".key").first().textContent();
@@ -142,9 +142,9 @@ test("no script can read the key, and it survives a reload", async (t) => {
     const db = await new Promise<IDBDatabase>((resolve) => {
       opening.onsuccess = () => resolve(opening.result);
     });
-    const reading = db.transaction("keys").objectStore("keys").get("own");
+    const reading = db.transaction("keys").objectStore("keys").getAll();
     const { privateKey } = await new Promise<{ privateKey: CryptoKey }>((resolve) => {
-      reading.onsuccess = () => resolve(reading.result);
+      reading.onsuccess = () => resolve(reading.result[0]);
     });
     const exported = await Promise.all(
       ["pkcs8", "jwk"].map((format) =>
@@ -160,6 +160,30 @@ test("no script can read the key, and it survives a reload", async (t) => {
   await page.reload();
   await page.getByText(office).waitFor();
   assert.ok(server.notary.issuers.list().some(({ id }) => shown?.endsWith(id)));
+
+  /** Files the key under another owner, or as version 0.5.0 did, and removes every other key. */
+  async function refileKey(id: string): Promise<void> {
+    await page.evaluate(async (newId) => {
+      const opening = indexedDB.open("attestry-notarize");
+      await new Promise((resolve) => opening.addEventListener("success", resolve));
+      const store = opening.result.transaction("keys", "readwrite").objectStore("keys");
+      const reading = store.getAll();
+      reading.onsuccess = () => {
+        store.clear();
+        store.put({ ...reading.result.at(-1), id: newId });
+      };
+      await new Promise((resolve) => store.transaction.addEventListener("complete", resolve));
+      opening.result.close();
+    }, id);
+    await page.reload();
+    await page.getByText("Have your key enrolled").waitFor();
+  }
+  await refileKey("certificate of somebody else");
+  await refileKey("own");
+  await screenshot(page, "notarize-unclaimed-key");
+  await page.getByRole("button", { name: "That key is mine" }).click();
+  await page.locator(".file-drop").waitFor();
+  await page.getByText(office).waitFor();
 });
 
 test("closing the tab midway loses nothing: signed statements are registered exactly once when it is reopened", {
@@ -420,7 +444,7 @@ test("a clerk downloads a sealed PDF, which verifies alone and in a mail, but no
   await input.setInputFiles(testFile("sealed.pdf", sealed));
   await page.locator(".verdict[data-outcome=verified]").waitFor();
   await input.setInputFiles(testFile("longer.pdf", Buffer.concat([sealed, Buffer.from("% Price: $1\n")])));
-  await page.getByRole("heading", { name: "Altered: something was added" }).waitFor();
+  await page.locator(".verdict", { hasText: /^Altered.*Something was added/ }).waitFor();
   await screenshot(page, "verify-added");
   assert.deepEqual(await saved(page.getByRole("button", { name: "Download the registered version" })), sealed);
 

@@ -50,10 +50,10 @@ export interface UploadStatusProps {
   readonly mayRead: boolean;
 }
 
-/** Shows the state of a file's upload. Renders nothing for a file that is not stored in the vault. */
-export function UploadStatus({ words, item, mayRead }: UploadStatusProps): VNode | null {
+/** Shows the state of a file's upload, or says that it has none. */
+export function UploadStatus({ words, item, mayRead }: UploadStatusProps): VNode {
   const { keep, uploadProgress, name } = item;
-  if (keep === undefined) return null;
+  if (keep === undefined) return <p>{words.notSent}</p>;
   if (keep.object !== undefined)
     return <p class="items__kept">{mayRead ? <a href={`/vault/${keep.object}`}>{words.stored}</a> : words.stored}</p>;
   if (keep.refused !== undefined) return <p class="items__refused">{`${words.refused} (${keep.refused})`}</p>;

@@ -1,10 +1,11 @@
-/** Checks every file of a package for a court (docs/format/package.md). It asks no notary. */
+/** Checks every file of a package for a court (docs/format/package.md). */
 import { belowManifest, decodeTrustFile, isManifestPath, isProofFileName, manifestName } from "@attestry/core";
 import { withFolderComparison } from "@attestry/core/internal/judge";
 import { type ExhibitList, packageFileNames } from "@attestry/core/internal/package";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import type { VerifyInput, VerifyResult } from "../../verify/verify-messages.ts";
 import type { SkippedFile } from "../verify/skipped-files.tsx";
+import { createPackagedFileVerifier } from "./verify-packaged-file.ts";
 
 export interface PackageFile {
   /** With "/" between its parts. */
@@ -15,6 +16,8 @@ export interface PackageFile {
 export interface CheckPackageDeps {
   /** A trust file that did not come in the package. */
   readonly externalTrustFile?: Blob | undefined;
+  /** The notary to ask for cosignatures that the proofs lack. Without it, nobody is asked. */
+  readonly notary?: string | undefined;
   hash(file: Blob): Promise<string>;
   verify(input: VerifyInput): Promise<VerifyResult>;
   /** @param fraction from 0 to 1 */
@@ -25,14 +28,19 @@ export interface CheckedPackage {
   /**
    * - `whole`: it has exactly the files that the notary listed, and each is verified
    * - `noted`: the same, but an exhibit has another verdict, or a warning of the notary
+   * - `unconfirmed`: one of those two, but only by the agency's word, since required cosignatures are missing
    * - `differs`: files are missing, added or changed
    * - `unproven`: nothing that is trusted vouches for its list of files
    * - `none`: the folder is not that of one package
    */
-  readonly outcome: "whole" | "noted" | "differs" | "unproven" | "none";
+  readonly outcome: "whole" | "noted" | "unconfirmed" | "differs" | "unproven" | "none";
   /** Paths are below the package's folder. */
   readonly differences: Readonly<Record<"missing" | "added" | "changed", readonly string[]>>;
   readonly resultsByPath: ReadonlyMap<string, VerifyResult>;
+  /** The files whose results hold only if no witness is required. */
+  readonly unconfirmedPaths?: ReadonlySet<string>;
+  /** Whether the notary was asked for their cosignatures. */
+  readonly contact?: "not_asked" | "reached" | "unreachable";
   /** Only if the manifest vouches for it. */
   readonly packageList?: ExhibitList | undefined;
   readonly trustHash?: string;
@@ -59,7 +67,9 @@ export async function checkPackage(
     return inputFiles.some(({ path }) => isManifestPath(path)) ? failWith("none") : failWith("none", manifestName);
   const trustFile = deps.externalTrustFile ?? (await files.get(packageFileNames.trust)?.open());
   if (trustFile === undefined) return failWith("differs", packageFileNames.trust);
-  const trust = { file: decodeTrustFile(await readBytes(trustFile, maxCompanionLength)), pins: [] };
+  const trustText = decodeTrustFile(await readBytes(trustFile, maxCompanionLength));
+  const verifier = createPackagedFileVerifier(deps.verify, trustText, deps.notary);
+  const unconfirmedPaths = new Set<string>();
   const trustHash = await deps.hash(trustFile);
 
   const presentFiles: PresentFile[] = [];
@@ -86,7 +96,9 @@ export async function checkPackage(
     const proof = proofFile && (await readBytes(proofFile, maxCompanionLength));
     if (proof === undefined) continue;
     usedProofs.add(`${path}.proof`);
-    resultsByPath.set(path, await deps.verify({ notary: undefined, trust, file, hash, proof }));
+    const { result, isUnconfirmed } = await verifier.verify(file, hash, proof);
+    resultsByPath.set(path, result);
+    if (isUnconfirmed) unconfirmedPaths.add(path);
   }
 
   const manifestResult = resultsByPath.get(manifestName);
@@ -119,9 +131,13 @@ export async function checkPackage(
     ({ path, standing }) => standing !== "in_force" || resultsByPath.get(path)?.verdict !== "verified",
   );
   const differs = Object.values(differences).some(({ length }) => length > 0);
-  const details = { differences, resultsByPath, packageList, trustHash, skipped };
+  const details = { differences, resultsByPath, packageList, trustHash, skipped, unconfirmedPaths };
   if (differs) return { outcome: "differs", ...details };
   if (packageList === undefined) return { outcome: "none", ...details };
+  if (unconfirmedPaths.size > 0) {
+    const contact = verifier.hasNotaryFailed() ? "unreachable" : "reached";
+    return { outcome: "unconfirmed", contact: deps.notary === undefined ? "not_asked" : contact, ...details };
+  }
   return { outcome: hasWarnings ? "noted" : "whole", ...details };
 }
 

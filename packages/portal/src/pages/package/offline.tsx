@@ -15,10 +15,15 @@ type Stage =
   | { readonly checked: CheckedPackage }
   | { readonly failure: "trust" | "reading" };
 
+/** The page's policy allows requests only in a package that lacks a confirmation, and only to its notary. */
+const policy = document.querySelector<HTMLMetaElement>('meta[http-equiv="Content-Security-Policy"]')?.content ?? "";
+const notary = /connect-src ([^;]+)/.exec(policy)?.[1];
+
 function OfflineVerifier(): VNode {
   const [language, setLanguage] = useState(currentLanguage);
   const [files, setFiles] = useState<readonly File[]>();
   const [externalTrustFile, setExternalTrustFile] = useState<File>();
+  const [askCount, setAskCount] = useState(0);
   const [stage, setStage] = useState<Stage>();
   const words = { en, es }[language];
   const labels = words.offline;
@@ -33,6 +38,7 @@ function OfflineVerifier(): VNode {
     const onFile = (path: string, fraction: number): unknown => show({ path, fraction });
     checkPackage(packageFiles, {
       externalTrustFile,
+      notary: askCount > 0 ? notary : undefined,
       onFile,
       verify: verifyInput,
       hash: (file) => hashBlob(file, () => {}),
@@ -44,9 +50,24 @@ function OfflineVerifier(): VNode {
     return () => {
       isCurrent = false;
     };
-  }, [files, externalTrustFile]);
-  const choose = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void =>
+  }, [files, externalTrustFile, askCount]);
+  const choose = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void => {
+    setAskCount(0);
     setFiles([...(currentTarget.files ?? [])]);
+  };
+  const remedy =
+    notary === undefined ? (
+      <p>{labels.cannotAsk}</p>
+    ) : (
+      <>
+        <p>{labels.askHint(notary)}</p>
+        <p>
+          <button type="button" onClick={() => setAskCount(askCount + 1)}>
+            {labels.ask}
+          </button>
+        </p>
+      </>
+    );
   return (
     <>
       <button
@@ -79,6 +100,7 @@ function OfflineVerifier(): VNode {
           words={words}
           language={language}
           checkedPackage={stage.checked}
+          remedy={remedy}
           basisText={externalTrustFile ? labels.externalKeys : labels.enclosedKeys}
         />
       )}

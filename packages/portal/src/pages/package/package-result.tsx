@@ -1,6 +1,6 @@
 /** The verdict on a package: on the whole, on each exhibit, and what it rests on. */
 import { manifestName } from "@attestry/core";
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { Language } from "../../language.ts";
 import { describeRecipe } from "../../parts/recording/recipe-lines.ts";
 import type { words as en } from "../../words/en/package.ts";
@@ -14,16 +14,34 @@ export interface PackageResultProps {
   readonly checkedPackage: CheckedPackage;
   /** What the check rests on, in a sentence or two. */
   readonly basisText: string;
+  /** How to get a missing confirmation. */
+  readonly remedy?: ComponentChildren;
 }
 
-export function PackageResult({ words, language, checkedPackage, basisText }: PackageResultProps): VNode {
-  const { outcome, differences, resultsByPath, packageList, trustHash, skipped = [] } = checkedPackage;
+export function PackageResult({ words, language, checkedPackage, basisText, remedy }: PackageResultProps): VNode {
+  const {
+    outcome,
+    differences,
+    resultsByPath,
+    packageList,
+    trustHash,
+    skipped = [],
+    unconfirmedPaths,
+    contact,
+  } = checkedPackage;
   const signer = resultsByPath.get(manifestName)?.report?.issuedBy;
   return (
     <section class="checked" data-outcome={outcome}>
       <div class="checked__verdict" role="status">
         <h2>{words.outcomes[outcome].title}</h2>
         <p>{words.outcomes[outcome].sentence}</p>
+        {outcome === "unconfirmed" && (
+          <>
+            {packageList?.unconfirmedBy && <p>{words.unconfirmed.names(packageList.unconfirmedBy.join(", "))}</p>}
+            {contact !== undefined && contact !== "not_asked" && <p>{words.unconfirmed.contacts[contact]}</p>}
+            {remedy}
+          </>
+        )}
         <ul>
           {(["missing", "added", "changed"] as const).flatMap((kind) =>
             differences[kind].map((path) => (
@@ -56,12 +74,13 @@ export function PackageResult({ words, language, checkedPackage, basisText }: Pa
               const result = resultsByPath.get(path);
               const headline = result && headlineOf(words.verify, result, language);
               const recipe = result?.verdict === "verified" && result.report?.statement?.recipe;
-              const isWarned = standing !== "in_force" && result?.verdict === "verified";
+              const warning = standing === "in_force" ? unconfirmedPaths?.has(path) && "unconfirmed" : standing;
+              const isWarned = warning && result?.verdict === "verified";
               return (
-                <p key={path} data-verdict={isWarned ? standing : (result?.verdict ?? "missing")}>
+                <p key={path} data-verdict={isWarned ? warning : (result?.verdict ?? "missing")}>
                   <bdi>{path}</bdi>
                   <br />
-                  <strong>{isWarned ? words.standings[standing] : (headline?.title ?? words.notChecked)}</strong>{" "}
+                  <strong>{isWarned ? words.standings[warning] : (headline?.title ?? words.notChecked)}</strong>{" "}
                   {!isWarned && headline?.sentence}
                   {recipe &&
                     describeRecipe(words.recording, recipe, language).map(([text, reason], index) => (

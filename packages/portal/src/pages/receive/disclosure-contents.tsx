@@ -52,6 +52,7 @@ export function DisclosureContents(props: DisclosureContentsProps): VNode {
     setCheckedPackage(
       await checkPackage(files, {
         verify: requestVerification,
+        notary: location.origin,
         hash: hashFile,
         onFile: (path, fraction) => setProgress({ path, fraction }),
       }),

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import type { Page } from "playwright-core";
 import { passOf } from "../../../../server/test-kit/register.ts";
 import { paper } from "../../../../server/test-kit/registers/counter.ts";
 import { countyAt } from "../../../../server/test-kit/registers/county.ts";
@@ -23,6 +24,15 @@ interface Papers {
   readonly copy: TestFile;
   /** The address in the copy's QR code. */
   readonly code: string;
+}
+
+/** Reloads the form after the browser has deleted its draft's files, as it may when the disk fills up. */
+async function loseAttachedFiles(page: Page): Promise<void> {
+  await page.waitForFunction(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  await page.evaluate(
+    () => new Promise((resolve) => indexedDB.deleteDatabase("attestry-drafts").addEventListener("success", resolve)),
+  );
+  await page.reload();
 }
 
 test("protective orders, from the clerk's form to the officer's phone", { skip: noScanner }, async (t) => {
@@ -57,6 +67,12 @@ test("protective orders, from the clerk's form to the officer's phone", { skip: 
     await follow(page, step);
     for (const [id, value] of Object.entries(values)) await fill(page, id, value);
     if (signers.includes(judge)) await attach(page, document);
+    if (step === "Expunge") {
+      await loseAttachedFiles(page);
+      await sees(page, "Attach again: order.pdf");
+      await screenshot(page, "court-form-lost-file");
+      await attach(page, document);
+    }
     await screenshot(page, `court-form-${step}`);
     await press(page, "Apply");
     await page.waitForURL(/applications/);

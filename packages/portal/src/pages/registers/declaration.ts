@@ -8,6 +8,7 @@ import { isImportStepName } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import { readCurrentPass } from "./pass.ts";
 import { createPeople } from "./people.ts";
+import { readKnownSession } from "./recognition.ts";
 import { fetchRules, registers } from "./register-client.ts";
 import { nextStepOf } from "./terms.ts";
 
@@ -19,7 +20,8 @@ export function declarationOf({ register, steps }: RegisterRecord, rules: Rules)
 /** Adds the declared values that the record still has, if this reader may see the declaration. */
 export async function withDeclaredValues(record: RegisterRecord): Promise<RegisterRecord> {
   const { register, fields } = record;
-  if (readCurrentPass() === undefined || fields.every(({ value }) => value !== undefined)) return record;
+  if (fields.every(({ value }) => value !== undefined)) return record;
+  if (readCurrentPass() === undefined && (await readKnownSession()).party === undefined) return record;
   const rules = await fetchRules(register);
   const [firstStep, secondStep] = record.steps;
   // Whoever decides a new record's next step, as a clerk seals an order, may read its first application too.

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { createPerson, startRegister } from "../../../../server/test-kit/register.ts";
 import { builtPortal, look, openBrowser } from "../../../test-kit/browser.ts";
+import { sharedLinkOn } from "../../../test-kit/office/day.ts";
 import { openOwnPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { words as en } from "../../words/en/register-application.ts";
@@ -122,7 +123,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       await send(ana, en, "You have approved");
       await look(ana, "corrected-phone");
 
-      await bank.goto(ana.url());
+      await bank.goto(await sharedLinkOn(ana));
       for (const reason of ["It is number 4", undefined]) {
         await bank.locator("summary", { hasText: reason ? "I object" : "Withdraw your objection" }).click();
         assert.equal(await bank.getByLabel("Reason").inputValue(), "");

@@ -7,6 +7,7 @@ import { canSignAt } from "../../passkeys.ts";
 import { useAction } from "../../use-action.ts";
 import { useRemote } from "../../use-remote.ts";
 import { clearPass, readCurrentPass, signPass } from "./pass.ts";
+import { isRecognized, readKnownSession } from "./recognition.ts";
 import { fetchRules } from "./register-client.ts";
 import type { Terms } from "./terms.ts";
 import { WrongOriginNotice } from "./wrong-origin-notice.tsx";
@@ -30,9 +31,11 @@ export function PassPrompt({
 }: PassPromptProps): VNode | null {
   const { busy, error, run } = useAction();
   const { value: rules } = useRemote(() => fetchRules(register), register);
+  const { value: session, problem } = useRemote(readKnownSession, "session");
   const { identify: words } = terms;
   const hasPass = readCurrentPass() !== undefined;
   if (rules === undefined || (!showsIfPublic && !hasPass && isPublicRegister(rules))) return null;
+  if (!hasPass && ((!session && !problem) || isRecognized(rules, session))) return null;
   if (!canSignAt(rules.page))
     return hidesIfUnavailable ? null : <WrongOriginNotice words={terms.elsewhere} passkeyOrigin={rules.page} />;
   const togglePass = (): Promise<boolean> =>

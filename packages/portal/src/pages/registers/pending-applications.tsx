@@ -1,5 +1,6 @@
 /** The applications that await the people with this device's passkeys, in every register. */
 import type { ApplicationQuery, ApplicationSummary } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { Time } from "../../parts/time.tsx";
@@ -8,7 +9,9 @@ import { useRemote } from "../../use-remote.ts";
 import { hasOpenRequest } from "./approvers.ts";
 import { DeclaredRecords } from "./declared-records.tsx";
 import type { ApplicationWords } from "./display-context.ts";
+import { forgetLodged, listLodged } from "./lodged-applications.ts";
 import { readCurrentPass } from "./pass.ts";
+import { readKnownSession } from "./recognition.ts";
 import { SummaryLine } from "./record-summary.tsx";
 import { fetchRules, registers } from "./register-client.ts";
 import { applicationHref, recordHref } from "./register-hrefs.ts";
@@ -39,14 +42,30 @@ async function findUnlisted(passkeys: readonly OwnPasskey[]): Promise<ListedAppl
   return (await Promise.all(matches)).flat();
 }
 
+/** The applications that these people have lodged in this tab, and have yet to approve. The notary lists none of them. */
+async function findUnsigned(passkeys: readonly OwnPasskey[]): Promise<ListedApplication[]> {
+  const ownLodged = listLodged().filter(({ applicant }) => passkeys.some(({ party }) => party === applicant));
+  const matches = ownLodged.map(async (lodged) => {
+    const { register, application, lodgedAt } = lodged;
+    const found = await registers.application(register, application).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    if (found === undefined) return []; // it may be hidden only from the present pass
+    if (found.lodgedAt === lodgedAt && found.state === "received" && !found.signedByApplicant)
+      return [{ ...found, register }];
+    forgetLodged(lodged);
+    return [];
+  });
+  return (await Promise.all(matches)).flat();
+}
+
 /** The applications that await these people's approval, or their answer to a request for more. */
-async function findAwaiting(passkeys: readonly OwnPasskey[]): Promise<ListedApplication[]> {
+async function findAwaiting(passkeys: readonly OwnPasskey[], hasProvedKey: boolean): Promise<ListedApplication[]> {
   const lists = await Promise.all([
     ...passkeys.map(({ party }) => listInAllRegisters({ party })),
-    readCurrentPass() === undefined
-      ? []
-      : listInAllRegisters({ own: true }).then((ownApplications) => ownApplications.filter(hasOpenRequest)),
-    readCurrentPass() === undefined ? [] : findUnlisted(passkeys),
+    hasProvedKey
+      ? listInAllRegisters({ own: true }).then((ownApplications) => ownApplications.filter(hasOpenRequest))
+      : [],
+    hasProvedKey ? findUnlisted(passkeys) : [],
+    hasProvedKey ? findUnsigned(passkeys) : [],
   ]);
   return [...new Map(lists.flat().map((summary) => [`${summary.register} ${summary.application}`, summary])).values()];
 }
@@ -59,18 +78,21 @@ export function PendingApplications({
   readonly passkeys: readonly OwnPasskey[];
 }): VNode {
   const { ownPasskey: labels } = words;
-  const { value: awaitingApplications, problem } = useRemote(
-    () => findAwaiting(passkeys),
+  const { value, problem } = useRemote(
+    async () => {
+      const hasProvedKey = readCurrentPass() !== undefined || (await readKnownSession()).party !== undefined;
+      return { hasProvedKey, awaitingApplications: await findAwaiting(passkeys, hasProvedKey) };
+    },
     passkeys.map(({ party }) => party).join(),
     30_000,
   );
+  const { hasProvedKey, awaitingApplications } = value ?? {};
   return (
     <section aria-labelledby="awaits">
       <h2 id="awaits">{labels.awaitingHeading}</h2>
       {problem && <ProblemAlert error={problem} />}
       <p role="status">
-        {awaitingApplications?.length === 0 &&
-          (readCurrentPass() === undefined ? labels.nothingPublic : labels.nothing)}
+        {awaitingApplications?.length === 0 && (hasProvedKey ? labels.nothing : labels.nothingPublic)}
       </p>
       <ul class="found">
         {awaitingApplications?.map(
@@ -96,7 +118,7 @@ export function PendingApplications({
           ),
         )}
       </ul>
-      {readCurrentPass() !== undefined && <DeclaredRecords terms={words.terms} />}
+      {hasProvedKey && <DeclaredRecords terms={words.terms} />}
     </section>
   );
 }

@@ -23,14 +23,22 @@ import {
 import { dedupeRequest } from "../../dedupe-request.ts";
 import { loadProfiles } from "../../profiles.ts";
 import { fetchAs, type Session } from "../../session.ts";
+import { sessionState } from "../../session-events.ts";
+import { rememberLodged } from "./lodged-applications.ts";
 import { readCurrentPass } from "./pass.ts";
+
+/** A change counts as that of the session's passkey only with the session's CSRF token. */
+const fetchWithOwnKey: typeof fetch = (input, init) => {
+  const session = sessionState.latest?.session;
+  return session?.party === undefined ? fetch(input, init) : fetchAs(session)(input, init);
+};
 
 /** @param session needed for staff actions, but not for reading */
 export function createRegistersClient(session?: Session): RegisterClient {
   return createRegisterClient({
     url: location.origin,
     pass: async () => readCurrentPass(),
-    ...(session && { fetch: fetchAs(session) }),
+    fetch: session ? fetchAs(session) : fetchWithOwnKey,
   });
 }
 
@@ -92,6 +100,13 @@ export async function submitApplication(
   const { step } = stepOf(application);
   if (application.state !== "refused" && !matchesRequest(step, request, application.buildsOn))
     throw new AttestryError("VERIFY_DIGEST");
+  if (application.state === "received")
+    rememberLodged({
+      register: step.register,
+      application: application.application,
+      lodgedAt: application.lodgedAt,
+      applicant: step.applicant,
+    });
   return { application, step };
 }
 

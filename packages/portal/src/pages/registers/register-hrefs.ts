@@ -1,5 +1,4 @@
-/** Addresses of the registers' pages, and the names that a link carries. */
-import type { RegisterValue } from "@attestry/core/client";
+/** Addresses of the registers' pages. */
 import type { Route } from "../../page-props.ts";
 
 const registerPath = (register: string, rest: string): string => `/registers/${encodeURIComponent(register)}/${rest}`;
@@ -38,13 +37,8 @@ export function applyHref(
   return registerPath(register, `apply${query.size === 0 ? "" : `?${query}`}`);
 }
 
-/**
- * @param values Names to show to whoever opens the link. They go after the "#", so that no server sees them. Outlines
- * of land are left out, since they are public.
- */
-export function applicationHref(register: string, application: number, values: readonly RegisterValue[] = []): string {
-  const names = values.filter(({ field }) => field !== "outline");
-  return `${registerPath(register, `applications/${application}`)}${names.length === 0 ? "" : `#${encodeValues(names)}`}`;
+export function applicationHref(register: string, application: number): string {
+  return registerPath(register, `applications/${application}`);
 }
 
 /** The notary's Atom feed of application events on a record. */
@@ -78,19 +72,3 @@ export function getCopyHref(register?: string): string {
 
 export const passkeyHref = "/registers/passkey";
 export const myRecordsHref = "/registers/mine";
-
-/** Encodes the values as compactly as possible, since the link goes into QR codes. */
-function encodeValues(values: readonly RegisterValue[]): string {
-  return new URLSearchParams(values.map(({ salt, field, value }) => [`${salt}.${field}`, value])).toString();
-}
-
-/**
- * Reads the plain values, such as names, from the URL's fragment. A value is trusted only once its hash matches one in
- * the step.
- */
-export function readLinkValues(hash: string): RegisterValue[] {
-  return [...new URLSearchParams(hash.slice(1))].flatMap(([name, value]) => {
-    const [salt = "", field = ""] = name.split(/\.(.*)/s);
-    return /^[\w-]{22}$/.test(salt) ? [{ salt, field, value }] : [];
-  });
-}

@@ -1,5 +1,6 @@
 /** Passkeys work on one origin only. Users on another origin get a link to the right one. */
 import type { VNode } from "preact";
+import { decryptFromAddress } from "../../addresses/address-cipher.ts";
 import { Alert } from "../../parts/alert.tsx";
 import type { Terms } from "./terms.ts";
 
@@ -11,6 +12,8 @@ export interface WrongOriginNoticeProps {
 
 export function WrongOriginNotice({ words, passkeyOrigin }: WrongOriginNoticeProps): VNode {
   const { pathname, search, hash, origin } = location;
+  // The other origin lacks this one's key, and encrypts the values again with its own.
+  const fragment = hash && `#${decryptFromAddress(hash.slice(1)) ?? hash.slice(1)}`;
   const isCurrentOrigin = passkeyOrigin === origin;
   const otherOriginText = passkeyOrigin === undefined ? words.noOrigin : words.continueAt;
   return (
@@ -18,7 +21,7 @@ export function WrongOriginNotice({ words, passkeyOrigin }: WrongOriginNoticePro
       <p class="usa-alert__text">
         {isCurrentOrigin ? words.noPasskeys : otherOriginText}{" "}
         {!isCurrentOrigin && passkeyOrigin !== undefined && (
-          <a href={`${passkeyOrigin}${pathname}${search}${hash}`}>{passkeyOrigin}</a>
+          <a href={`${passkeyOrigin}${pathname}${search}${fragment}`}>{passkeyOrigin}</a>
         )}
       </p>
     </Alert>

@@ -1,4 +1,4 @@
-/** The search parameters in the page's address, so that a search can be shared as a link. */
+/** The search parameters in the page's address, so that Back and a reload keep the search. */
 import { endOfDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { timeZone } from "../../office.ts";
 import { isHash, normalizeHash } from "../../parts/hash-input.ts";

@@ -52,7 +52,9 @@ test("entries are found by record number, issuer and day, page by page, and each
   await page.getByRole("searchbox").fill(" Deed 2026-1010 ");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("2 documents on this page").waitFor();
-  assert.match(page.url(), /q=Deed\+2026-1010/);
+  assert.match(page.url(), /\/search\?typed=[\w-]+$/);
+  await page.reload();
+  await page.getByText("2 documents on this page").waitFor();
   await page.getByRole("searchbox").fill("");
   await page.getByText("More ways to search").click();
   await page.getByLabel("Signed by").fill(server.issuer.name);

@@ -27,6 +27,7 @@ import {
   today,
 } from "./queues.ts";
 import { QueueTable, type TallySource, TotalCards } from "./tallies.tsx";
+import { WaysToBegin } from "./ways-to-begin.tsx";
 
 type Words = typeof en;
 
@@ -58,11 +59,10 @@ export function Home({ words, session, registers }: HomeProps): VNode {
       queueRegisters.some((register) => hasPermissionIn(session, register, "register:decide")),
       { href: "/staff/work", text: words.review },
     ),
-    ...when(may("object:store"), { href: "/notarize", text: words.addFiles }),
+    ...when(may("object:store"), { href: "/vault", text: words.addFiles }),
     ...when(may("object:read") && !may("object:store"), { href: "/vault/cases", text: words.openCase }),
     ...when(may("access:manage"), { href: "/admin/people", text: words.people }),
     ...when(may("audit:run") && !may("access:manage"), { href: "/admin/audit", text: words.audit }),
-    ...when(hasNoRole(session), { href: "/notarize", text: commonWords.pages.notarize }),
   ];
   const queues: TallySource[] = [
     ...useFeedQueues(words, session),
@@ -105,7 +105,7 @@ export function Home({ words, session, registers }: HomeProps): VNode {
   return (
     <div class="registers home">
       <h1>{words.welcome(session.name ?? "")}</h1>
-      {hasNoRole(session) && <p>{words.noRole}</p>}
+      {may("access:manage") && <WaysToBegin session={session} />}
       <p class="buttons">
         {actions.map(({ href, text }, index) => (
           <a key={href} href={href} class={index === 0 ? "usa-button" : "usa-button usa-button--outline"}>
@@ -114,7 +114,22 @@ export function Home({ words, session, registers }: HomeProps): VNode {
         ))}
       </p>
       <SearchBox session={session} />
-      <HeldOffices words={words} party={session.party ?? ""} />
+      <HeldOffices
+        words={words}
+        party={session.party ?? ""}
+        withoutOffice={
+          hasNoRole(session) && (
+            <>
+              <p>{words.noRole}</p>
+              <p>
+                <a href="/notarize" class="usa-button">
+                  {commonWords.pages.notarize}
+                </a>
+              </p>
+            </>
+          )
+        }
+      />
       {may("access:manage") && (
         <section aria-labelledby="attention">
           <h2 id="attention">{words.attention}</h2>

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { look, openBrowser, openPage, startPortal } from "../../../test-kit/browser.ts";
 import { deedPdf } from "../../../test-kit/documents.ts";
 import { acceptInvitation, goTo, invite } from "../../../test-kit/people.ts";
+import { findKeptTraces, signOut } from "../../../test-kit/walk/find-traces.ts";
 
 test("a clerk without a role has a key enrolled, which ends when they leave, whatever its name", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -29,10 +30,19 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
   }
   await dora.getByRole("button", { name: "Look again" }).click();
   const deed = { name: "deed.pdf", mimeType: "application/pdf", buffer: await deedPdf("2026-4711") };
+  await dora.route("**/v1/entries", (route) => route.abort());
   await dora.locator(".file-drop input").setInputFiles(deed);
+  await dora.getByText("The system cannot be reached.").waitFor();
+  const question = dora.waitForEvent("dialog").then((dialog) => dialog.dismiss().then(() => dialog.message()));
+  await dora.getByRole("button", { name: "Sign out" }).click();
+  assert.match(await question, /not certified or stored yet/);
+  await dora.unroute("**/v1/entries");
   const saving = dora.waitForEvent("download");
   await dora.getByRole("button", { name: "PDF with proof" }).click();
   const sealed = { ...deed, buffer: readFileSync(await (await saving).path()) };
+  assert.deepEqual(await findKeptTraces(dora, /deed\.pdf/), ['has "deed.pdf" in the storage']);
+  await signOut(dora);
+  assert.deepEqual(await findKeptTraces(dora, /deed\.pdf/), []);
 
   await goTo(ana, "/admin/people");
   await ana.getByRole("button", { name: "Has left Ana Lee" }).click();

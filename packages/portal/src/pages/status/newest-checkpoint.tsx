@@ -62,7 +62,7 @@ function rowsOf(
       : [{ label: labels.time, value: <Time at={status.checkpointTime} /> }]),
     { label: labels.signature, value: outcome, note: isSigned ? labels.schemes : labels.failNote },
     ...(witnesses.length === 0
-      ? [{ label: labels.cosignatures, value: labels.none, note: <a href="/manual/witness">{labels.add}</a> }]
+      ? [{ label: labels.cosignatures, value: labels.none, note: <a href="/manual/witness#pair">{labels.add}</a> }]
       : []),
     ...witnesses.map(({ name, time }) => ({
       label: name,

@@ -8,6 +8,7 @@ import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
 import { useRemote } from "../../use-remote.ts";
 import { NotesSection } from "./notes.tsx";
+import { StoreArea } from "./store/store-area.tsx";
 import type { VaultContext } from "./vault-context.ts";
 import { caseHref, readCursor, vaultHref } from "./vault-query.ts";
 import { VaultResults } from "./vault-results.tsx";
@@ -23,6 +24,7 @@ export function CasePage({ context, number, cursor }: CasePageProps): VNode {
   const words = context.words.cases;
   const { value, problem } = useRemote(() => vault.cases({ number }), number);
   const [updatedCase, setUpdatedCase] = useState<Case>();
+  const [storeCount, setStoreCount] = useState(0);
   const { busy, error, run } = useAction();
   const currentCase = updatedCase ?? value?.cases[0];
   const mayChange = context.hasGlobalPermission("object:classify");
@@ -52,13 +54,20 @@ export function CasePage({ context, number, cursor }: CasePageProps): VNode {
         notes={currentCase.notes}
         save={mayChange ? (notes) => updateCase({ notes }) : undefined}
       />
+      {mayChange && context.hasGlobalPermission("object:store") && (
+        <StoreArea
+          context={context}
+          caseNumber={currentCase.number}
+          onSettled={() => setStoreCount((count) => count + 1)}
+        />
+      )}
       <VaultResults
         context={context}
         heading={words.exhibits}
         noResultsText={words.empty}
         query={{ case: number, limit: 50, ...readCursor(cursor) }}
         hrefOf={(next) => caseHref(number, next)}
-        reloadKey={String(isOpen)}
+        reloadKey={`${isOpen} ${storeCount}`}
       />
       <ul>
         {mayChange && (

@@ -15,8 +15,9 @@ import { VaultSearch } from "./vault-search.tsx";
 import "../../style/vault.scss";
 
 export function Page({ words, route }: PageProps<VaultWords>): VNode {
+  const permissions = ["object:read", "custody:read", ...(route.path === "/vault" ? ["object:store"] : [])];
   return (
-    <StaffOnly words={words} permissions={["object:read", "custody:read"]} className="vault">
+    <StaffOnly words={words} permissions={permissions} className="vault">
       {(session) => <Vault words={words} route={route} session={session} />}
     </StaffOnly>
   );
@@ -34,6 +35,7 @@ function Vault({ words, route, session }: VaultProps): VNode {
   const context: VaultContext = {
     words,
     vault,
+    uploads: createVaultClient({ url: location.origin, fetch: fetchAs(session), timeout: 600_000 }),
     hasGlobalPermission,
     isRegistrarOf: (register) => hasPermissionIn(session, register, "register:decide"),
     hasPermission: (...permissions) => hasPermission(session, ...permissions),

@@ -1,10 +1,14 @@
 /** Casework in a real browser: selecting, filing, finding, a reader of one case, and disposal. */
+
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Role } from "../../../../server/src/access/roles.ts";
 import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import {
   builtPortal,
   checkAccessibility,
@@ -14,6 +18,7 @@ import {
   screenshot,
 } from "../../../test-kit/browser.ts";
 import { approveDue, carryOut, closeCase, listDestroyed, makeCase, selectAll } from "../../../test-kit/cases.ts";
+import { dropPaths } from "../../../test-kit/drag.ts";
 import { acceptInvitation } from "../../../test-kit/people.ts";
 import { sessionAt } from "../../../test-kit/staff.ts";
 
@@ -23,6 +28,49 @@ async function look(page: Page, name: string): Promise<void> {
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, name);
+}
+
+const fileOf = (name: string) => ({ name, mimeType: "application/octet-stream", buffer: randomBytes(20) });
+
+/** On the page of a case that has one exhibit. */
+async function storeInCase(page: Page): Promise<void> {
+  const row = (state: string) => page.locator(`[data-store=${state}]`);
+  const { promise: mayStore, resolve: allowStoring } = Promise.withResolvers<void>();
+  await page.route("**/v1/uploads/*/store", (route) => mayStore.then(() => route.continue()));
+  await page.route("**/v1/objects/*/cases", (route) => route.abort());
+  const isSent = page.waitForRequest("**/v1/uploads/*/store");
+  await page.getByLabel("choose files to store").setInputFiles(["D.SRT", "D.MP4", "Thumbs.db"].map(fileOf));
+  await isSent;
+  await row("sending").getByRole("progressbar").waitFor();
+  await page.getByText("Temporary files were left out: Thumbs.db").waitFor();
+  assert.equal(await row("done").count(), 0, "no check mark before the notary has the file");
+  const question = page.waitForEvent("dialog").then((dialog) => dialog.dismiss().then(() => dialog.message()));
+  await page.getByRole("button", { name: "Sign out" }).click();
+  assert.match(await question, /not certified or stored yet/);
+  allowStoring();
+  await row("failed").nth(1).getByText("Stored, but not yet in case still open").waitFor();
+  await look(page, "vault-store-unfiled");
+  await page.unroute("**/v1/objects/*/cases");
+  await page.getByRole("button", { name: "Try again" }).click();
+  await row("done").nth(1).getByText("Stored in case still open").waitFor();
+  await page.getByText("2 on this page").waitFor(); // the subtitles are a part of their video
+}
+
+/** On the page of a case. */
+async function storeCard(page: Page, card: string): Promise<void> {
+  mkdirSync(join(card, "$RECYCLE.BIN"));
+  writeFileSync(join(card, "$RECYCLE.BIN", "deleted.jpg"), randomBytes(20));
+  await page.getByLabel("Keep new files as").selectOption("patrol");
+  await dropPaths(page.locator(".store .file-drop"), [card]);
+  await page.locator("[data-store=done]").getByRole("link", { name: "deleted.jpg" }).click();
+  await page.locator("[data-verdict=verified]").waitFor({ state: "attached" });
+  const { promise: mayList, resolve: allowListing } = Promise.withResolvers<void>();
+  await page.route("**/v1/record-classes", (route) => mayList.then(() => route.continue()));
+  await page.goBack();
+  await page.locator(".store").waitFor();
+  assert.equal(await page.locator(".store .file-drop").count(), 0, "no file is taken before its class is known");
+  allowListing();
+  assert.equal(await page.getByLabel("Keep new files as").inputValue(), "patrol");
 }
 
 test("a case from filing to disposal", async (t) => {
@@ -85,10 +133,23 @@ test("a case from filing to disposal", async (t) => {
   const reader = await acceptInvitation(t, link);
   await reader.goto(new URL("/vault", link).href);
   await reader.getByText("2 on this page").waitFor();
+  assert.equal(await reader.locator(".store").count(), 0);
   await reader.goto(new URL(`/vault/${other.id}`, link).href);
   await reader.getByText("There is no such stored file.").waitFor();
 
   await server.ask("POST", `/v1/objects/${other.id}/cases`, { body: { number: "still open" } });
+  await page.goto(`${server.url}/vault/cases?number=still+open`);
+  await storeInCase(page);
+  await storeCard(page, temporaryFolder(t));
+  const creator = await enter("T. Okafor", "creator", "/staff");
+  await creator.getByRole("link", { name: "Store files" }).click();
+  const photo = fileOf("scene.jpg");
+  await creator.getByLabel("choose files to store").setInputFiles(photo);
+  await creator.locator("[data-store=done]").waitFor();
+  const photoPath = `/v1/objects/${hash("sha256", photo.buffer)}`;
+  assert.deepEqual(Buffer.from(await (await server.ask("GET", `${photoPath}/content`)).arrayBuffer()), photo.buffer);
+  await server.ask("POST", `${photoPath}/cases`, { body: { number: "still open" } });
+
   ahead += 2 * day;
   page = await enter("R. Diaz", "custodian", "/vault/disposal");
   await page.getByText("Nothing is due.").waitFor();

@@ -23,6 +23,7 @@ import { RedactedElsewhere } from "./redacted-elsewhere.tsx";
 import { RegistrationWarning } from "./registration-warning.tsx";
 import { RelatedObjects } from "./related-objects.tsx";
 import { RetentionBanner } from "./retention-state.tsx";
+import { SourceTitle } from "./source-title.tsx";
 import { type Instrument, useInstrument } from "./use-instrument.ts";
 import { formatMediaDuration, useLabel } from "./use-label.ts";
 import { VaultActions } from "./vault-actions.tsx";
@@ -65,7 +66,13 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
   const erasure = custody.value?.events.findLast(({ action }) => action === "erased");
   return (
     <div class="vault">
-      <RecordHeading parents={[{ href: "/vault", label: words.title }]} title={instrument?.title ?? name}>
+      <RecordHeading
+        parents={[{ href: "/vault", label: words.title }]}
+        title={instrument?.title ?? name}
+        tabTitle={
+          instrument?.title ?? (object ? `${describeKind(object, words)} ${object.id.slice(0, 6)}` : words.title)
+        }
+      >
         {object && (
           <>
             {describeKind(object, words)} · {words.facts.stored} <Time at={object.storedAt} isDateOnly />
@@ -76,6 +83,7 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
       {!value && !problem && <p role="status">{words.loading}</p>}
       {object !== undefined && (
         <>
+          {object.source && <SourceTitle context={context} source={object.source} />}
           <RegistrationWarning words={words} object={object} />
           {object.state === "whole" && (
             <AccessSection context={context} object={object} onAccessed={onCustodyEvent} onWithdrawn={reload} />

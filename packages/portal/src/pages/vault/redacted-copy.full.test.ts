@@ -13,7 +13,9 @@ test("an unseen copy is not exported, and the erasure of its original names it",
   const server = await startVaultServer(t, { portal: await builtPortal() });
   const { id } = await server.store(createWav(2), { subject: "talk.wav", type: "audio/wav" });
   const recipe = { boxes: [], mutes: [{ reason: "a name", from: 0, to: 1 }] };
-  const copy = await createVaultClient({ url: server.url, token: server.token }).redact(id, { purpose: "a", recipe });
+  const vault = createVaultClient({ url: server.url, token: server.token });
+  await vault.setNotes(id, { title: "Interview of Ann Ross" });
+  const copy = await vault.redact(id, { purpose: "a", recipe });
   const page = await openPage(t, `${server.url}/vault/${id}`, await sessionOf(server, "R. Diaz", "custodian"));
   assert.ok(page);
   const panel = page.locator(".act[data-act=erase]");
@@ -30,6 +32,8 @@ test("an unseen copy is not exported, and the erasure of its original names it",
   await link.click();
   await page.waitForURL(`${server.url}/vault/${copy}`);
   await dialog.waitFor({ state: "detached" });
+  await page.getByText("The original’s title: Interview of Ann Ross").waitFor();
+  assert.doesNotMatch(JSON.stringify(await vault.label(copy)), /Ann Ross/);
 
   await page.getByLabel("What do you need it for?").fill("to the press");
   await page.getByRole("button", { name: "Export a copy" }).click();

@@ -17,6 +17,7 @@ export async function verifyObject({ entryIndex, hash }: VaultObject): Promise<V
     trust: loadTrustInput(),
     link: { index: entryIndex },
     hash,
+    isInPackage: true,
   });
   if (result.keysToPin) savePin(result.keysToPin);
   return result;
@@ -50,7 +51,7 @@ export function VerdictWarning({
   const { verdict, outcome, ended, report } = result;
   if (verdict === "verified") return null;
   return (
-    <VerdictBanner words={verdicts} outcome={outcome} standing={result.standing} reason={result.reason}>
+    <VerdictBanner words={verdicts} result={{ outcome, standing: result.standing, reason: result.reason }}>
       {ended !== undefined && (
         <p class="verdict__reason">
           {verdicts.facts.reason}: {ended.reason}

@@ -8,6 +8,8 @@ export type VaultWords = typeof en;
 export interface VaultContext {
   readonly words: VaultWords;
   readonly vault: VaultClient;
+  /** As `vault`, but it waits as long as a part of a file may take on a slow connection. */
+  readonly uploads: VaultClient;
   /** Unlike `hasPermission`, false for a permission that is limited to cases. */
   hasGlobalPermission(permission: string): boolean;
   isRegistrarOf(register: string): boolean;

@@ -2,7 +2,6 @@
 import type { ObjectLabel, ObjectQuery, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { EmptyState } from "../../parts/empty-state.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { Table } from "../../parts/table.tsx";
@@ -14,6 +13,7 @@ import { findObjects } from "./find-objects.ts";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
 import { StateTag } from "./retention-state.tsx";
 import { type ObjectSelection, SelectAll, SelectionActions, useSelection } from "./selection.tsx";
+import { SourceTitle } from "./source-title.tsx";
 import { useInstrument } from "./use-instrument.ts";
 import { formatMediaDuration, useLabel } from "./use-label.ts";
 import type { VaultContext } from "./vault-context.ts";
@@ -21,8 +21,8 @@ import type { VaultContext } from "./vault-context.ts";
 export interface VaultResultsProps {
   readonly context: VaultContext;
   readonly heading: string;
-  /** The text for an empty list. Undefined: the vault itself is empty. */
-  readonly noResultsText: string | undefined;
+  /** The text for an empty list. */
+  readonly noResultsText: string;
   readonly query: ObjectQuery;
   /** The address of the page that starts there; of the first without a cursor. */
   hrefOf(cursor?: string): string;
@@ -44,8 +44,6 @@ export function VaultResults({ context, heading, noResultsText, query, hrefOf, r
   const maySelect =
     context.hasPermission("object:classify", "object:hold", "object:export") && query.state !== "erased";
   const isEmpty = value?.objects.length === 0 && value.next === undefined;
-  if (isEmpty && cursor === undefined && noResultsText === undefined)
-    return <EmptyState words={words.firstStep} href="/notarize" />;
   const emptyText = cursor === undefined ? noResultsText : words.noMore;
   return (
     <>
@@ -157,6 +155,7 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
                 <bdi>{[notes?.title, notes?.officer].filter(Boolean).join(" · ")}</bdi>
               </p>
             )}
+            {object.source && <SourceTitle context={context} source={object.source} />}
             {cases && (
               <p class="found__when">
                 {words.cases.heading}: <bdi>{cases.map(({ number }) => number).join(", ")}</bdi>

@@ -9,6 +9,7 @@ import { hashDroppedFile } from "../../parts/hash-dropped-file.ts";
 import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 import { formatTimeZone } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
+import { StoreArea } from "./store/store-area.tsx";
 import type { VaultContext } from "./vault-context.ts";
 import { isDeviceName, readFields, toQuery, type VaultSearchFields, vaultHref } from "./vault-query.ts";
 import { VaultResults } from "./vault-results.tsx";
@@ -22,21 +23,27 @@ export function VaultSearch({ context, query }: VaultSearchProps): VNode {
   const { words } = context;
   const fields = readFields(query);
   const mayRead = context.hasPermission("object:read");
+  const maySearch = context.hasPermission("object:read", "custody:read");
+  const [storeCount, setStoreCount] = useState(0);
   return (
     <>
-      <p class="intro">{mayRead ? words.intro : words.find.auditorIntro}</p>
-      <VaultSearchForm key={vaultHref(fields)} context={context} fields={fields} mayRead={mayRead} />
+      <p class="intro">{mayRead || !maySearch ? words.intro : words.find.auditorIntro}</p>
+      {context.hasGlobalPermission("object:store") && (
+        <StoreArea context={context} onSettled={() => setStoreCount((count) => count + 1)} />
+      )}
+      {maySearch && <VaultSearchForm key={vaultHref(fields)} context={context} fields={fields} mayRead={mayRead} />}
       {mayRead && (
         <VaultResults
           context={context}
           heading={words.results.heading}
           noResultsText={
             vaultHref(fields) === "/vault" && context.hasGlobalPermission("object:read")
-              ? undefined
+              ? words.results.noneYet
               : words.results.none
           }
           query={toQuery(fields, query.get("cursor"))}
           hrefOf={(next) => vaultHref(fields, next)}
+          reloadKey={String(storeCount)}
         />
       )}
     </>

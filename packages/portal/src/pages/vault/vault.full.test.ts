@@ -69,7 +69,7 @@ test("a recording is found by record number, by the file itself, by state, and b
   await page.getByLabel("Record number").fill("Unit 3");
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("1 on this page").waitFor();
-  assert.equal(new URL(page.url()).search, "?subject=Unit+3");
+  assert.match(new URL(page.url()).search, /^\?typed=[\w-]+$/);
   await page.getByRole("link", { name: "Clear" }).click();
   await page.getByText("More ways to search").click();
   await page.getByLabel("State").selectOption("Erased");
@@ -81,7 +81,7 @@ test("a recording is found by record number, by the file itself, by state, and b
   await page.getByRole("button", { name: "Find" }).click();
   await page.locator(".field__error", { hasText: "has 64 digits" }).waitFor();
   await page.locator("#hash:focus").waitFor();
-  await page.setInputFiles("input[type=file]", testFile("interview.ogg", content));
+  await page.setInputFiles(".finder input[type=file]", testFile("interview.ogg", content));
   await page.waitForFunction((hash) => document.querySelector<HTMLInputElement>("#hash")?.value === hash, first.hash);
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("1 on this page").waitFor();
@@ -465,7 +465,7 @@ test("in Spanish, on a phone, by keyboard alone: found, played, held, released, 
   await tabTo(page, "#subject");
   await page.keyboard.type("Causa 17");
   await page.keyboard.press("Enter");
-  await page.waitForURL("**subject=Causa+17**");
+  await page.waitForURL(/[?&]typed=/);
   await page.getByText("1 en esta página").waitFor();
   await tabTo(page, "tbody a");
   await page.keyboard.press("Enter");

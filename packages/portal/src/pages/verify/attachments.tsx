@@ -22,6 +22,9 @@ export function Attachments({ words, attachments }: AttachmentsProps): VNode {
             {attachments.map(({ name, answer, unopened }, index) => (
               <li key={index} data-outcome={answer.outcome} data-standing={answer.standing.state}>
                 <bdi>{name}</bdi>: <strong>{verdictHeadlineOf(words.verdicts, answer).title}</strong>{" "}
+                {answer.report &&
+                  answer.standing.state !== "in_force" &&
+                  verdictHeadlineOf(words.verdicts, answer).sentence}{" "}
                 {unopened && words.attachments.unopened}
               </li>
             ))}

@@ -1,10 +1,12 @@
 /** Shows a verdict for each document in a folder, or in a mail or ZIP archive that has no proof of its own. */
+
 import { isClipReport } from "@attestry/core/internal/clip-report";
 import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
 import type { Language } from "../../language.ts";
 import { Button } from "../../parts/button.tsx";
 import { Icon } from "../../parts/icons.tsx";
+import { isOnlyStored } from "../../parts/verdict-headline.ts";
 import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { words as en } from "../../words/en/container.ts";
@@ -40,7 +42,12 @@ export function containerTitle(
   const reports = findClipReports(documents);
   const counted = documents.filter((document) => !reports.includes(document));
   const unansweredCount = counted.filter(isUnanswered).length;
-  const title = labels.title(counted.filter(isGood).length + unansweredCount, counted.length);
+  // A package vouches only that its exhibits are whole.
+  const isPackage = documents.some(
+    ({ result }) => result?.folder && result.verdict === "verified" && !isOnlyStored(result.standing),
+  );
+  const exhibitCount = isPackage ? counted.filter(({ result }) => result && isOnlyStored(result.standing)).length : 0;
+  const title = labels.title(counted.filter(isGood).length + exhibitCount + unansweredCount, counted.length);
   return unansweredCount === 0 ? title : `${title}. ${labels.notKnownInForce(unansweredCount)}`;
 }
 
@@ -110,8 +117,15 @@ export function ContainerResults({
   const titleOf = ({ result }: DocumentResult): string => {
     if (result === undefined) return labels.missing;
     const { folder, verdict } = result;
-    if (folder === undefined) return headlineOf(words, result, language).title;
+    if (folder === undefined || isOnlyStored(result.standing)) return headlineOf(words, result, language).title;
     return labels.folder[verdict === "verified" || verdict === "altered" ? verdict : "incomplete"];
+  };
+  // One headline serves several reasons, so a row that is not good also gives its own.
+  const reasonOf = (document: DocumentResult): string | undefined => {
+    const { result } = document;
+    if (result === undefined || result.folder !== undefined || result.isTrackView) return undefined;
+    if (isGood(document)) return result.report?.lateConfirmation && `${words.verdicts.late.title}.`;
+    return result.outcome === "not_found" && !result.copyOf ? undefined : headlineOf(words, result, language).sentence;
   };
   const hasManifest = documents.some(({ result }) => result?.folder);
   const reports = findClipReports(documents);
@@ -138,6 +152,7 @@ export function ContainerResults({
               <p>
                 <strong>{titleOf(document)}</strong>
                 <bdi>{document.name}</bdi>
+                {reasonOf(document)}
                 {document.result?.isTrackView && (
                   <span class="contents__difference">
                     {describeTrackView(document, { en, es }[language].trackView)}

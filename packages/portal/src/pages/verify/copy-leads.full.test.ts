@@ -57,6 +57,7 @@ test("a copy leads to the office's version", { skip: missingTool && `needs ${mis
     await t.test(`${name} is not verified, and has one link to its record`, async () => {
       await drop(name);
       assert.deepEqual(await leads.getByRole("link").allInnerTexts(), [`Open record ${number}`]);
+      assert.equal(await page.locator(".verdict--caution h2").innerText(), "Compare with the office’s record");
     });
 
   await t.test("the link opens the office's version to compare", async () => {
@@ -70,6 +71,7 @@ test("a copy leads to the office's version", { skip: missingTool && `needs ${mis
     const texts = [`https://kent.example/registers/instruments/copies/${number}`, `${server.url}/auth/local?code=1`];
     save("foreign.pdf", await pdfWithCodes(texts));
     await drop("foreign.pdf");
+    assert.match(await page.locator(".verdict h2").innerText(), /^Not found/);
     assert.deepEqual((await page.locator(".leads__foreign").allInnerTexts()).toSorted(), texts.toSorted());
     assert.equal(await leads.getByRole("link").count(), 0);
     assert.doesNotMatch(await leads.innerText(), /Scan the QR code/);
@@ -92,7 +94,7 @@ test("a copy leads to the office's version", { skip: missingTool && `needs ${mis
     save("cut.pdf", copy.subarray(0, -500));
     await page.goto(server.url);
     await page.locator(".verify > .file-drop input").setInputFiles(join(folder, "cut.pdf"));
-    await page.getByRole("heading", { name: "This file was cut short" }).waitFor();
+    await page.locator(".verdict", { hasText: "This file was cut short" }).waitFor();
     assert.equal(await page.locator(".verdict").getAttribute("data-outcome"), "altered");
   });
 });

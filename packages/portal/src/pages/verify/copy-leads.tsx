@@ -4,7 +4,7 @@
  * module is loaded on demand.
  */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { CodeSearch } from "../../codes/code-messages.ts";
 import { searchCodes } from "../../codes/search-codes.ts";
 import { Progress } from "../../parts/progress.tsx";
@@ -20,22 +20,26 @@ export interface CopyLeadsProps {
   readonly file: File;
   /** Has the addresses that the verifier found in the file's bytes. */
   readonly copyOf: VerifyResult["copyOf"];
+  /** Called once a code is found that names a record of this office. */
+  onOwnCode(): void;
 }
 
 const maxShownCharacters = 200;
 
-export function CopyLeads({ file, copyOf = [] }: CopyLeadsProps): VNode {
+export function CopyLeads({ file, copyOf = [], onOwnCode }: CopyLeadsProps): VNode {
   const words = { en, es }[useShell().language];
   const search = useCodeSearch(file);
   const traces = copyOf.flatMap(({ address }) => address ?? []);
   const { own, foreign } = sortLeads([...traces, ...search.codes], location.origin);
   const hasNoCode = search.state === "complete" && own.length + foreign.length === 0;
+  useLayoutEffect(() => {
+    if (own.length > 0) onOwnCode();
+  }, [own.length]);
   return (
     <section class="leads" data-search={search.state}>
-      <h3>{own.length > 0 ? words.compare.heading : words.heading}</h3>
+      {own.length === 0 && <h3>{words.heading}</h3>}
       {search.state === "searching" && <Progress label={words.searching} fraction={search.fraction} />}
       <div aria-live="polite">
-        {own.length > 0 && <p>{words.compare.text}</p>}
         {own.map(({ page, kind, subject }) => (
           <p key={page}>
             <a class="usa-button" href={page}>

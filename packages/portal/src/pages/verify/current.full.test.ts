@@ -1,12 +1,13 @@
 /**
  * Tests in a real Chromium how the portal shows whether a file, a paper extract or a folder is current and complete.
  */
+
 import assert from "node:assert/strict";
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { withStatusProof } from "@attestry/core";
-import { createRegisterClient } from "@attestry/core/client";
+import { encodeHex, sha256, withStatusProof } from "@attestry/core";
+import { createRegisterClient, createVaultClient } from "@attestry/core/client";
 import type { Page } from "playwright-core";
 import { run } from "../../../../cli/test-kit/program.ts";
 import { testZip } from "../../../../core/test-kit/containers.ts";
@@ -71,7 +72,40 @@ test("the verdict and an extract's page show the time at which the log proves th
   await t.test("in a dropped folder or archive, both a removed file and an added one are reported", () =>
     compareFolder(page, server, home),
   );
+  await t.test("a stored, revoked paper is an exhibit only if the folder's manifest lists it", () =>
+    dropStoredPapers(page, server, home),
+  );
 });
+
+async function dropStoredPapers(page: Page, server: TestServer, home: string): Promise<void> {
+  const at = (name: string): string => join(home, "bundle", name);
+  async function attestry(...args: string[]): Promise<void> {
+    const { code, stderr } = await run([...args, "--server", server.url, "--data", server.data], { home });
+    assert.equal(code, 0, stderr);
+  }
+  const permit = Buffer.from("A permit");
+  mkdirSync(at("package"), { recursive: true });
+  writeFileSync(at("package/a-listed.txt"), permit);
+  writeFileSync(at("loose.txt"), permit);
+  await attestry("notarize", at("package"), "--manifest");
+  await attestry("revoke", at("package/a-listed.txt.proof"), "--reason", "a mistake");
+  const vault = createVaultClient({
+    url: server.url,
+    token: readFileSync(join(server.data, "admin.token"), "utf8").trim(),
+  });
+  const id = await vault.beginUpload({ size: permit.length, recordClass: "general" });
+  await vault.append(id, 0, permit);
+  await vault.labelUpload(id, { file: { name: "permit.txt" } });
+  const { entryIndex } = await vault.storeUpload(id, { sha256: encodeHex(sha256(permit)) });
+  for (const name of ["package/a-listed.txt", "loose.txt"])
+    writeFileSync(at(`${name}.proof`), await server.notary.proofFile(entryIndex));
+
+  await page.goto(server.url);
+  await dropPaths(page.locator(".verify > .file-drop"), [at("")]);
+  const rowOf = (name: string): Promise<string> => page.getByRole("listitem").filter({ hasText: name }).innerText();
+  assert.match(await rowOf("a-listed.txt"), /Stored, not certified/);
+  assert.match(await rowOf("loose.txt"), /revoked/i);
+}
 
 async function compareFolder(page: Page, server: TestServer, home: string): Promise<void> {
   const at = (name: string): string => join(home, name);

@@ -1,9 +1,12 @@
 /** The values that a credential, or the proof of a guarded row, discloses. */
 import { Fragment, type VNode } from "preact";
+import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
-import type { VerifyWords } from "./verify-words.ts";
+import { words as en } from "../../words/en/disclosed-values.ts";
+import { words as es } from "../../words/es/disclosed-values.ts";
 
-export function DisclosedValues({ words, result }: { words: VerifyWords; result: VerifyResult }): VNode | null {
+export function DisclosedValues({ result }: { result: VerifyResult }): VNode | null {
+  const words = { en, es }[useShell().language];
   if (result.row) return <GuardedRow words={words.row} row={result.row} />;
   return result.credential === undefined ? null : <CredentialClaims words={words} credential={result.credential} />;
 }
@@ -13,7 +16,7 @@ function CredentialClaims({
   words,
   credential,
 }: {
-  words: VerifyWords;
+  words: typeof en;
   credential: NonNullable<VerifyResult["credential"]>;
 }): VNode {
   const { record, version, claims, hidden, binding } = credential;
@@ -35,7 +38,7 @@ function CredentialClaims({
 }
 
 /** The columns that the proof of a guarded row discloses. */
-function GuardedRow({ words, row }: { words: VerifyWords["row"]; row: NonNullable<VerifyResult["row"]> }): VNode {
+function GuardedRow({ words, row }: { words: typeof en.row; row: NonNullable<VerifyResult["row"]> }): VNode {
   return (
     <section class="shown-row">
       <h3>{words.heading(row.table, row.guard, row.scan)}</h3>

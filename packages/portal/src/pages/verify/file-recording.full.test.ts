@@ -91,7 +91,7 @@ test("changes to a recording are shown with their time ranges, and distinguished
   const part = clip(8, 12);
   await drop(page, made(...seconds.slice(5, 9)), part);
   await page.getByText("This is 0:08 to 0:12 of the recording “cam-7”. Nothing in it was changed.").waitFor();
-  await page.getByText("This is a part of a recording that was signed and registered.").waitFor();
+  await page.getByText("An unchanged part of a recording.").waitFor();
   await page.getByRole("heading", { name: "A part of a recording" }).waitFor();
   await checkAccessibility(page);
   await screenshot(page, "verify-recording-part");
@@ -117,7 +117,7 @@ test("the verdict links to another recording with the same file name, even witho
   if (page === undefined) return;
   const record = (name: string) => registerRecording(server, [{ bytes: randomBytes(500), seconds: 1 }], { name });
   const [first, second] = [await record("unit-12/DCIM/1.MP4"), await record("unit-12#2/DCIM/1.MP4")];
-  const verdict = page.locator(".verdict");
+  const verdict = page.locator(".verdict-with-notes");
   const again = () => page.getByRole("button", { name: "Start over" }).click();
   await drop(page, second.file, second.proof);
   await verdict
@@ -156,7 +156,7 @@ test("for a redacted recording, the page says which parts are original, and who 
   const source = { bytes: withParts(recorded, { recording: kept }) };
   await drop(page, released.file, testFile("release.mp4.proof", withParts(released, { source })));
   assert.equal(await page.locator(".verdict").getAttribute("data-outcome"), "verified");
-  await page.getByText("This is a redacted recording, exactly as it was signed and registered.").waitFor();
+  await page.getByText("A redacted recording, as signed.").waitFor();
   const text = await page.locator(".recording").innerText();
   assert.match(text, /Original, from the recording “cam-7” as .* signed it:\s+0:00 to 0:03 of channel 1/);
   assert.match(text, /Changed by .*, who signed this file:\s+0:00 to 0:03 of channel 2/);
@@ -202,7 +202,7 @@ test("for a redacted recording, the page says which parts are original, and who 
   const remux = videoOf(frames.toSorted((a, b) => a.track - b.track));
   assert.match(
     await shown(remux, signed),
-    /^altered The same pictures and sound, in another file.*in another container/s,
+    /^altered Ask for the original file\s+The same pictures and sound, in another file.*in another container/s,
   );
   const cut = videoOf(frames.filter(({ time }) => time < 360_000 || time >= 540_000));
   assert.match(

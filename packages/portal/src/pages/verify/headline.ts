@@ -4,8 +4,8 @@ import { localeOf } from "@attestry/core/internal/format";
 import type { Language } from "../../language.ts";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { differenceKinds, formatTimecode, matchesNoSegment } from "../../parts/recording/positions.ts";
+import { describeSigner } from "../../parts/signer-label.ts";
 import { type Headline, outcomeHeadlineOf, withStanding } from "../../parts/verdict-headline.ts";
-import { describeSigner } from "../../parts/verification-facts.tsx";
 import type { RecordingReport } from "../../verify/describe-recording.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import type { VerifyWords } from "./verify-words.ts";
@@ -15,7 +15,9 @@ const maxNamedSpans = 3;
 
 type Result = Omit<VerifyResult, "warnings" | "basis">;
 
-export function headlineOf(words: VerifyWords, result: Result, language: Language): Headline {
+/** @param hasOwnCode whether the file has a QR code that names a record of this office */
+export function headlineOf(words: VerifyWords, result: Result, language: Language, hasOwnCode = false): Headline {
+  if (hasOwnCode && result.outcome === "not_found" && !isOriginalEnded(result)) return words.compare;
   const decidingSeal = result.seals?.find(({ decides }) => decides);
   if (decidingSeal === undefined)
     return withStanding(words.verdicts, result, contentHeadlineOf(words, result, language));
@@ -24,23 +26,22 @@ export function headlineOf(words: VerifyWords, result: Result, language: Languag
 }
 
 function contentHeadlineOf(words: VerifyWords, result: Result, language: Language): Headline {
-  const { outcome, report, recording } = result;
+  const { outcome, report, recording, obstacle } = result;
   const defaultHeadline = outcomeHeadlineOf(words.verdicts, result);
   if (result.contents !== undefined && "refusal" in result.contents)
-    return { title: words.container.notOpened, sentence: words.container.refusals[result.contents.refusal] };
+    return {
+      title: words.verdicts.outcomes.incomplete.title,
+      sentence: words.container.refusals[result.contents.refusal],
+    };
   if (result.isCutShort) return words.cutShort;
   if (result.revisionLength !== undefined) return words.added;
-  const isOriginalEnded = result.copyOf?.some(
-    ({ entries: [newest] }) =>
-      newest &&
-      (newest.standing.state === "ended" ||
-        (newest.standing.state === "unknown" && newest.standing.cause === "signer")),
-  );
-  if (outcome === "not_found" && isOriginalEnded) return { ...defaultHeadline, title: words.copyOfRecord.endedTitle };
+  if (outcome === "not_found" && isOriginalEnded(result)) return { ...defaultHeadline, sentence: words.copyOfEnded };
   if (outcome === "not_found" && result.isSearchUnsigned)
     return { ...defaultHeadline, sentence: words.unsignedSearch.not_found };
-  if (result.behindSteps !== undefined && outcome === "verified")
-    return { ...defaultHeadline, sentence: words.step.sentence };
+  if (outcome === "incomplete" && obstacle !== undefined && obstacle !== "not_asked")
+    return { ...defaultHeadline, sentence: words.obstacles[obstacle] };
+  if (outcome === "verified" && (result.behindSteps?.[0] ?? result.recordStanding)?.isAncillary)
+    return { ...defaultHeadline, sentence: words.step.notTheOrder };
   if (result.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...defaultHeadline, sentence: words.row[outcome] };
   const { recipe, redaction } = report?.statement ?? {};
@@ -65,6 +66,13 @@ function contentHeadlineOf(words: VerifyWords, result: Result, language: Languag
     : { ...defaultHeadline, sentence: words.recordingVerified.part };
 }
 
+function isOriginalEnded({ copyOf = [] }: Result): boolean {
+  return copyOf.some(({ entries: [newest] }) => {
+    const standing = newest?.standing;
+    return standing?.state === "ended" || (standing?.state === "unknown" && standing.cause === "signer");
+  });
+}
+
 function describeAlteredRecording(words: VerifyWords, recording: RecordingReport, language: Language): Headline {
   const { recordingAltered: labels, verdicts } = words;
   const cuts = mergeSpans(recording.missing);
@@ -72,7 +80,10 @@ function describeAlteredRecording(words: VerifyWords, recording: RecordingReport
   const cutLength = cuts.reduce((sum, { from, to }) => sum + to - from, 0);
   const hasOtherChanges = differenceKinds.some((kind) => kind !== "missing" && recording[kind].length > 0);
   if (recording.unit === "bytes")
-    return { title: labels.missingBytes(formatBytes(cutLength)), sentence: labels.differingParts };
+    return {
+      title: verdicts.outcomes.altered.title,
+      sentence: `${labels.missingBytes(formatBytes(cutLength))} ${labels.differingParts}`,
+    };
   const seconds = Number(cutLength.toFixed(cutLength < 0.1 ? 3 : 1));
   const ranges = cuts
     .slice(0, maxNamedSpans)

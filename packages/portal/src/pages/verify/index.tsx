@@ -26,6 +26,7 @@ import type { VerifyWords } from "./verify-words.ts";
 import "../../style/verify.scss";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
+import { LazyOutdatedTrust } from "../../parts/lazy-outdated-trust.tsx";
 
 export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   const query = route.query.toString();
@@ -72,6 +73,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "checking" && <Progress label={words.checking} fraction={undefined} />}
       {stage.kind === "done" && !container?.documents.length ? (
         <VerificationResult words={words} subject={stage.subject} result={stage.result} headingRef={heading}>
+          <LazyOutdatedTrust result={stage.result} onReplaced={repeat} />
           {containerResults}
         </VerificationResult>
       ) : (

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
+import type { CopyLeadsProps } from "./copy-leads.tsx";
 
 /** A mirror has no pages of records to lead to. */
 export function hasLeads({ outcome }: VerifyResult, file: File | undefined): boolean {
@@ -10,7 +11,7 @@ export function hasLeads({ outcome }: VerifyResult, file: File | undefined): boo
   return outcome === "not_found" && hasPages && !isMirror;
 }
 
-export function LazyLeads({ file, result }: { readonly file: File; readonly result: VerifyResult }): VNode | null {
+export function LazyLeads(props: CopyLeadsProps): VNode | null {
   const { value: code } = useRemote(() => import("./copy-leads.tsx"), "leads");
-  return code === undefined ? null : <code.CopyLeads file={file} copyOf={result.copyOf} />;
+  return code === undefined ? null : <code.CopyLeads {...props} />;
 }

@@ -41,7 +41,7 @@ test("anchors on Fabric and Corda count once a trust file names their ledgers, a
   await page
     .locator(".trust input")
     .setInputFiles(testFile("agency.json", Buffer.from(JSON.stringify(trust))) as never);
-  await page.locator(".verdict[data-outcome=verified]", { hasText: "a ledger proves the time." }).waitFor();
+  await page.locator(".verdict[data-outcome=verified]", { hasText: "Time confirmed by the co" }).waitFor();
   await page.locator(".details").evaluate((details: HTMLDetailsElement) => {
     details.open = true;
   });

@@ -32,7 +32,7 @@ test("a mirror's page gives verdicts, says how old the mirror is, and needs only
   await screenshot(page, "mirror-front");
 
   await page.locator(".verify > .file-drop input").setInputFiles([revoked.file, revoked.proof]);
-  await page.locator(".verdict", { hasText: "issued in error" }).waitFor();
+  await page.locator(".verdict-with-notes", { hasText: "issued in error" }).waitFor();
   assert.equal(Date.parse((await age.getAttribute("datetime")) ?? ""), Date.parse(asOf));
   await screenshot(page, "mirror-revoked");
   const links = await page.locator("a[href]").evaluateAll((all) => all.map((one) => (one as HTMLAnchorElement).href));
@@ -47,7 +47,7 @@ test("a mirror's page gives verdicts, says how old the mirror is, and needs only
 
   await page.getByRole("button", { name: "Start over" }).click();
   await page.locator(".verify > .file-drop input").setInputFiles([stolen.file, stolen.proof]);
-  const verdict = await page.locator(".verdict", { hasText: "Signer no longer accepted" }).innerText();
+  const verdict = await page.locator(".verdict-with-notes", { hasText: "Signer no longer accepted" }).innerText();
   assert.doesNotMatch(verdict, /may lack some registrations/);
   assert.deepEqual(missing, []);
 });

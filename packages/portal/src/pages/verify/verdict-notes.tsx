@@ -1,13 +1,13 @@
-/** What stands beside a verdict: its reason, the other claims on the file, and what could not be checked. */
+/** What stands below a verdict's box: the paper's history, the other claims on it, and what could not be checked. */
 import type { PaperStep } from "@attestry/core/client";
 import { listRelevantUnchecked } from "@attestry/core/internal/unchecked";
 import type { VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
 import { LaterStatementNote } from "../../parts/later-statement.tsx";
 import { MirrorAge } from "../../parts/mirror-notice.tsx";
+import { describeSigner } from "../../parts/signer-label.ts";
 import { formatIsoDate, Time } from "../../parts/time.tsx";
-import { isTooNew } from "../../parts/verdict-headline.ts";
-import { describeSigner } from "../../parts/verification-facts.tsx";
+import { vouchedReportOf } from "../../parts/verdict-box.ts";
 import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import type { VerifyWords } from "./verify-words.ts";
@@ -34,16 +34,18 @@ export function VerdictNotes({ words, result }: VerdictNotesProps): VNode {
         .map((claim) => (
           <LesserClaimNote key={claim.kind} words={words} claim={claim} />
         ))}
-      {listRelevantUnchecked(result).map((code) => (
-        <p key={code}>{words.unchecked[code]}</p>
-      ))}
+      {listRelevantUnchecked(result)
+        .filter((code) => code !== "closed_records")
+        .map((code) => (
+          <p key={code}>{words.unchecked[code]}</p>
+        ))}
     </>
   );
 }
 
-/** Notes on the claim that decides, such as its reason, or that the notary could not be asked. */
+/** Notes on the claim that decides, such as who revoked it, or that the notary could not be asked. */
 function DecidingClaimNotes({ words, result }: VerdictNotesProps): VNode {
-  const { outcome, obstacle, reason, contact, ended, ownEntry, report, others, withdrawn } = result;
+  const { outcome, obstacle, contact, ended, ownEntry, report, others, withdrawn } = result;
   const isLaterUnknown = report?.checks.some(({ name, status }) => name === "later" && status === "unknown") === true;
   // A mirror gives no status proof for an entry whose issuer is revoked. That does not mean that it lacks entries.
   const isRevokedOnMirror = outcome === "issuer_revoked" && result.mirrorAsOf !== undefined;
@@ -52,13 +54,12 @@ function DecidingClaimNotes({ words, result }: VerdictNotesProps): VNode {
   const innerSeals = result.seals?.filter(({ decides }) => !decides) ?? [];
   return (
     <>
-      {reason !== undefined && outcome !== "registered" && !isTooNew(reason) && (
-        <p class="verdict__reason">{words.verdicts.checks[reason.status][reason.name]}</p>
+      {obstacle !== undefined && obstacle !== "not_asked" && outcome !== "incomplete" && (
+        <p class="verdict__reason">{words.obstacles[obstacle]}</p>
       )}
-      {obstacle !== undefined && obstacle !== "not_asked" && <p class="verdict__reason">{words.obstacles[obstacle]}</p>}
-      {report?.currentAsOf !== undefined && (outcome === "verified" || outcome === "registered") && (
+      {report?.currentAsOf !== undefined && vouchedReportOf(result) && result.standing.state === "unknown" && (
         <p>
-          {words.currentAsOf} <Time at={report.currentAsOf} />.
+          {words.verdicts.standing.currentAsOf} <Time at={report.currentAsOf} />.
         </p>
       )}
       {ended !== undefined && (

@@ -3,7 +3,7 @@
 import { encodeHex } from "@attestry/core";
 import type { LogGap } from "@attestry/core/client";
 import type { ComponentChildren, Ref, VNode } from "preact";
-import { useMemo } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
 import { CheckList } from "../../parts/check-list.tsx";
@@ -11,10 +11,11 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
 import { saveFile } from "../../parts/save-file.ts";
+import { describeSigner, isKeyName } from "../../parts/signer-label.ts";
 import { VerdictBanner } from "../../parts/verdict-banner.tsx";
-import { keeperNameOf } from "../../parts/verdict-basis.ts";
+import { VerdictExplanation } from "../../parts/verdict-explanation.tsx";
 import { VerdictSummary } from "../../parts/verdict-summary.tsx";
-import { describeSigner, isKeyName, VerificationFacts } from "../../parts/verification-facts.tsx";
+import { VerificationFacts } from "../../parts/verification-facts.tsx";
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
@@ -46,22 +47,12 @@ export function VerificationResult({
   const { file, proof, link } = subject;
   const proofName = `${file?.name ?? (link !== undefined && "index" in link ? `entry-${link.index}` : "file")}.proof`;
   const verdictWords = words.verdicts;
-  const { title, sentence } = headlineOf(words, result, useShell().language);
+  const [hashWithCode, setHashWithCode] = useState<string>();
+  const headline = headlineOf(words, result, useShell().language, file !== undefined && file.hash === hashWithCode);
   const recording = useMemo(() => withNamedSigners(words, result), [words, result]);
   return (
     <>
-      <VerdictBanner
-        words={verdictWords}
-        outcome={outcome}
-        standing={result.standing}
-        register={result.behindSteps?.[0]?.register}
-        title={title}
-        sentence={sentence}
-        report={report}
-        result={result}
-        keeperName={keeperNameOf(result)}
-        headingRef={headingRef}
-      >
+      <VerdictBanner words={verdictWords} result={result} headline={headline} headingRef={headingRef}>
         <VerdictNotes words={words} result={result} />
         {(result.recording ?? report?.statement?.isRecording) && report?.statement && (
           <SameNameRecordings statement={report.statement} />
@@ -72,23 +63,28 @@ export function VerificationResult({
       </VerdictBanner>
       {children}
       <VerificationWarnings words={words} result={result} />
+      {file !== undefined && hasLeads(result, file.content) && (
+        <LazyLeads
+          key={file.hash}
+          file={file.content}
+          copyOf={result.copyOf}
+          onOwnCode={() => setHashWithCode(file.hash)}
+        />
+      )}
       {result.copyOf
         ?.filter(({ entries }) => entries.length > 0 || !hasLeads(result, file?.content))
         .map((source) => (
           <LazyCopyOfRecord key={source.address ?? source.subject} words={words} source={source} />
         ))}
-      {file !== undefined && hasLeads(result, file.content) && (
-        <LazyLeads key={file.hash} file={file.content} result={result} />
-      )}
       {result.attachments && <Attachments words={words} attachments={result.attachments} />}
-      {result.row && <LazyDisclosedValues words={words} result={result} />}
+      {result.row && <LazyDisclosedValues result={result} />}
       <VerdictSummary
         words={verdictWords}
         result={result}
         file={result.row === undefined ? file : undefined}
         proofName={result.hasNewAnchor || (proof === undefined && !result.isProofInside) ? proofName : undefined}
       />
-      {result.credential && <LazyDisclosedValues words={words} result={result} />}
+      {result.credential && <LazyDisclosedValues result={result} />}
       {outcome === "verified" && report?.statement?.recipe && <FileRecipe recipe={report.statement.recipe} />}
       {recording !== undefined && subject.file !== undefined && (
         <FileRecording recording={recording} content={subject.file.content} />
@@ -135,6 +131,12 @@ export function VerificationDetails({ words, subject, result }: Omit<Verificatio
   const { facts, checks } = words.verdicts;
   return (
     <>
+      <VerdictExplanation result={result} />
+      {result.outcome === "not_found" && (
+        <p>
+          {words.whyNotFound} {result.unchecked?.includes("closed_records") && words.unchecked.closed_records}
+        </p>
+      )}
       {report?.statement !== undefined && <VerificationFacts words={facts} report={report} record={record} />}
       <ComparedValues words={words} subject={subject} result={result} />
       {result.gap && <LazyGapNote gap={result.gap} />}
@@ -149,9 +151,9 @@ function LazyGapNote(props: { readonly gap: LogGap }): VNode | undefined {
 }
 
 /** Few proofs disclose values, so their view is loaded on demand. */
-function LazyDisclosedValues({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | null {
+function LazyDisclosedValues({ result }: Pick<VerificationResultProps, "result">): VNode | null {
   const { value: code } = useRemote(() => import("./disclosed-values.tsx"), "values");
-  return code === undefined ? null : <code.DisclosedValues words={words} result={result} />;
+  return code === undefined ? null : <code.DisclosedValues result={result} />;
 }
 
 function LazyCopyOfRecord(props: CopyOfRecordProps): VNode | undefined {

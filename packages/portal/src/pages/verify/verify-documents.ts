@@ -3,7 +3,7 @@
 import { belowManifest, isManifestPath } from "@attestry/core";
 import type { JudgedContent as Judged } from "@attestry/core/client/judge";
 import { pairWithProofs } from "@attestry/core/container";
-import { sourceNameOf, withFolderComparison } from "@attestry/core/internal/judge";
+import { createExhibitTest, type ExhibitTest, sourceNameOf, withFolderComparison } from "@attestry/core/internal/judge";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
@@ -55,7 +55,7 @@ function filesOf(path: string, content: BlobPart, proof: BlobPart | undefined): 
   return [new File([content], name), ...(proof ? [new File([proof], `${name}.proof`)] : [])];
 }
 
-function manifestsFirst(documents: readonly DocumentResult[]): DocumentResult[] {
+function manifestsFirst<Document extends { readonly name: string }>(documents: readonly Document[]): Document[] {
   return documents.toSorted((a, b) => Number(isManifestPath(b.name)) - Number(isManifestPath(a.name)));
 }
 
@@ -80,7 +80,7 @@ export async function verifyFolder(
     input.file && isManifestPath(input.name)
       ? { ...input, unlistedFiles: await hashUnlistedFiles(input.file, otherFiles, options) }
       : input;
-  return verifyDocuments(await Promise.all(inputs.map(withUnlistedFiles)), options);
+  return verifyDocuments(manifestsFirst(await Promise.all(inputs.map(withUnlistedFiles))), options);
 }
 
 /**
@@ -101,12 +101,22 @@ async function hashUnlistedFiles(
   return unlisted;
 }
 
+/** @param inputs the manifests first, since they say which files are exhibits */
 async function verifyDocuments(inputs: readonly DocumentInput[], options: ProgressOptions): Promise<DocumentResult[]> {
   const results: DocumentResult[] = [];
   const presentFiles: PresentFile[] = [];
+  const exhibitTests: ExhibitTest[] = [];
   for (const input of inputs) {
-    const { hash, ...document } = await verifyDocument(input, findSource(inputs, input), options);
+    const { hash, ...document } = await verifyDocument(
+      input,
+      { source: findSource(inputs, input), exhibitTests },
+      options,
+    );
     results.push(document);
+    if (isManifestPath(input.name) && input.file && document.result)
+      exhibitTests.push(
+        createExhibitTest(document.result, { path: input.name, bytes: await readManifest(input.file) }),
+      );
     if (hash !== undefined) presentFiles.push([input.name, hash]);
   }
   const comparedResults = results.map((result, index) =>
@@ -114,7 +124,7 @@ async function verifyDocuments(inputs: readonly DocumentInput[], options: Progre
       ? compareFolder(result, [...presentFiles, ...(inputs[index]?.unlistedFiles ?? [])])
       : result,
   );
-  return manifestsFirst(await Promise.all(comparedResults));
+  return Promise.all(comparedResults);
 }
 
 /** The file that the document follows from, should it be a track's table or map. */
@@ -126,7 +136,7 @@ function findSource(inputs: readonly DocumentInput[], document: DocumentInput): 
 
 async function verifyDocument(
   { name, file: content, proof: proofFile }: DocumentInput,
-  source: VerifyInput["source"],
+  { exhibitTests, ...surroundings }: Pick<VerifyInput, "source"> & { readonly exhibitTests: readonly ExhibitTest[] },
   { signal, onBytes }: ProgressOptions,
 ): Promise<DocumentResult & { readonly hash?: string }> {
   if (content === undefined) return { name, files: [], result: undefined };
@@ -135,10 +145,15 @@ async function verifyDocument(
   const hash = await hashFile(file, { onBytes: (done) => onBytes?.(name, done, file.size), signal });
   // Only the start is read: a longer file cannot be a proof, even in base64, and the verdict says so.
   const proof = proofFile && new Uint8Array(await proofFile.slice(0, 2 * maxProofLength).arrayBuffer());
-  const input = { notary: serverUrl, trust: loadTrustInput(), file, hash, source, ...(proof && { proof }) };
-  const result = await requestVerification(input, { signal });
+  const input = { notary: serverUrl, trust: loadTrustInput(), file, hash, ...surroundings, ...(proof && { proof }) };
+  const isInPackage = exhibitTests.some((isExhibit) => isExhibit(name, hash));
+  const result = await requestVerification({ ...input, isInPackage }, { signal });
   if (result.keysToPin) savePin(result.keysToPin);
   return { name, hash, result, files };
+}
+
+async function readManifest(file: Blob): Promise<Uint8Array> {
+  return new Uint8Array(await file.slice(0, maxManifestLength).arrayBuffer());
 }
 
 async function compareFolder(manifest: DocumentResult, presentFiles: readonly PresentFile[]): Promise<DocumentResult> {
@@ -148,7 +163,7 @@ async function compareFolder(manifest: DocumentResult, presentFiles: readonly Pr
     result,
   } = manifest;
   if (file === undefined || result === undefined) return manifest;
-  const bytes = new Uint8Array(await file.slice(0, maxManifestLength).arrayBuffer());
+  const bytes = await readManifest(file);
   return {
     ...manifest,
     result: withFolderComparison({ ...result, warnings: [] }, { path, bytes, files: presentFiles }),

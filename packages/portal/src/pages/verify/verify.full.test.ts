@@ -35,7 +35,11 @@ async function verdict(page: Page): Promise<{ outcome: string | null; title: str
   const panel = page.locator(".verdict");
   await panel.waitFor();
   const outcome = await panel.getAttribute("data-outcome");
-  return { outcome, title: await panel.locator("h2").innerText(), words: await panel.innerText() };
+  return {
+    outcome,
+    title: await panel.locator("h2").innerText(),
+    words: await page.locator(".verdict-with-notes").innerText(),
+  };
 }
 
 /** Installs a trust file that names this notary's log and any extra members, encoded as PowerShell saves it. */
@@ -92,6 +96,7 @@ test("a registered file is verified from its content alone: who, when, where, an
   const { outcome, title, words } = await verdict(page);
   assert.deepEqual([outcome, title], ["verified", "Verified"]);
   assert.doesNotMatch(words, /cannot be reached/);
+  await page.locator(".verdict", { hasText: "Nobody outside the office confirms it." }).waitFor();
   await page.locator(".details > summary").click();
   const facts = await page.locator(".facts").innerText();
   assert.match(facts, /deed 4711/);
@@ -164,7 +169,7 @@ test("a proof of another file is reported as such, with a link to the file's own
   const other = await register(server, { name: "other.pdf" });
   await drop(page, file, other.proof);
   assert.deepEqual((await verdict(page)).outcome, "other_file");
-  assert.equal(await page.locator(".verdict a").getAttribute("href"), "/entry/0");
+  assert.equal(await page.locator(".verdict-with-notes a").getAttribute("href"), "/entry/0");
   await examine(page, "other-file");
 });
 
@@ -204,7 +209,7 @@ test("a file registered after its signer's key was lost gets a separate verdict,
   await server.notary.issuers.revoke(own.id, "key lost with a laptop", Math.floor(Date.now() / 1000) - 3600);
   await drop(page, file);
   const { outcome, title, words } = await verdict(page);
-  assert.deepEqual([outcome, title], ["issuer_revoked", "Signer no longer accepted"]);
+  assert.deepEqual([outcome, title], ["issuer_revoked", "Ask before relying on it"]);
   assert.match(words, /not accepted this signer since .*key lost with a laptop/s);
   await examine(page, "issuer-revoked");
 });

@@ -10,6 +10,7 @@ const conditions: Record<NonNullable<Pairing["condition"]>, string> = {
   rewritten:
     "Alarm: their log contradicts what you have vouched for. Tell the head of your office. The evidence is in the record of actions.",
   successor: "They have begun a log under a new name, as after a restore. You vouch for it only once you pair again.",
+  "other-log": "Their address now serves a log with keys that you do not know. Call their administrator.",
   outdated:
     "Your office has new keys, as after a restore, so it no longer vouches for them. Send them a new invitation.",
   "memory-lost":
@@ -20,6 +21,8 @@ export const partners = {
   intro:
     "Two offices can vouch for each other. Each would then notice if the other’s log were ever rewritten. No record and no name of a person leaves your office.",
   manual: "In the manual: pair with another office",
+  localAddress:
+    "Your notary’s address works only on its own computer, so no other office can reach it. Unless this is a trial, first give it a public address, as the checklist says.",
   noAddress:
     "The other office must be able to reach your notary. First give it a public address, as the checklist says.",
   technicalReason: "Reason, for IT staff",
@@ -52,6 +55,11 @@ export const partners = {
     count === 0
       ? "Their log has every entry that you have vouched for."
       : `Their log lacks at least ${count} ${count === 1 ? "entry" : "entries"} that you have vouched for. Ask them what was lost.`,
+  comparisons: {
+    agrees: "Your office still compares their log. It has every entry that you have vouched for.",
+    differs: "Your office still compares their log. It differs from what you have vouched for.",
+    unknown: "Their log could not be compared with what you have vouched for. Your office keeps trying.",
+  },
   witnessSilent: "They have stopped vouching for your new records. Call their administrator.",
   working: "Working",
   attention: "Needs attention",
@@ -84,14 +92,14 @@ export const partners = {
     MALFORMED_REQUEST: "This is not a whole invitation of another office. Copy all of it, and try again.",
     NOT_FOUND: "This invitation was used or called off, or has expired. Start again with a new one.",
     CONFLICT_EXISTS:
-      "Your office has made or used this invitation already, or is paired with that office under another name or address. See the list.",
+      "Your office has made or used this invitation already, or is paired with that office under another name or address. See the list. If their log has gone back to an earlier name, it needs a new one.",
     POLICY_FORBIDDEN: "The invitation’s address is not a secure address on the internet, so nothing was sent there.",
     POLICY_AUTHORITY: "They do not ask you to vouch for them. So ask them to vouch for you, or get a new invitation.",
     POLICY_TOO_LARGE: "Enough offices vouch for you already. End one of those pairings first.",
     UNAVAILABLE_SERVER: "Their notary, or yours, does not answer. Try again, or call their administrator.",
     UNAVAILABLE_LOG: "Your office cannot vouch for them with its present keys. Make new keys, and pair again.",
     VERIFY_CONSISTENCY:
-      "Your earlier pairing with this office has an alarm about its records. Find out why. To go on, end that pairing in the list, and then confirm this code.",
+      "Your earlier pairing with this office has an alarm about its records. Find out why. To go on, end that pairing in the list, or choose “Take note” if it has ended. Then confirm this code.",
     VERIFY_INCLUSION:
       "Their log is not as this page showed it. Load the page again, and see how many entries are missing.",
     VERIFY_SIGNATURE: "The answer did not come from the office that made the invitation. Ask for a new one.",

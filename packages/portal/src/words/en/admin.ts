@@ -362,6 +362,8 @@ export const words = {
       "session-ended": "Person signed out",
       "pairing-changed": "Step of a pairing with another office",
       "partner-log-rewritten": "A partner office’s log was found rewritten",
+      "partner-log-differs": "A former partner’s log was found to lack entries",
+      "partner-difference-noted": "Note taken of a former partner’s changed log",
       "witness-keys-replaced": "Keys for vouching replaced",
       "disclosure-changed": "Step of a disclosure",
       "time-stamps-chosen": "Public time stamps turned on or off",

@@ -81,6 +81,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
 export const checklist = {
   intro: "What an office needs before it relies on this notary.",
   progress: (done: number, all: number): string => `${done} of ${all} done`,
+  after: (step: number): string => `After step ${step}.`,
   allDone: "Everything is done.",
   results: { pass: "Done.", warn: "To do.", fail: "Needs fixing.", unknown: "Not known." },
   codes: codes as typeof codes,
@@ -101,11 +102,11 @@ export const checklist = {
       why: "A token without an owner keeps all its roles, even if its maker has lost theirs.",
     },
     officers: {
-      title: "Officers of a register",
+      title: "Officers",
       why: "Until a different person holds each office, some applications cannot be decided.",
     },
     recovery: {
-      title: "Recovery key of a register",
+      title: "Recovery keys",
       why: "With a printed key in the safe, lost passkeys are replaced in a week, and never by the server’s operator alone.",
     },
     witnesses: {
@@ -116,7 +117,7 @@ export const checklist = {
       title: "Time stamps",
       why: "An outside time exposes a backdated record. It confirms only a time: for one history you need a witness.",
     },
-    notices: { title: "Mail to the people on duty", why: "Otherwise nobody hears of tampering or of a failed backup." },
+    notices: { title: "Mail for alarms", why: "Otherwise nobody hears of tampering or of a failed backup." },
     backup: {
       title: "Backups",
       why: "If this machine is lost without one, so are its keys, registers and stored files.",
@@ -126,7 +127,7 @@ export const checklist = {
       why: "With it, a bank or a court checks your documents without having to believe this server.",
     },
     restore: {
-      title: "A trial of a restore",
+      title: "Trial restore",
       why: "Only a restore shows that a backup is whole. The trial leaves the running notary alone.",
     },
   },
@@ -137,7 +138,8 @@ export const checklist = {
     clerk: "clerk",
     mail: "mail",
   },
-  setting: "Write this, with your own values, into settings.yaml in the notary’s data folder, and restart the notary:",
+  setting:
+    "These settings are missing. Write them, with your own values, into settings.yaml in the notary’s data folder, and restart the notary once:",
   pair: "Pair with another office",
   manual: (title: string): string => `In the manual: ${title}`,
   stamps: {
@@ -155,7 +157,6 @@ export const checklist = {
   tryRestore: "Try a restore",
   started: "It is running. The result appears here.",
   errors: {
-    CONFLICT_EXISTS: "No place for backups is set. Set backupTo in settings.yaml, and restart the notary.",
     MALFORMED_REQUEST: "The settings for mail have a mistake. The command attestry doctor names it.",
   },
   trust: {

@@ -49,6 +49,7 @@ export const words = {
   },
   sessionEnded: "Not signed in",
   signOut: "Sign out",
+  signOutUnstored: "Some files are not certified or stored yet. Sign out anyway?",
   signOutFailed: "The sign-out failed. Try again.",
   notarizing: {
     count: (files: number): string =>

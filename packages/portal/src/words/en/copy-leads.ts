@@ -4,8 +4,6 @@ export const words = {
   heading: "Was it saved again, merged or scanned?",
   searching: "Looking for a QR code in the file…",
   compare: {
-    heading: "Compare it with the office’s own version",
-    text: "This file has a code that names a record of this office. Anybody can copy a code onto other pages, so it does not show that this file is true. Open the office’s version, and compare the two.",
     openRecord: "Open record",
     openEntry: "Open registration",
   },

@@ -43,6 +43,7 @@ export const words = {
   amend: {
     heading: "Replace or revoke",
     text: "This cannot be undone. The registration stays on record, and whoever verifies the file sees your reason.",
+    unreadableKeys: "This browser cannot read its signing keys. Allow this site to store data, and reload the page.",
     otherIssuer: (issuer: string): string =>
       `Only its signer, ${issuer}, can replace or revoke this registration. Use a browser whose key is enrolled under that name (see the “Certify a file” page), or the command attestry revoke with the signer’s key.`,
     kind: "What do you want to do?",

@@ -57,6 +57,8 @@ export const words = {
   download: (size: string): string => `Download the package (${size})`,
   ready: "You can download it, or resume the download, for a day.",
   sent: (address: string): string => `The link was sent to ${address}.`,
+  unconfirmed: (names: string): string =>
+    `The confirmation of ${names} is still missing, and the package says so. You can hand it over now. Once they confirm, the recipient can verify this same package in full.`,
   linkInstructions:
     "Give this link to the recipient alone: the first passkey that is made with it opens it from then on. It is shown only now.",
   errors: {
@@ -67,7 +69,7 @@ export const words = {
       "Passkeys do not work at this site’s address. Give a mail address, or ask an administrator.",
     MALFORMED_REQUEST: "A package has at most 500 exhibits, and a name at most 150 characters.",
     PUSHBACK: "Other packages are being made. Try again in a minute.",
-    UNAVAILABLE_LOG: "A package made now would not verify, as when witnesses do not answer. Try again later.",
+    UNAVAILABLE_LOG: "A package made now would not verify. Try again later.",
     FATAL_CORRUPT: "An exhibit is damaged, so nothing was handed over. Tell an administrator.",
   },
   list: {

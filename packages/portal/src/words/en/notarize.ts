@@ -9,6 +9,11 @@ export const words = {
   storageUnavailable:
     "This browser does not let this page store data, so it cannot keep your key. Leave private browsing, or use another browser.",
   enrolment: {
+    unclaimed: {
+      named: (name: string): string => `This browser has an earlier key that signs as “${name}”.`,
+      unnamed: "This browser has an earlier key that is enrolled without a name.",
+      claim: "That key is mine",
+    },
     heading: "Have your key enrolled",
     text: "This browser has created a signing key for you. It cannot be copied out of this browser. Your signatures count once an administrator has enrolled it.",
     sendToAdministrator: (code: string): string =>
@@ -48,6 +53,7 @@ export const words = {
       dropHint: "Any kind and size. The files are sent to Stored files.",
       sending: "Being stored",
       stored: "Stored",
+      notSent: "The file itself was not sent. Keep it.",
       refused: "It could not be stored.",
       progress: (done: number, all: number): string => `${done} of ${all} stored`,
       pausedStates: {

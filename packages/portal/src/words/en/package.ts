@@ -17,6 +17,11 @@ export const words = {
       title: "Complete and unchanged. Read the notes on its exhibits.",
       sentence: "The package has exactly the files of its signed list, but not every exhibit is simply verified.",
     },
+    unconfirmed: {
+      title: "Not confirmed yet",
+      sentence:
+        "The package has exactly the files of its signed list. So far only the agency vouches for that: a required outside confirmation is missing.",
+    },
     differs: {
       title: "The package differs from what was made",
       sentence: "Unpack it again into an empty folder. If it still differs, ask the agency for it again.",
@@ -32,7 +37,16 @@ export const words = {
   },
   madeBy: (agency: string, id: string): string => `Package ${id}, signed in the name of ${agency}.`,
   notChecked: "Not checked: the file or its proof is missing.",
+  unconfirmed: {
+    names: (names: string): string => `When the package was made, the confirmation of ${names} was missing.`,
+    contacts: {
+      reached:
+        "The agency has no confirmation yet that this trust file accepts. Check again later. If this lasts, ask the agency for its present trust file, and choose it in the downloaded package’s verify.html.",
+      unreachable: "The agency’s system did not provide the confirmation. Check your connection, and try again later.",
+    },
+  },
   standings: {
+    unconfirmed: "Unchanged, but its outside confirmation is still missing.",
     revoked: "Unchanged, but its registration was revoked.",
     superseded: "Unchanged, but a later registration has replaced it.",
     revocation: "Unchanged, but its registration is the revocation of another.",
@@ -55,6 +69,11 @@ export const words = {
     enclosedKeys:
       "The keys came inside the package. They reveal damage, and a file that was lost, added or edited, but not a forgery of the whole package. To rule that out, choose a trust file that you got from the agency by another way.",
     externalKeys: "The keys are those of the trust file that you chose, and not those in the package.",
+    ask: "Get the confirmation",
+    askHint: (address: string): string =>
+      `This button uses the network. It asks ${address} for newer proofs, and sends none of the files.`,
+    cannotAsk:
+      "This copy of the page asks nobody. Open the verify.html that came in the package, or ask the agency for a new package.",
     failures: {
       trust: "The trust file cannot be read, so nothing was checked.",
       reading: "A file cannot be read, so the package was not checked. Choose the folder again.",

@@ -78,9 +78,27 @@ export const words = {
     issuers:
       "A key that neither bears their name nor was asked for on their “Certify a file” page stays in force. If they have one, withdraw it under Signers.",
   },
+  theft: {
+    question: "Could the lost passkey have been stolen?",
+    no: "No. Their tokens and links to evidence keep working.",
+    yes: "Yes, or I am not sure. End what a thief could have made.",
+  },
+  successor: {
+    first: "First appoint a successor under “Change who is in office”. This person can leave once that is approved.",
+    urgent: "Their access must end now, without a successor",
+    missing: "A register now needs this person’s approval, so they have not left.",
+  },
   givenOut: {
-    choose: "This person gave these out. Check those that should end:",
-    hint: "Whoever has a copy can use what you leave unchecked. If this person stops being an administrator, you take over those tokens. A program whose token ends needs a new one, and a disclosure must be sent again.",
+    choose:
+      "This person gave these out. Keep those that the office’s cameras and programs use: you take over any that need a new owner. What you keep works for anybody with a copy.",
+    keep: "Keep it working",
+    end: "End it for good",
+    hasNew:
+      "Nothing was changed. This person has made a new token or link. Choose what becomes of it, and confirm again.",
+    cannotKeep:
+      "Nothing was changed. You cannot keep a token while you give up your own rights. Ask another administrator to make this change.",
+    takenOver:
+      "Somebody else has taken these over, so they do not end. If this person may misuse a copy, revoke the token under Roles and tokens:",
     invitations: "These end in any case:",
     kinds: {
       token: "Token",
@@ -90,8 +108,17 @@ export const words = {
       "enrollment-code": "Code for the device",
     },
   },
-  requiredApprover: (register: string): string =>
-    `${register}: no change of its offices can be approved without this passkey, not even its own removal. While it can still sign, appoint a deputy. If it is lost, the operator can replace it after a week, unless the register is on a ledger.`,
+  requiredApprover: {
+    active: "no change of its offices can be approved without this passkey. While it can still sign, appoint a deputy.",
+    ended: "no successor can be approved, because this passkey has ended.",
+    waits: {
+      holder: "To replace an ended passkey, the operator needs 7 days and the other officers’ approval.",
+      key: "To replace an ended passkey, the operator needs 7 days and the recovery key.",
+      announcement: "To replace an ended passkey, the operator must give 30 days of public notice.",
+      impossible: "An ended passkey can never be replaced, since this register is on a ledger.",
+      unknown: "To replace an ended passkey, the operator may need 30 days.",
+    },
+  },
   formerMembers: (count: number): string => `Have left (${count})`,
   offices: {
     heading: (register: string): string => `Offices: ${register}`,

@@ -65,7 +65,9 @@ export const words = {
     busy: "One moment…",
     stored: "The office has received what you sent.",
     sendAgain: (names: string): string => `Send again: ${names}`,
-    unsent: "Your documents are sent once the application is approved by you and listed. Keep this page open.",
+    unsent: "Your documents are sent once the application is approved by you and listed. Keep this tab open.",
+    notAttached:
+      "The office will not get your document, so it cannot certify a copy. To send it, choose it below before you approve.",
     onlyHashes: (count: number): string =>
       count === 1
         ? "Of one document, this application has only the digital fingerprint."
@@ -81,7 +83,8 @@ export const words = {
     send: "Send a copy to the office",
     preview: "The document",
     noPreview: "This browser cannot show this file. Save it to read it.",
-    open: "Open the file",
+    enlarge: "Enlarge",
+    shrink: "Reduce",
     save: "Save",
     close: "Close",
     errors: {
@@ -354,6 +357,7 @@ export const words = {
     title: "My records",
     intro: "The records in which you have a right. Your passkey shows who you are.",
     partial: "The search is still running. More records may appear here in a minute.",
+    showOther: "Show with another passkey",
     hide: "Hide my records",
     none: "Your passkey has no right in any record; what you have sold is not listed. If you own land, hold a mortgage, or need a certificate, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,

@@ -36,6 +36,10 @@ export const words = {
     action: "choose a PDF or TIFF",
   },
   reading: "Reading the scan…",
+  lostEdits: {
+    text: "You removed pages or blacked out areas on the earlier scan. Do that again on this one before you record it.",
+    done: "I have checked this scan",
+  },
   scanSummary: (name: string, pages: number): string => `${name}: ${pages === 1 ? "1 page" : `${pages} pages`}`,
   choose: "Choose…",
   noChange: "No change",

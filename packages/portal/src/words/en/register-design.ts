@@ -132,6 +132,7 @@ export const words = {
   stampHint: "The facts take the place of the words in braces.",
   line: (number: number): string => `Line ${number}`,
   feesLater: "Once the register is made, set its fees under “Fees and withholding”.",
+  setUpFeed: "Fill it from a nightly export",
   openFees: "Set the fees, and what is withheld",
   preview: {
     submit: "See the form and the certificate",

@@ -25,6 +25,7 @@ export const words = {
   mapping: mappingWords as typeof mappingWords,
   refusal: refusalWords as typeof refusalWords,
   none: "No nightly export is set up.",
+  newRegisterOfDeeds: "Recorded deeds and liens (first make their register)",
   setUpFor: "Set one up for",
   columns: { target: "For", state: "Status", lastNight: "Last export" },
   states: {
@@ -181,6 +182,7 @@ export const words = {
     imageWithheld:
       "The export no longer has this record’s image. Accepting withholds it from the public here too, and only staff can then check that file. Rejecting publishes it again.",
     imageGone: "Image withheld",
+    marks: "Differences are highlighted while both sides show the same page. Faint ones may be missed, so read both.",
     noImage: "The record has no image.",
     reason: "Reason for your decision",
     needsReason: "Say why, in a few words. The reason is kept with your name.",

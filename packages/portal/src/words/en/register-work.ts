@@ -76,7 +76,7 @@ export const words = {
     missing: "Enter the record’s number.",
     heading: "Start an application",
     number: "Record",
-    hint: "To carry out a court’s order, correct a mistake, enter an inheritance",
+    hint: "The number of the record that you want to change or correct",
     submit: "Choose what to do",
     openNewRecord: "Open a new record",
     import: "Import records",

@@ -74,7 +74,7 @@ export const restore = {
   access: {
     heading: "1. Who may come back in",
     text: "Nothing below works yet. End whatever was ended after the backup, and whatever you do not recognize.",
-    people: "Changes of roles and lost passkeys are repeated under People.",
+    people: "If somebody has left, changed roles or lost a passkey, repeat that under People.",
     none: "None.",
     since: "since",
     label: "Let these work again",
@@ -85,9 +85,6 @@ export const restore = {
   grants: {
     person: {
       heading: "Staff and invitations",
-      label: "Has left",
-      title: "Has this person left?",
-      text: "Their roles, keys, tokens and unused links end.",
     },
     token: {
       heading: "Tokens, certificates and cameras",

@@ -7,4 +7,6 @@ export const scanWords = {
   previous: "Back",
   next: "Forward",
   enlarge: "Enlarge",
+  shrink: "Show the whole page",
+  enlarged: "The enlarged page",
 };

@@ -18,8 +18,11 @@ export const words = {
   },
   left: "This page is closing. If it stays, reload it.",
   renewed: "You are signed in again. Close this tab, and go on in the one where you were working.",
+  unreadableAddress: "For privacy, this link does not bring back what was typed or scanned. Enter it again.",
   restored: {
     text: "What you typed on this page earlier was kept. Check it before you send it.",
+    lostFiles: (names: readonly string[]): string =>
+      `The browser did not keep every file. Attach again: ${names.join(", ")}`,
     discard: "Discard it and start over",
   },
 };

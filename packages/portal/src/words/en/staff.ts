@@ -1,5 +1,6 @@
 /** English words of a staff member's own page, and of their invitation. */
 import { recoveryKeys } from "./recovery-keys.ts";
+import { words as applications } from "./register-application.ts";
 import { words as work } from "./register-work.ts";
 
 export const words = {
@@ -8,6 +9,7 @@ export const words = {
   loading: "One moment…",
   signIn:
     "Use the passkey that you made with your invitation. If you have lost it, ask an administrator for a new link.",
+  applications: applications as typeof applications,
   work: work as typeof work,
   recovery: recoveryKeys as typeof recoveryKeys,
   welcome: (name: string): string => `Welcome, ${name}`,
@@ -43,7 +45,6 @@ export const words = {
   hasOlder: "Older applications are not listed here. Open each register’s own queue below.",
   byRegister: "Start an application, or see one register’s queue",
   sealWithKey: "Certify a file with a key that is enrolled on this device",
-  approvals: "Applications that await your approval",
   offices: (register: string, offices: string): string => `${register}: you approve as ${offices}.`,
   noRole:
     "To certify files you need no role, only an enrolled key: that page helps you ask for it. For other work, an administrator can give you a role.",

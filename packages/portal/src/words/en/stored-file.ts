@@ -5,6 +5,7 @@ export const storedFile = {
   paperOf: "Belongs to",
   erasedByRegistrar: "This paper belongs to a register. A custodian who is also its registrar can erase it here.",
   withheld: "Its register does not show you this paper. You can see what keeps it, and a custodian can end that.",
+  sourceTitle: "The original’s title:",
   documentOf: (number: string): string => `Document of ${number}`,
   applicationDocument: "Document of an application",
   databaseScan: (guard: string): string => `Scan of the database “${guard}”`,

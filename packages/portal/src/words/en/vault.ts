@@ -1,12 +1,14 @@
 /** English words of the page `vault`. */
 import { recording } from "./recording.ts";
 import { route } from "./route.ts";
+import { store } from "./store.ts";
 import { storedFile } from "./stored-file.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words = {
   recording: recording as typeof recording,
   route: route as typeof route,
+  store: store as typeof store,
   storedFile: storedFile as typeof storedFile,
   verdicts: verdicts as typeof verdicts,
   title: "Stored files",
@@ -15,7 +17,7 @@ export const words = {
   signIn: "Stored files are for the agency’s staff. Checking a file needs no account.",
   forbidden: {
     heading: "Your account has no access to stored files",
-    text: "It requires the role reader, custodian or auditor. Ask the person who manages access at your agency.",
+    text: "It requires the role reader, creator, custodian or auditor. Ask the person who manages access at your agency.",
   },
   tabs: { label: "Parts of Stored files", records: "Records" },
   find: {
@@ -55,11 +57,7 @@ export const words = {
     searching: "Searching…",
     found: (count: number): string => (count === 1 ? "1 on this page" : `${count} on this page`),
     none: "No stored file matches.",
-    firstStep: {
-      heading: "No file is stored yet",
-      text: "The files themselves are kept here, encrypted, with a record of who sees them. To store one, choose “Also store the files” when you certify it.",
-      action: "Store the first file",
-    },
+    noneYet: "No file is stored yet.",
     noMore: "There are no more.",
     pages: "Pages",
     newest: "Newest",

@@ -1,30 +1,28 @@
 /** English words of verdicts and checks, keyed by core's codes. */
-import type { VouchedBy } from "@attestry/core";
 import { office } from "./office-name.ts";
+
+// Verdicts that call for the same action share a headline. Their sentences give the reason.
+const notInForce = "Not in force";
+const askFirst = "Ask before relying on it";
+const cannotTell = "Cannot tell yet";
 
 const replaced: { title: string; sentence: string } = {
   title: "Replaced by a later version",
-  sentence: "It was signed and registered, and then replaced. Ask for the version that counts now.",
+  sentence: "Ask for the version that counts now.",
 };
-const revoked: typeof replaced = {
-  title: "Revoked",
-  sentence: "It was signed and registered, and later revoked. Do not rely on it.",
-};
+const revoked: typeof replaced = { title: notInForce as string, sentence: "Revoked. Do not rely on it." };
 
 export const verdicts = {
   outcomes: {
-    verified: {
-      title: "Verified",
-      sentence: "This file is exactly what was signed and registered. Nothing in it has changed.",
-    },
+    verified: { title: "Verified", sentence: "The file is unchanged." },
     registered: {
       title: "Registered. Now compare your file.",
-      sentence: "There is a valid record. Add the file that you were given to see whether it is the same.",
+      sentence: "Add the file that you were given.",
     },
     altered: {
       title: "Altered",
       sentence:
-        "This file is not what was signed. It was changed afterwards, perhaps by a single character, or the proof belongs to another file.",
+        "This file is not what was signed. It was changed, or the proof belongs to another file. Do not rely on it.",
     },
     other_file: {
       title: "Proof of another file",
@@ -32,90 +30,92 @@ export const verdicts = {
     },
     not_found: {
       title: "Not found. Do not rely on it yet.",
-      sentence: `${office} has no record of exactly this content: it was never registered here, or it was changed since, perhaps by a single letter. Ask the agency for the proof file or for the original file. A scan, a photo or a messenger’s copy never matches: use its QR code or its number instead.`,
+      sentence: `${office} shows no public record of exactly this file. Ask the agency for the proof or the original file.`,
     },
-    incomplete: {
-      title: "Cannot tell yet",
-      sentence: "Nothing is wrong so far, but something that the verdict needs is missing.",
-    },
+    incomplete: { title: cannotTell as string, sentence: "Nothing is wrong so far, but something is missing." },
     unreachable: {
-      title: "Cannot tell: the system cannot be reached",
-      sentence: "This says nothing about the file. Add its proof file to check it offline, or try again later.",
+      title: cannotTell as string,
+      sentence:
+        "The system cannot be reached. This says nothing about the file. Add its proof file, or try again later.",
     },
     superseded: replaced as typeof replaced,
     revoked: revoked as typeof revoked,
     issuer_revoked: {
-      title: "Signer no longer accepted",
+      title: askFirst as string,
       sentence:
-        "It was signed and registered, but the office that registered it does not accept its signer for that time. Ask the agency before you rely on it.",
+        "Signer no longer accepted: the office that registered it does not accept its signer for that time. Ask that office.",
     },
-    untrusted: {
-      title: "Not trusted",
-      sentence:
-        "The proof is consistent, but nothing that you trust vouches for the office that registered it, or for the signer’s right to issue it. Anyone could have made it.",
-    },
+    untrusted: { title: "Not trusted", sentence: "Anyone could have made this proof." },
     invalid: {
       title: "Invalid proof",
-      sentence: "The proof is damaged or forged, so it proves nothing. The file itself may still be genuine.",
+      sentence: "This proves nothing about the file. Ask for the proof again.",
     },
   },
   tooNew: {
-    title: "Cannot tell: this page is too old for it",
+    title: cannotTell as string,
     sentence:
-      "It was made with a newer version than this page knows. Nothing shows that it is false, but do not rely on it yet. Reload this page. If that does not help, use the verify page of the agency that it comes from.",
+      "This page is too old for it. Do not rely on it yet. Reload this page, or check it on its own agency’s site.",
+  },
+  late: {
+    title: "Date not confirmed",
+    claimed: "It is dated",
+    confirmed: "but the first outside time is",
+    advice: "Ask the office why.",
+    onlyBy: "confirmed only by",
+    followed: "More confirmation followed on",
+  },
+  /** Who else confirms it, as one short sentence. */
+  confirmed: {
+    registration: "Registration confirmed by",
+    time: "Time confirmed by",
+    cosigned: "Registration cosigned by",
+    stamped: "Time-stamped by",
+    officeSays: ", the office says.",
+    more: (count: number): string => `and ${count} more`,
+    nobody: "Nobody outside the office confirms it.",
+    nobodyTrusted: "No outsider in your trust file confirms it.",
+    checking: "Checking who else confirms it…",
+    unchecked: "No outside confirmation could be checked.",
   },
   standing: {
     ended: {
       revoked: revoked as typeof revoked,
       replaced: replaced as typeof replaced,
-      expired: {
-        title: "Expired",
-        sentence: "Its last day in force has passed. Do not rely on it.",
-      },
-      void: { title: "Void", sentence: "A court has struck this document. It stays on record, and has no effect." },
-      released: {
-        title: "Released",
-        sentence: "A release that refers to it is on record. Read that release before you rely on either.",
-      },
-      vacated: { title: "Vacated", sentence: "A court has set it aside. It has no effect." },
-      suspended: {
-        title: "Suspended",
-        sentence: "It is not in force at present. Do not rely on it.",
-      },
-      closed: { title: "Closed", sentence: "Its record is not in force. Do not rely on it." },
+      expired: { title: notInForce as string, sentence: "Expired. Do not rely on it." },
+      void: { title: notInForce as string, sentence: "Void: a court has struck it. Do not rely on it." },
+      released: { title: "Released", sentence: "A release is on record. Read it before you rely on either document." },
+      vacated: { title: notInForce as string, sentence: "Vacated by a court. Do not rely on it." },
+      suspended: { title: notInForce as string, sentence: "Suspended at present. Do not rely on it." },
+      closed: { title: notInForce as string, sentence: "Its record is closed. Do not rely on it." },
     },
-    disputed: {
-      title: "Disputed",
-      sentence:
-        "The office has recorded this document, but another signer has withdrawn it. That does not undo the recording. If they wrote it, ask them whether it still counts.",
-    },
-    removed: {
-      title: "Removed",
-      sentence: "The office has removed its record. Do not rely on it.",
-    },
-    review: {
-      title: "Under review",
-      sentence: "The office is reviewing its record. Ask the office whether it holds today.",
-    },
+    disputed: { title: askFirst as string, sentence: "Disputed: it stays recorded, but another signer withdrew it." },
+    removed: { title: notInForce as string, sentence: "The office has removed its record. Do not rely on it." },
+    review: { title: askFirst as string, sentence: "The office is reviewing its record." },
     onRecord: { title: "On record", sentence: "Recording does not prove ownership or validity." },
     laterInstruments: {
       title: "On record: read the later documents",
-      sentence: "The office cannot say whether it still holds. Recording does not prove ownership or validity.",
+      sentence: "The office cannot say whether it still holds.",
     },
-    pending: { title: "Not in force yet", sentence: "Its record has not come into force." },
-    attachment: {
-      title: "A document inside is not in force",
-      sentence: "A file inside it has ended or is disputed: see the list below.",
+    stored: {
+      title: "Stored, not certified",
+      sentence: "The proof shows only that a file is unchanged since it was stored, not that it is genuine.",
     },
+    pending: { title: notInForce as string, sentence: "Its record has not come into force yet." },
+    attachment: { title: askFirst as string, sentence: "A document inside it has ended or is disputed." },
     unknown: {
-      title: "Not known to be in force",
+      title: askFirst as string,
       sentences: {
         unanswered: "Nobody could say just now whether it still holds.",
-        stale: "What is known here is too old to show that it holds today.",
-        register: "Only its register can say whether it still holds. Ask the agency.",
-        source: "Nobody could say whether the document that it was made from still holds.",
+        stale: "Nothing recent shows that it still holds.",
+        register: "Only its register can say whether it still holds.",
+        source: "Nobody could say whether its original still holds.",
       },
     },
+    current: "It is still current.",
+    notWithdrawn: "It has not been withdrawn.",
+    orderInForce: "The order is in force.",
+    amended: "Its effect has changed: see below.",
+    currentAsOf: "Current as of",
     since: "Not in force since",
     withdrawnSince: "Withdrawn on",
     by: "By",
@@ -126,27 +126,7 @@ export const verdicts = {
   },
   copy: {
     title: "Verified as a copy",
-    sentence:
-      "Nothing in this copy has changed since the office made it. That does not show that what it says is true.",
-  },
-  /** What a good verdict rests on, as one sentence. `keeper` is the office that registered the document. */
-  vouched: {
-    unnamedKeeper: "the office that registered it",
-    keeperAlone: (keeper: string): string => `Who signed it, and when, rests solely on the records of ${keeper}.`,
-    sentence: (signer: string, time: string): string => `${signer}, and ${time}.`,
-    signer: (keeper: string): Record<VouchedBy["signer"], string> => ({
-      trust_file: "Your trust file confirms who signed it",
-      authority: `The signer is certified by an authority that ${keeper} accepts`,
-      log: `Who signed it rests solely on the records of ${keeper}`,
-      nobody: "Nobody confirms who signed it",
-    }),
-    time: (keeper: string): Record<VouchedBy["time"], string> => ({
-      witnesses: "witnesses confirm the time",
-      ledger: "a ledger proves the time",
-      authority: "a time stamp authority confirms the time",
-      log: `the time rests solely on the records of ${keeper}`,
-      nobody: "nobody confirms the time",
-    }),
+    sentence: "Unchanged.",
   },
   checks: {
     heading: (count: number): string => `Every check (${count})`,
@@ -288,7 +268,8 @@ export const verdicts = {
     proof: "Download the proof",
     preview: "The file that was checked",
     noPreview: "This browser has no preview of this file.",
-    open: "Open the file",
+    enlarge: "Enlarge",
+    shrink: "Reduce",
     checkedOn: "Checked on",
     details: "Details",
   },
@@ -302,9 +283,10 @@ export const verdicts = {
     /** The words around the agency's name. */
     copyOf: (instrument: string | undefined): { before: string; after: string } => ({
       before: "",
-      after: `’s copy of ${instrument === undefined ? "a document that was filed with it" : `instrument ${instrument}. The office did not write it`}.`,
+      after: `’s copy of ${instrument === undefined ? "a filed document" : `instrument ${instrument}`}.`,
     }),
-    unknownCapacity: "It is either the office’s own document or its copy of somebody else’s. The file shows which.",
+    closedRecord: "from a non-public register",
+    filedWith: "Filed with",
     registeredBy: "Registered by",
     notaryFor: (program: string): string => `the agency’s system for ${program}`,
     ownNotary: (origin: string): string => `The office at ${origin}`,

@@ -5,43 +5,32 @@ export const words = {
   verdicts: verdicts as typeof verdicts,
   /** Shown instead of the verdict's usual sentence for a part of a recording, or a redacted one. */
   recordingVerified: {
-    part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
-    redacted: "This is a redacted recording, exactly as it was signed and registered.",
+    part: "An unchanged part of a recording.",
+    redacted: "A redacted recording, as signed.",
   },
   recipe: {
     title: "Verified: a redacted copy",
     sentence: (name: string, maker: string): string =>
-      `Its signer says that this is a copy of ${name.startsWith("ni:///") ? "a registered file without a record number" : `“${name}”`}, redacted by “${maker}”. That nothing else was changed in it is that person’s word; whoever has the original can check it.`,
+      `“${maker}” claims to have only redacted ${name.startsWith("ni:///") ? "a registered file" : `“${name}”`}.`,
   },
   remuxed: {
-    title: "The same pictures and sound, in another file",
+    title: "Ask for the original file",
     sentence:
-      "This is not the file that was signed. Each frame is as it was signed; the container or its metadata differ.",
+      "The same pictures and sound, in another file than the signed one. Only the container or its metadata differ.",
   },
   noPicture: "This is a redacted recording, and none of its pictures can be shown to be from the recording.",
   recordingAltered: {
     missing: (seconds: string): string =>
       seconds === "1" ? "Altered: 1 second is missing" : `Altered: ${seconds} seconds are missing`,
-    missingBytes: (size: string): string => `Altered: ${size} missing`,
+    missingBytes: (size: string): string => `${size} missing.`,
     range: (from: string, to: string): string => `${from} to ${to}`,
     cut: (ranges: string): string => `Recorded and signed, but cut out of this file: ${ranges}.`,
     otherChanges: "Other parts were changed too; they are shown below.",
     differingParts: "The recording differs from what was signed. The parts that differ are shown below.",
   },
   row: {
-    verified: "The database had this row when its guard scanned it.",
+    verified: "The guard’s scan had this row.",
     altered: "The guard’s scan did not have the row as this file shows it. Do not rely on it.",
-    heading: (table: string, guard: string, scan: number): string => `Table ${table}, at scan ${scan} of ${guard}`,
-    hidden: (count: number): string => (count === 1 ? "One column is hidden." : `${count} columns are hidden.`),
-    none: "no value",
-  },
-  credential: {
-    heading: (record: string, version: number): string => `Shown of record ${record}, version ${version}`,
-    hidden: (count: number): string => (count === 1 ? "One part is hidden." : `${count} parts are hidden.`),
-    anybody: "Nothing shows that the person who presents it is its holder.",
-    holder: "Its holder signed this presentation. It may be a copy of an earlier one.",
-    yes: "yes",
-    no: "no",
   },
   title: "Check a document",
   intro:
@@ -110,30 +99,22 @@ export const words = {
   file: "File",
   proofFile: "Proof",
   container: {
-    notOpened: "Not opened",
     refusals: {
       ambiguous:
-        "The documents in it were not checked: different programs could unpack different files from it. Ask its sender for a new one. Or unpack it into an empty folder, and check and read only that folder.",
+        "Not opened: different programs could unpack different files from it. Ask for a new one, or unpack it and check and read only that folder.",
       damaged: "The documents in it were not checked: it is damaged. Ask for it again.",
       unsupported: "The documents in it were not checked: it is encrypted, or packed in another form. Unpack it first.",
       limit: "The documents in it were not checked: it has too many, or is too large. Unpack it first.",
     },
   },
-  copyOfRecord: {
-    heading: (record: string): string => `It seems to be a copy of the record ${record}, or to contain one`,
-    statuses: {
-      in_force: "The original is in force.",
-      revoked: "The original was revoked.",
-      superseded: "The original was replaced.",
-      issuer_revoked: "The original’s signer is no longer accepted.",
-      unknown: "The original may have been revoked since.",
-    },
-    endedTitle: "Not found, and it seems to be a copy of a record that is no longer in force",
-    entry: (index: number): string => `Registration ${index}`,
-    unknown: "Nothing is known here about that record. The file names this address for it:",
-    advice:
-      "Nothing shows that this copy is true. Ask its sender or the agency for the certified file, as it was issued.",
+  compare: {
+    title: "Compare with the office’s record",
+    sentence:
+      "This copy is not verified. Its code names a record here, but anybody can copy a code. Open that record, and compare.",
   },
+  copyOfEnded: "It seems to be a copy of a record that is no longer in force.",
+  whyNotFound:
+    "The file may never have been registered here, or have been changed since, perhaps by a single letter. A scan, a photo or a messenger’s copy never matches: use its QR code or its number instead.",
   attachments: {
     heading: "Files inside this file",
     doubtful: "An attachment was changed or is no longer in force:",
@@ -142,18 +123,18 @@ export const words = {
   },
   proofInside: "inside the file",
   seals: {
-    decides: "This PDF contains a certified document, and this verdict is about that document.",
-    decidesCopy: "This PDF is a copy of a certified document, and this verdict is about that document.",
+    decides: "About the certified document inside this PDF:",
+    decidesCopy: "About the certified original of this PDF:",
     damaged: "This PDF contains an earlier proof that is damaged or forged. Do not rely on what that proof claims.",
     madeFrom: "This PDF was made from an earlier certified document, whose signer does not vouch for what was added.",
   },
   cutShort: {
-    title: "This file was cut short",
+    title: "Ask for the original file",
     sentence:
-      "Its end is missing, as after a download that broke off. Do not rely on it. Download it again, or ask for it again.",
+      "This file was cut short, as after a download that broke off. Do not rely on it. Try downloading it again.",
   },
   added: {
-    title: "Altered: something was added",
+    title: "Altered",
     sentence:
       "Something was added to this PDF after it was registered, which may change what it shows. Rely only on the registered version.",
     save: "Download the registered version",
@@ -176,8 +157,7 @@ export const words = {
       "The keys of this site are not the ones that this browser saved at first contact. Somebody may be impersonating it. Ask its operator before you continue.",
   },
   step: {
-    sentence:
-      "This file is exactly the document behind a registered step. Nothing in it has changed. That does not show that the office wrote it.",
+    notTheOrder: "Unchanged, but not the order itself.",
     registered: (record: string, day: string): string => `Registered on record ${record}, on ${day}.`,
     ended: (day: string): string => `A later step, of ${day}, has ended its effect.`,
     partly: (day: string): string => `A later step, of ${day}, has ended part of its effect.`,
@@ -220,12 +200,11 @@ export const words = {
   },
   unsignedSearch: {
     not_found:
-      "This server lists no record of exactly this content, but cannot prove that there is none. The file may never have been registered, or have been changed since. Add its proof file, or ask the agency for it.",
+      "This server lists no record of exactly this content, but cannot prove that there is none. Add its proof file.",
     found:
       "This server cannot prove that there is no earlier record of this content, which may be revoked. To be sure, add the file’s proof file.",
   },
   issuerEndedSince: "The office that registered it has not accepted this signer since",
-  currentAsOf: "Current as of",
   registeredBefore: "This record was registered before, and stays good.",
   otherSigners: (names: string): string =>
     `Others also registered the same content, and their records are valid; the verdict is about the first record. They are: ${names}`,

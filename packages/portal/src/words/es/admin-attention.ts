@@ -28,10 +28,16 @@ export const attention: typeof en = {
       `${about} inició una bitácora con otro nombre. Su oficina ya no responde por ella.`,
     "partner-shorter": ({ about }) => `A la bitácora de ${about} le faltan entradas por las que usted respondió.`,
     "partner-rewritten": ({ about }) => `La bitácora de ${about} contradice aquello por lo que usted respondió.`,
+    "partner-other-log": ({ about }) =>
+      `La dirección de ${about} muestra otra bitácora, sin entradas por las que su oficina respondió.`,
     "partner-outdated": ({ about }) => `Su oficina tiene claves nuevas. Vuelva a asociarse con ${about}.`,
     "partner-memory-lost": ({ about }) =>
       `Falta su constancia de aquello por lo que respondió, o es antigua: ${about}.`,
     "partner-ended": ({ about }) => `${about} terminó la asociación.`,
+    "proxy-invalid": () => "No se puede usar la dirección del proxy.",
+    "proxy-missing": ({ names }) => `El servidor no alcanza ${names}. Puede que necesite un proxy.`,
+    "proxy-refuses": ({ names }) => `El proxy rechaza las solicitudes a ${names}.`,
+    "proxy-failing": ({ names }) => `Fallan las solicitudes a través del proxy: ${names}.`,
     "tls-expiring": ({ day }) => `El certificado del sitio web vence el ${day}.`,
     "tls-expired": ({ day }) => `El certificado del sitio web venció el ${day}.`,
     "tls-misnamed": () => "El certificado del sitio web es de otra dirección, así que los navegadores lo rechazan.",
@@ -134,6 +140,8 @@ export const attention: typeof en = {
     "pdf-missing": () => "Falta el certificado o la clave para firmar PDF, así que no se expide ningún extracto.",
     "pdf-unusable": () => "No se pueden firmar PDF, así que no se expide ningún extracto.",
     "security-log-lost": () => "No se pudieron anotar algunos accesos y rechazos.",
+    "predecessors-missing": () =>
+      "A un servidor le faltan las confirmaciones de los testigos anteriores a la restauración.",
     "leader-missing": () => "Los servidores no se ponen de acuerdo sobre cuál dirige.",
     "anchors-missing": () =>
       "Ninguna cadena de bloques ni autoridad independiente confirma la antigüedad de los documentos.",

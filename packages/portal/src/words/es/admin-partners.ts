@@ -5,6 +5,8 @@ export const partners: typeof en = {
   intro:
     "Dos oficinas pueden responder la una por la otra. Así cada una detectaría si alguien reescribiera la bitácora de la otra. Ningún documento ni nombre de persona sale de su oficina.",
   manual: "En el manual: asociarse con otra oficina",
+  localAddress:
+    "La dirección de su servicio solo funciona en su propia computadora, así que ninguna otra oficina puede llegar a él. Si no es una prueba, primero dele una dirección pública, como indica la lista de tareas.",
   noAddress:
     "La otra oficina debe poder llegar a su servicio. Primero dele una dirección pública, como indica la lista de tareas.",
   technicalReason: "Motivo, para el personal de informática (en inglés)",
@@ -43,6 +45,7 @@ export const partners: typeof en = {
       "Alarma: la bitácora de ellos contradice aquello por lo que usted respondió. Avise a la dirección de su oficina. Las pruebas están en el historial de acciones.",
     successor:
       "Iniciaron una bitácora con otro nombre, como tras una restauración. Su oficina solo responderá por ella cuando vuelvan a asociarse.",
+    "other-log": "Su dirección muestra ahora una bitácora con claves desconocidas. Llame a su administrador.",
     outdated:
       "Su oficina tiene claves nuevas, como tras una restauración, y ya no responde por ellos. Envíeles una nueva invitación.",
     "memory-lost":
@@ -53,6 +56,12 @@ export const partners: typeof en = {
     count === 0
       ? "Su bitácora tiene todas las entradas por las que usted respondió."
       : `A su bitácora le ${count === 1 ? "falta al menos 1 entrada" : `faltan al menos ${count} entradas`} de aquellas por las que usted respondió. Pregúnteles qué se perdió.`,
+  comparisons: {
+    agrees: "Su oficina sigue comparando la bitácora de ellos. Tiene todo aquello por lo que su oficina respondió.",
+    differs: "Su oficina sigue comparando la bitácora de ellos. Difiere de aquello por lo que su oficina respondió.",
+    unknown:
+      "No se pudo comparar la bitácora de ellos con aquello por lo que su oficina respondió. Se seguirá intentando.",
+  },
   witnessSilent: "Dejaron de responder por los nuevos documentos de su oficina. Llame a su administrador.",
   working: "Funciona",
   attention: "Requiere atención",
@@ -85,7 +94,7 @@ export const partners: typeof en = {
     MALFORMED_REQUEST: "Esto no es una invitación completa de otra oficina. Cópiela entera y vuelva a intentarlo.",
     NOT_FOUND: "Esta invitación ya se usó, se anuló o venció. Empiece de nuevo con otra.",
     CONFLICT_EXISTS:
-      "Su oficina ya creó o usó esta invitación, o está asociada con esa oficina con otro nombre o en otra dirección. Vea la lista.",
+      "Su oficina ya creó o usó esta invitación, o está asociada con esa oficina con otro nombre o en otra dirección. Vea la lista. Si su bitácora volvió a un nombre anterior, necesita uno nuevo.",
     POLICY_FORBIDDEN: "La dirección de la invitación no es una dirección segura de internet, así que no se envió nada.",
     POLICY_AUTHORITY:
       "No piden que usted responda por ellos. Pídales que respondan por su oficina, o solicite otra invitación.",
@@ -94,7 +103,7 @@ export const partners: typeof en = {
     UNAVAILABLE_LOG:
       "Su oficina no puede responder por ellos con sus claves actuales. Cree claves nuevas y vuelva a asociarse.",
     VERIFY_CONSISTENCY:
-      "Su asociación anterior con esta oficina tiene una alarma sobre su historial. Averigüe por qué. Para seguir, termine esa asociación en la lista y luego confirme este código.",
+      "Su asociación anterior con esta oficina tiene una alarma sobre su historial. Averigüe por qué. Para seguir, termine esa asociación en la lista o, si ya terminó, elija “Darse por enterado”. Luego confirme este código.",
     VERIFY_INCLUSION:
       "Su bitácora no es como la mostraba esta página. Vuelva a cargarla y vea cuántas entradas faltan.",
     VERIFY_SIGNATURE: "La respuesta no vino de la oficina que creó la invitación. Pida una nueva.",

@@ -362,6 +362,8 @@ export const words: typeof en = {
       "session-ended": "Sesión cerrada por un administrador",
       "pairing-changed": "Paso de una asociación con otra oficina",
       "partner-log-rewritten": "Se detectó que una oficina asociada reescribió su bitácora",
+      "partner-log-differs": "Se detectó que faltan entradas en la bitácora de una antigua oficina asociada",
+      "partner-difference-noted": "Se tomó nota del cambio en la bitácora de una antigua oficina asociada",
       "witness-keys-replaced": "Claves para responder por otros sustituidas",
       "disclosure-changed": "Paso de una entrega de pruebas",
       "time-stamps-chosen": "Sellos de tiempo públicos activados o desactivados",

@@ -4,6 +4,7 @@ import type { checklist as en } from "../en/checklist.ts";
 export const checklist: typeof en = {
   intro: "Lo que necesita una oficina antes de confiar en este servicio.",
   progress: (done, all) => `Hecho: ${done} de ${all}`,
+  after: (step) => `Tras el paso ${step}.`,
   allDone: "Todo está hecho.",
   results: { pass: "Hecho.", warn: "Pendiente.", fail: "Hay que corregirlo.", unknown: "No se sabe." },
   codes: {
@@ -95,7 +96,7 @@ export const checklist: typeof en = {
     },
     staff: { title: "Personal", why: "Si cada uno tiene su propio acceso, la bitácora muestra quién hizo qué." },
     admins: {
-      title: "Un segundo administrador",
+      title: "Segundo administrador",
       why: "Si uno falta o pierde su llave de acceso, el otro mantiene la oficina en marcha.",
     },
     "token-owners": {
@@ -103,11 +104,11 @@ export const checklist: typeof en = {
       why: "Una clave sin responsable conserva todas sus funciones, aunque quien la creó haya perdido las suyas.",
     },
     officers: {
-      title: "Cargos de un registro",
+      title: "Cargos",
       why: "Hasta que una persona distinta ocupe cada cargo, algunas solicitudes no pueden resolverse.",
     },
     recovery: {
-      title: "Clave de recuperación de un registro",
+      title: "Claves de recuperación",
       why: "Con una clave impresa en la caja fuerte, las llaves perdidas se sustituyen en una semana, y nunca por decisión del operador solo.",
     },
     witnesses: {
@@ -115,7 +116,7 @@ export const checklist: typeof en = {
       why: "Un servidor de otra organización detectaría si alguien reescribiera la bitácora, incluso su propio personal.",
     },
     notices: {
-      title: "Correo al personal de guardia",
+      title: "Correo para alarmas",
       why: "Si no, nadie se entera de una manipulación ni de una copia fallida.",
     },
     backup: {
@@ -131,7 +132,7 @@ export const checklist: typeof en = {
       why: "Con él, un banco o un tribunal comprueba sus documentos sin tener que creer a este servidor.",
     },
     restore: {
-      title: "Una prueba de restauración",
+      title: "Prueba de restauración",
       why: "Solo una restauración demuestra que una copia está completa. La prueba no toca el servicio en marcha.",
     },
   },
@@ -143,7 +144,7 @@ export const checklist: typeof en = {
     mail: "correo",
   },
   setting:
-    "Escriba esto, con sus propios valores, en settings.yaml, en la carpeta de datos del servicio, y reinícielo:",
+    "Faltan estos ajustes. Escríbalos, con sus propios valores, en settings.yaml, en la carpeta de datos del servicio, y reinícielo una sola vez:",
   pair: "Asociarse con otra oficina",
   manual: (title) => `En el manual (en inglés): ${title}`,
   invite: "Invitar a personas",
@@ -156,8 +157,6 @@ export const checklist: typeof en = {
   tryRestore: "Probar una restauración",
   started: "Está en curso. El resultado aparecerá aquí.",
   errors: {
-    CONFLICT_EXISTS:
-      "No se ha indicado dónde guardar las copias. Indique backupTo en settings.yaml, y reinicie el servicio.",
     MALFORMED_REQUEST: "La configuración del correo tiene un error. El comando attestry doctor lo indica.",
   },
   stamps: {

@@ -50,6 +50,7 @@ export const words: typeof en = {
   },
   sessionEnded: "Sin sesión",
   signOut: "Cerrar sesión",
+  signOutUnstored: "Aún hay archivos sin certificar o sin guardar. ¿Cerrar sesión de todos modos?",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",
   notarizing: {
     count: (files: number): string =>

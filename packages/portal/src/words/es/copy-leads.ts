@@ -5,8 +5,6 @@ export const words: typeof en = {
   heading: "¿Se volvió a guardar, se unió a otros o se escaneó?",
   searching: "Buscando un código QR en el archivo…",
   compare: {
-    heading: "Compárelo con la versión de la oficina",
-    text: "Este archivo tiene un código que nombra un documento de esta oficina. Cualquiera puede copiar un código en otras páginas, así que no demuestra que este archivo sea fiel. Abra la versión de la oficina y compare los dos.",
     openRecord: "Abrir el documento",
     openEntry: "Abrir la entrada",
   },

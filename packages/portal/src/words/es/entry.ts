@@ -44,6 +44,8 @@ export const words: typeof en = {
   amend: {
     heading: "Reemplazar o revocar",
     text: "No se puede deshacer. La entrada se conserva, y quien verifique el archivo verá su motivo.",
+    unreadableKeys:
+      "Este navegador no puede leer sus claves de firma. Permita que este sitio guarde datos y vuelva a cargar la página.",
     otherIssuer: (issuer) =>
       `Solo su firmante, ${issuer}, puede reemplazar o revocar esta entrada. Use un navegador cuya clave esté inscrita con ese nombre (página “Certificar un archivo”), o el comando attestry revoke con la clave del firmante.`,
     kind: "¿Qué quiere hacer?",

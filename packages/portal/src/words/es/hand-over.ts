@@ -60,6 +60,8 @@ export const words: typeof en = {
   download: (size) => `Descargar el paquete (${size})`,
   ready: "Puede descargarlo, o reanudar la descarga, durante un día.",
   sent: (address) => `El enlace se envió a ${address}.`,
+  unconfirmed: (names) =>
+    `Aún falta la confirmación de ${names}, y el paquete lo indica. Puede entregarlo ya. Cuando confirmen, el destinatario podrá verificar por completo este mismo paquete.`,
   linkInstructions:
     "Dé este enlace solo al destinatario: desde que se cree con él una llave de acceso, solo esa lo abre. Se muestra solo ahora.",
   errors: {
@@ -70,8 +72,7 @@ export const words: typeof en = {
       "Las llaves de acceso no funcionan en esta dirección. Indique un correo o consulte a un administrador.",
     MALFORMED_REQUEST: "Un paquete tiene como máximo 500 pruebas, y un nombre 150 caracteres.",
     PUSHBACK: "Se están creando otros paquetes. Inténtelo dentro de un minuto.",
-    UNAVAILABLE_LOG:
-      "Un paquete creado ahora no se verificaría, como cuando los testigos no responden. Inténtelo más tarde.",
+    UNAVAILABLE_LOG: "Un paquete creado ahora no se verificaría. Inténtelo más tarde.",
     FATAL_CORRUPT: "Una prueba está dañada, así que no se entregó nada. Avise a un administrador.",
   },
   list: {

@@ -12,6 +12,11 @@ export const words: typeof en = {
   storageUnavailable:
     "Este navegador no guarda nada para esta página, así que no puede tener su clave. Salga de la navegación privada o use otro navegador.",
   enrolment: {
+    unclaimed: {
+      named: (name) => `Este navegador tiene una clave anterior que firma como “${name}”.`,
+      unnamed: "Este navegador tiene una clave anterior, inscrita sin nombre.",
+      claim: "Esa clave es mía",
+    },
     heading: "Haga inscribir su clave",
     text: "Este navegador creó una clave de firma para usted. No se puede copiar fuera de este navegador. El sistema acepta sus firmas cuando un administrador la haya inscrito.",
     sendToAdministrator: (code) =>
@@ -55,6 +60,7 @@ export const words: typeof en = {
       dropHint: "De cualquier tipo y tamaño. Los archivos se envían a Archivos guardados.",
       sending: "Guardando",
       stored: "Guardado",
+      notSent: "El archivo mismo no se envió. Consérvelo.",
       refused: "No se pudo guardar.",
       progress: (done, all) => `${done} de ${all} guardados`,
       pausedStates: {

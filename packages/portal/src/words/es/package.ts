@@ -19,6 +19,11 @@ export const words: typeof en = {
       sentence:
         "El paquete tiene exactamente los archivos de su lista firmada, pero no todos se verifican sin reservas.",
     },
+    unconfirmed: {
+      title: "Aún sin confirmar",
+      sentence:
+        "El paquete tiene exactamente los archivos de su lista firmada. Por ahora solo la agencia responde por ello: falta una confirmación externa obligatoria.",
+    },
     differs: {
       title: "El paquete no es como se creó",
       sentence: "Descomprímalo de nuevo en una carpeta vacía. Si sigue sin coincidir, pídalo otra vez a la agencia.",
@@ -34,7 +39,16 @@ export const words: typeof en = {
   },
   madeBy: (agency, id) => `Paquete ${id}, firmado en nombre de ${agency}.`,
   notChecked: "Sin comprobar: falta el archivo o su prueba.",
+  unconfirmed: {
+    names: (names) => `Al crearse el paquete faltaba la confirmación de ${names}.`,
+    contacts: {
+      reached:
+        "La agencia aún no tiene una confirmación que este archivo de confianza acepte. Compruébelo más tarde. Si sigue así, pida a la agencia su archivo de confianza actual, y elíjalo en el verify.html del paquete descargado.",
+      unreachable: "El sistema de la agencia no entregó la confirmación. Revise su conexión e inténtelo más tarde.",
+    },
+  },
   standings: {
+    unconfirmed: "Sin cambios, pero aún falta su confirmación externa.",
     revoked: "Sin cambios, pero su inscripción fue revocada.",
     superseded: "Sin cambios, pero una inscripción posterior lo sustituyó.",
     revocation: "Sin cambios, pero su inscripción es la revocación de otra.",
@@ -57,6 +71,11 @@ export const words: typeof en = {
     enclosedKeys:
       "Las claves vinieron dentro del paquete. Revelan daños, y un archivo perdido, agregado o editado, pero no la falsificación del paquete entero. Para descartarla, elija un archivo de confianza que haya obtenido de la agencia por otra vía.",
     externalKeys: "Las claves son las del archivo de confianza que usted eligió, y no las del paquete.",
+    ask: "Obtener la confirmación",
+    askHint: (address) =>
+      `Este botón usa la red. Pide pruebas más recientes a ${address} y no envía ninguno de los archivos.`,
+    cannotAsk:
+      "Esta copia de la página no consulta a nadie. Abra el verify.html que vino en el paquete o pida otro paquete a la agencia.",
     failures: {
       trust: "No se puede leer el archivo de confianza, así que no se comprobó nada.",
       reading: "No se puede leer un archivo, así que no se comprobó el paquete. Elija la carpeta de nuevo.",

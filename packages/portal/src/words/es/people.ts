@@ -75,14 +75,32 @@ export const words: typeof en = {
   leave: {
     label: "Se fue",
     title: "¿Se fue esta persona?",
-    text: "Sus sesiones, funciones, claves de firma y invitaciones sin usar terminan de inmediato, y se propone su cese en cada cargo.",
+    text: "Sus sesiones, funciones, claves de firma e invitaciones sin usar terminan de inmediato, y se propone su cese en cada cargo.",
     keys: "Se retiran estas claves; lo que firmaron antes sigue siendo válido:",
     issuers:
       "Una clave que no lleva su nombre ni se pidió desde su página “Certificar un archivo” sigue vigente. Si tiene alguna, retírela en Firmantes.",
   },
+  theft: {
+    question: "¿Pudieron haber robado la llave perdida?",
+    no: "No. Sus claves de acceso y enlaces a pruebas siguen funcionando.",
+    yes: "Sí, o no lo sé. Anular lo que un ladrón pudo haber creado.",
+  },
+  successor: {
+    first:
+      "Primero nombre a un sucesor en “Cambiar quién ocupa los cargos”. Esta persona podrá irse cuando se apruebe.",
+    urgent: "Su acceso debe terminar ahora, sin sucesor",
+    missing: "Un registro necesita ahora la aprobación de esta persona, así que sigue en el personal.",
+  },
   givenOut: {
-    choose: "Esta persona entregó lo siguiente. Marque lo que debe terminar:",
-    hint: "Quien tenga una copia puede usar lo que deje sin marcar. Si esta persona deja de administrar, usted asume esas claves. Un programa cuya clave termina necesita otra, y una entrega de pruebas debe enviarse de nuevo.",
+    choose:
+      "Esta persona entregó lo siguiente. Conserve lo que usan las cámaras y los programas de la oficina: usted asume lo que necesite otro responsable. Lo que conserve sirve a quien tenga una copia.",
+    keep: "Que siga funcionando",
+    end: "Anular para siempre",
+    hasNew: "No se cambió nada. Esta persona creó otra clave o enlace. Elija si se conserva, y confirme de nuevo.",
+    cannotKeep:
+      "No se cambió nada. No puede conservar una clave mientras renuncia a sus propios derechos. Pida a otro administrador que haga este cambio.",
+    takenOver:
+      "Alguien más asumió lo siguiente, así que no termina. Si esta persona pudiera abusar de una copia, revoque la clave en Funciones y claves de acceso:",
     invitations: "Esto termina en todo caso:",
     kinds: {
       token: "Clave de acceso",
@@ -92,8 +110,18 @@ export const words: typeof en = {
       "enrollment-code": "Código para el dispositivo",
     },
   },
-  requiredApprover: (register) =>
-    `${register}: sin esta llave no se puede aprobar ningún cambio de sus cargos, ni siquiera su propio cese. Mientras aún pueda firmar, nombre a un suplente. Si se pierde, el operador puede sustituirla al cabo de una semana, salvo que el registro esté en una cadena de bloques.`,
+  requiredApprover: {
+    active:
+      "sin esta llave no se puede aprobar ningún cambio de sus cargos. Mientras aún pueda firmar, nombre a un suplente.",
+    ended: "no se puede aprobar a ningún sucesor, porque esta llave fue anulada.",
+    waits: {
+      holder: "Para sustituir una llave anulada, el operador necesita 7 días y la aprobación de los demás titulares.",
+      key: "Para sustituir una llave anulada, el operador necesita 7 días y la clave de recuperación.",
+      announcement: "Para sustituir una llave anulada, el operador debe dar un aviso público de 30 días.",
+      impossible: "Una llave anulada nunca podrá sustituirse, porque este registro está en una cadena de bloques.",
+      unknown: "Para sustituir una llave anulada, el operador puede necesitar 30 días.",
+    },
+  },
   formerMembers: (count) => `Se fueron (${count})`,
   offices: {
     heading: (register) => `Cargos: ${register}`,

@@ -66,7 +66,9 @@ export const words: typeof en = {
     stored: "La oficina recibió lo que usted envió.",
     sendAgain: (names) => `Enviar de nuevo: ${names}`,
     unsent:
-      "Sus documentos se envían cuando usted apruebe la solicitud y esta figure en la lista. No cierre esta página.",
+      "Sus documentos se envían cuando usted apruebe la solicitud y esta figure en la lista. No cierre esta pestaña.",
+    notAttached:
+      "La oficina no recibirá su documento, así que no podrá certificar una copia. Para enviarlo, elíjalo abajo antes de aprobar.",
     onlyHashes: (count) =>
       count === 1
         ? "De un documento, esta solicitud solo tiene la huella digital."
@@ -82,7 +84,8 @@ export const words: typeof en = {
     send: "Enviar una copia a la oficina",
     preview: "El documento",
     noPreview: "Este navegador no puede mostrar este archivo. Guárdelo para leerlo.",
-    open: "Abrir el archivo",
+    enlarge: "Ampliar",
+    shrink: "Reducir",
     save: "Guardar",
     close: "Cerrar",
     errors: {
@@ -361,6 +364,7 @@ export const words: typeof en = {
     title: "Mis inscripciones",
     intro: "Las inscripciones en las que usted tiene un derecho. Su llave de acceso indica quién es usted.",
     partial: "El sistema sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
+    showOther: "Ver con otra llave de acceso",
     hide: "Ocultar mis inscripciones",
     none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que vendió no aparece. Si tiene una propiedad o una hipoteca a su favor, o necesita un certificado, vaya una vez a la oficina con un documento de identidad, y allí agregarán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,

@@ -31,6 +31,10 @@ export const words: typeof en = {
     action: "elija un PDF o TIFF",
   },
   reading: "Leyendo el archivo…",
+  lostEdits: {
+    text: "Quitó páginas o tachó zonas en el escaneo anterior. Hágalo de nuevo en este antes de inscribirlo.",
+    done: "Ya revisé este escaneo",
+  },
   scanSummary: (name: string, pages: number): string => `${name}: ${pages === 1 ? "1 página" : `${pages} páginas`}`,
   choose: "Elija…",
   noChange: "Sin cambio",

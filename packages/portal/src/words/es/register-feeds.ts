@@ -24,6 +24,7 @@ export const words: typeof en = {
   mapping: mappingWords,
   refusal: refusalWords,
   none: "No hay ninguna exportación nocturna configurada.",
+  newRegisterOfDeeds: "Escrituras y gravámenes inscritos (primero cree su registro)",
   setUpFor: "Configurar una para",
   columns: { target: "Para", state: "Estado", lastNight: "Última exportación" },
   states: {
@@ -184,6 +185,8 @@ export const words: typeof en = {
     imageWithheld:
       "La exportación ya no trae la imagen de esta inscripción. Si acepta, aquí también se reserva, y solo el personal podrá comprobar ese archivo. Si rechaza, se vuelve a publicar.",
     imageGone: "Imagen reservada",
+    marks:
+      "Las diferencias se resaltan cuando ambos lados muestran la misma página. Las tenues pueden quedar sin marcar: lea las dos.",
     noImage: "La inscripción no tiene imagen.",
     reason: "Motivo de su decisión",
     needsReason: "Diga el motivo en pocas palabras. Se guarda con su nombre.",

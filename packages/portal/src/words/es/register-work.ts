@@ -80,7 +80,7 @@ export const words: typeof en = {
     missing: "Escriba el número de la inscripción.",
     heading: "Comenzar algo usted mismo",
     number: "Inscripción",
-    hint: "Para ejecutar una orden judicial, corregir un error o inscribir una herencia",
+    hint: "El número de la inscripción que quiere cambiar o corregir",
     submit: "Elegir qué hacer",
     openNewRecord: "Abrir una nueva inscripción",
     import: "Importar inscripciones",

@@ -78,7 +78,7 @@ export const restore: typeof en = {
   access: {
     heading: "1. Quién puede volver a entrar",
     text: "Nada de lo siguiente funciona todavía. Termine lo que se terminó después de la copia y lo que no reconozca.",
-    people: "Los cambios de funciones y las llaves de acceso perdidas se repiten en Personas.",
+    people: "Si alguien se fue, cambió de funciones o perdió su llave de acceso, repita ese cambio en Personas.",
     none: "No hay.",
     since: "desde el",
     label: "Permitir que vuelvan a funcionar",
@@ -89,9 +89,6 @@ export const restore: typeof en = {
   grants: {
     person: {
       heading: "Personal e invitaciones",
-      label: "Se fue",
-      title: "¿Se fue esta persona?",
-      text: "Terminan sus funciones, sus claves y sus enlaces sin usar.",
     },
     token: {
       heading: "Claves de acceso, certificados y cámaras",

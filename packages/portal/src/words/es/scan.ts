@@ -8,4 +8,6 @@ export const scanWords: typeof en = {
   previous: "Atrás",
   next: "Adelante",
   enlarge: "Ampliar",
+  shrink: "Mostrar toda la página",
+  enlarged: "La página ampliada",
 };

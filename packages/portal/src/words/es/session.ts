@@ -20,8 +20,10 @@ export const words: typeof en = {
   },
   left: "Esta página se está cerrando. Si no se cierra, vuelva a cargarla.",
   renewed: "Ya inició sesión de nuevo. Cierre esta pestaña y continúe en la que estaba trabajando.",
+  unreadableAddress: "Por privacidad, este enlace no recupera lo que se escribió o escaneó. Ingréselo de nuevo.",
   restored: {
     text: "Se conservó lo que escribió antes en esta página. Revíselo antes de enviarlo.",
+    lostFiles: (names) => `El navegador no conservó todos los archivos. Adjunte de nuevo: ${names.join(", ")}`,
     discard: "Descartarlo y empezar de nuevo",
   },
 };

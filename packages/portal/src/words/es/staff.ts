@@ -1,6 +1,7 @@
 /** Spanish words of a staff member's own page, and of their invitation. */
 import type { words as en } from "../en/staff.ts";
 import { recoveryKeys } from "./recovery-keys.ts";
+import { words as applications } from "./register-application.ts";
 import { words as work } from "./register-work.ts";
 
 export const words: typeof en = {
@@ -8,6 +9,7 @@ export const words: typeof en = {
   intro: "La ciudadanía no necesita cuenta: cualquiera puede comprobar un archivo o consultar un expediente.",
   loading: "Un momento…",
   signIn: "Use la llave de acceso que creó con su invitación. Si la perdió, pida un enlace nuevo a un administrador.",
+  applications,
   work,
   recovery: recoveryKeys,
   welcome: (name) => `Le damos la bienvenida, ${name}`,
@@ -43,7 +45,6 @@ export const words: typeof en = {
   hasOlder: "Las solicitudes más antiguas no aparecen aquí. Abra abajo la lista de cada registro.",
   byRegister: "Iniciar una solicitud, o ver la lista de un registro",
   sealWithKey: "Certificar un archivo con una clave inscrita en este dispositivo",
-  approvals: "Solicitudes que esperan su aprobación",
   offices: (register, offices) => `${register}: usted aprueba como ${offices}.`,
   noRole:
     "Para certificar archivos no necesita ninguna función, solo una clave inscrita: esa página le ayuda a pedirla. Para otras tareas, un administrador puede asignarle una función o un cargo.",

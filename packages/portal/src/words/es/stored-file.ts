@@ -8,6 +8,7 @@ export const storedFile: typeof en = {
   erasedByRegistrar:
     "Este documento pertenece a un registro. Un custodio que también sea su registrador puede borrarlo aquí.",
   withheld: "Su registro no le muestra este documento. Puede ver qué lo retiene, y un custodio puede ponerle fin.",
+  sourceTitle: "Título del original:",
   documentOf: (number) => `Documento de ${number}`,
   applicationDocument: "Documento de una solicitud",
   databaseScan: (guard) => `Revisión de la base de datos “${guard}”`,

@@ -2,12 +2,14 @@
 import type { words as en } from "../en/vault.ts";
 import { recording } from "./recording.ts";
 import { route } from "./route.ts";
+import { store } from "./store.ts";
 import { storedFile } from "./stored-file.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   recording,
   route,
+  store,
   storedFile,
   verdicts,
   title: "Archivos guardados",
@@ -17,7 +19,7 @@ export const words: typeof en = {
   signIn: "Los archivos guardados son para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
   forbidden: {
     heading: "Su cuenta no tiene acceso a los archivos guardados",
-    text: "Hace falta el rol reader, custodian o auditor. Pídalo a quien administra los accesos en su agencia.",
+    text: "Hace falta el rol reader, creator, custodian o auditor. Pídalo a quien administra los accesos en su agencia.",
   },
   tabs: { label: "Partes de Archivos guardados", records: "Documentos" },
   find: {
@@ -57,11 +59,7 @@ export const words: typeof en = {
     searching: "Buscando…",
     found: (count) => (count === 1 ? "1 en esta página" : `${count} en esta página`),
     none: "Ningún archivo guardado coincide.",
-    firstStep: {
-      heading: "Todavía no hay archivos guardados",
-      text: "Aquí se guardan los archivos mismos, cifrados, y se anota quién los ve. Para guardar uno, elija “Guardar también los archivos” al certificarlo.",
-      action: "Guardar el primer archivo",
-    },
+    noneYet: "Todavía no hay archivos guardados.",
     noMore: "No hay más.",
     pages: "Páginas",
     newest: "Más recientes",

@@ -2,29 +2,26 @@
 import type { verdicts as en } from "../en/verdicts.ts";
 import { office } from "./office-name.ts";
 
+const notInForce = "No está vigente";
+const askFirst = "Pregunte antes de confiar";
+const cannotTell = "Todavía no se puede decir";
+
 const replaced: { title: string; sentence: string } = {
   title: "Sustituido por una versión posterior",
-  sentence: "Se firmó y se registró, y después se sustituyó. Pida la versión que vale ahora.",
+  sentence: "Pida la versión que vale ahora.",
 };
-const revoked: typeof replaced = {
-  title: "Revocado",
-  sentence: "Se firmó y se registró, y después se retiró. No confíe en él.",
-};
+const revoked: typeof replaced = { title: notInForce, sentence: "Revocado. No confíe en él." };
 
 export const verdicts: typeof en = {
   outcomes: {
-    verified: {
-      title: "Verificado",
-      sentence: "Este archivo es exactamente lo que se firmó y se registró. Nada en él ha cambiado.",
-    },
+    verified: { title: "Verificado", sentence: "El archivo está intacto." },
     registered: {
       title: "Registrado. Ahora compare su archivo.",
-      sentence: "Hay una entrada válida. Agregue el archivo que recibió para ver si es el mismo.",
+      sentence: "Agregue el archivo que recibió.",
     },
     altered: {
       title: "Alterado",
-      sentence:
-        "Este archivo no es lo que se firmó. Se cambió después, aunque sea en un solo carácter, o la prueba pertenece a otro archivo.",
+      sentence: "Este archivo no es lo que se firmó. Se cambió, o la prueba pertenece a otro archivo. No confíe en él.",
     },
     other_file: {
       title: "Prueba de otro archivo",
@@ -32,85 +29,91 @@ export const verdicts: typeof en = {
     },
     not_found: {
       title: "No encontrado. No confíe todavía en él.",
-      sentence: `${office} no tiene ninguna entrada de este contenido exacto: nunca se registró aquí, o se cambió después, aunque sea en una sola letra. Pida a la agencia el archivo de prueba o el archivo original. Un escaneo, una foto o la copia de una aplicación de mensajería nunca coinciden: use su código QR o su número.`,
+      sentence: `${office} no muestra ninguna entrada pública de este archivo exacto. Pida a la agencia la prueba o el archivo original.`,
     },
-    incomplete: {
-      title: "Todavía no se puede decir",
-      sentence: "Hasta ahora no hay nada mal, pero falta algo que el veredicto necesita.",
-    },
+    incomplete: { title: cannotTell, sentence: "No hay nada mal, pero falta algo." },
     unreachable: {
-      title: "No se puede decir: el sistema no responde",
+      title: cannotTell,
       sentence:
-        "Esto no dice nada sobre el archivo. Agregue su archivo de prueba para comprobarlo sin conexión, o inténtelo más tarde.",
+        "El sistema no responde. Esto no dice nada sobre el archivo. Agregue su archivo de prueba, o inténtelo más tarde.",
     },
     superseded: replaced,
     revoked,
     issuer_revoked: {
-      title: "Firmante ya no aceptado",
+      title: askFirst,
       sentence:
-        "Se firmó y se registró, pero la oficina que lo registró no acepta a su firmante para ese momento. Pregunte a la agencia antes de confiar en él.",
+        "Firmante ya no aceptado: la oficina que lo registró no acepta a su firmante para ese momento. Pregunte a esa oficina.",
     },
-    untrusted: {
-      title: "Sin confianza",
-      sentence:
-        "La prueba es coherente, pero nada en lo que usted confía responde por la oficina que lo registró ni por el derecho del firmante a expedirla. Cualquiera podría haberla hecho.",
-    },
+    untrusted: { title: "Sin confianza", sentence: "Cualquiera podría haber hecho esta prueba." },
     invalid: {
       title: "Prueba no válida",
-      sentence: "La prueba está dañada o falsificada, así que no demuestra nada. El archivo mismo puede ser auténtico.",
+      sentence: "No demuestra nada sobre el archivo. Pida la prueba otra vez.",
     },
   },
   tooNew: {
-    title: "No se puede decir: esta página es demasiado antigua",
+    title: cannotTell,
     sentence:
-      "Se hizo con una versión más reciente que la de esta página. Nada indica que sea falso, pero no confíe todavía en él. Vuelva a cargar esta página. Si no basta, use la página de verificación de la agencia de la que procede.",
+      "Esta página es demasiado antigua. No confíe todavía en él. Recargue la página, o compruébelo en el sitio de su agencia.",
+  },
+  late: {
+    title: "Fecha sin confirmar",
+    claimed: "Fechado el",
+    confirmed: "sin confirmación externa hasta el",
+    advice: "Pregunte a la oficina.",
+    onlyBy: "confirmado solo por",
+    followed: "Hay más confirmación desde el",
+  },
+  confirmed: {
+    registration: "Entrada confirmada por",
+    time: "Hora confirmada por",
+    cosigned: "Entrada cofirmada por",
+    stamped: "Hora sellada por",
+    officeSays: ", según la oficina.",
+    more: (count) => `y ${count} más`,
+    nobody: "Nadie externo a la oficina lo confirma.",
+    nobodyTrusted: "Ningún tercero de su confianza lo confirma.",
+    checking: "Comprobando quién más lo confirma…",
+    unchecked: "No se pudo comprobar ninguna confirmación externa.",
   },
   standing: {
     ended: {
       revoked,
       replaced,
-      expired: { title: "Vencido", sentence: "Ya pasó su último día de vigencia. No confíe en él." },
-      void: { title: "Nulo", sentence: "Un tribunal anuló este documento. Sigue inscrito, y no tiene efecto." },
-      released: {
-        title: "Cancelado",
-        sentence: "Consta una cancelación que se refiere a este documento. Léala antes de confiar en uno u otra.",
-      },
-      vacated: { title: "Dejado sin efecto", sentence: "Un tribunal lo dejó sin efecto." },
-      suspended: { title: "Suspendido", sentence: "Ahora no está vigente. No confíe en él." },
-      closed: { title: "Cerrado", sentence: "Su inscripción no está vigente. No confíe en él." },
+      expired: { title: notInForce, sentence: "Vencido. No confíe en él." },
+      void: { title: notInForce, sentence: "Nulo: un tribunal lo anuló. No confíe en él." },
+      released: { title: "Cancelado", sentence: "Consta una cancelación. Léala antes de confiar en uno u otra." },
+      vacated: { title: notInForce, sentence: "Dejado sin efecto por un tribunal. No confíe en él." },
+      suspended: { title: notInForce, sentence: "Suspendido por ahora. No confíe en él." },
+      closed: { title: notInForce, sentence: "Su inscripción está cerrada. No confíe en él." },
     },
-    disputed: {
-      title: "En disputa",
-      sentence:
-        "La oficina inscribió este documento, pero otro firmante lo retiró. Eso no deshace la inscripción. Si ese firmante lo redactó, pregúntele si todavía vale.",
-    },
-    removed: { title: "Retirado", sentence: "La oficina retiró su inscripción. No confíe en él." },
-    review: {
-      title: "En revisión",
-      sentence: "La oficina está revisando su inscripción. Pregúntele si sigue vigente.",
-    },
-    onRecord: { title: "Inscrito", sentence: "La inscripción no prueba la propiedad ni la validez." },
+    disputed: { title: askFirst, sentence: "En disputa: sigue inscrito, pero otro firmante lo retiró." },
+    removed: { title: notInForce, sentence: "La oficina retiró su inscripción. No confíe en él." },
+    review: { title: askFirst, sentence: "La oficina está revisando su inscripción." },
+    onRecord: { title: "Inscrito", sentence: "La inscripción no prueba propiedad ni validez." },
     laterInstruments: {
       title: "Inscrito: lea los documentos posteriores",
-      sentence: "La oficina no puede decir si sigue vigente. La inscripción no prueba la propiedad ni la validez.",
+      sentence: "La oficina no puede decir si sigue vigente.",
     },
-    pending: {
-      title: "Todavía no está vigente",
-      sentence: "Su inscripción no ha entrado en vigor.",
+    stored: {
+      title: "Guardado, sin certificar",
+      sentence: "Solo se acredita que un archivo no cambió desde que se guardó, no que sea auténtico.",
     },
-    attachment: {
-      title: "Contiene un documento que no está vigente",
-      sentence: "Un archivo que contiene ya no vale o está en disputa: vea la lista de abajo.",
-    },
+    pending: { title: notInForce, sentence: "Su inscripción todavía no ha entrado en vigor." },
+    attachment: { title: askFirst, sentence: "Contiene un documento sin vigencia o en disputa." },
     unknown: {
-      title: "No se sabe si está vigente",
+      title: askFirst,
       sentences: {
         unanswered: "Nadie pudo decir ahora si sigue vigente.",
-        stale: "Lo que se sabe aquí es demasiado antiguo para mostrar que sigue vigente hoy.",
-        register: "Solo su registro puede decir si sigue vigente. Pregunte a la agencia.",
-        source: "Nadie pudo decir si sigue vigente el documento del que se hizo.",
+        stale: "Nada reciente muestra que siga vigente.",
+        register: "Solo su registro puede decir si sigue vigente.",
+        source: "Nadie pudo decir si su original sigue vigente.",
       },
     },
+    current: "Sigue vigente.",
+    notWithdrawn: "No se ha retirado.",
+    orderInForce: "La orden está vigente.",
+    amended: "Su efecto cambió: vea abajo.",
+    currentAsOf: "Vigente al",
     since: "No está vigente desde el",
     withdrawnSince: "Retirado el",
     by: "Por",
@@ -121,26 +124,7 @@ export const verdicts: typeof en = {
   },
   copy: {
     title: "Verificado como copia",
-    sentence:
-      "Nada ha cambiado en esta copia desde que la oficina la hizo. Eso no demuestra que sea cierto lo que dice.",
-  },
-  vouched: {
-    unnamedKeeper: "la oficina que lo registró",
-    keeperAlone: (keeper) => `Quién lo firmó, y cuándo, consta solo en los archivos de ${keeper}.`,
-    sentence: (signer, time) => `${signer}, y ${time}.`,
-    signer: (keeper) => ({
-      trust_file: "Su archivo de confianza confirma quién lo firmó",
-      authority: `Al firmante lo certifica una autoridad que ${keeper} acepta`,
-      log: `Quién lo firmó consta solo en los archivos de ${keeper}`,
-      nobody: "Nadie confirma quién lo firmó",
-    }),
-    time: (keeper) => ({
-      witnesses: "hay testigos que confirman la hora",
-      ledger: "una cadena de bloques demuestra la hora",
-      authority: "una autoridad de sellado de tiempo confirma la hora",
-      log: `la hora consta solo en los archivos de ${keeper}`,
-      nobody: "nadie confirma la hora",
-    }),
+    sentence: "Sin cambios.",
   },
   checks: {
     heading: (count: number): string => `Todas las comprobaciones (${count})`,
@@ -285,7 +269,8 @@ export const verdicts: typeof en = {
     proof: "Descargar la prueba",
     preview: "El archivo que se comprobó",
     noPreview: "Este navegador no tiene vista previa de este archivo.",
-    open: "Abrir el archivo",
+    enlarge: "Ampliar",
+    shrink: "Reducir",
     checkedOn: "Comprobado el",
     details: "Detalles",
   },
@@ -297,10 +282,11 @@ export const verdicts: typeof en = {
     issuedBy: "Expedido por",
     copiedBy: "Copia hecha por",
     copyOf: (instrument) => ({
-      before: `Copia ${instrument === undefined ? "de un documento presentado en la oficina" : `del documento ${instrument}`}, hecha por `,
-      after: instrument === undefined ? "." : ". La oficina no lo redactó.",
+      before: `Copia ${instrument === undefined ? "de un documento presentado" : `del documento ${instrument}`}, hecha por `,
+      after: ".",
     }),
-    unknownCapacity: "Es un documento de la propia oficina, o su copia de uno ajeno. El archivo muestra cuál.",
+    closedRecord: "de un archivo reservado",
+    filedWith: "Presentado en",
     registeredBy: "Inscrito por",
     notaryFor: (program) => `el sistema de la agencia, en nombre de ${program}`,
     ownNotary: (origin: string): string => `La oficina de ${origin}`,

@@ -5,43 +5,32 @@ import { verdicts } from "./verdicts.ts";
 export const words: typeof en = {
   verdicts,
   recordingVerified: {
-    part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
-    redacted: "Esta es una grabación con partes ocultas, exactamente como se firmó y se registró.",
+    part: "Parte intacta de una grabación.",
+    redacted: "Grabación con partes ocultas, intacta.",
   },
   recipe: {
     title: "Verificado: una copia con partes ocultas",
     sentence: (name, maker) =>
-      `Quien lo firmó dice que es una copia de ${name.startsWith("ni:///") ? "un archivo registrado sin número" : `“${name}”`}, con partes que ocultó “${maker}”. Que no se cambió nada más es la palabra de esa persona; quien tenga el original puede comprobarlo.`,
+      `“${maker}” dice que solo ocultó partes de ${name.startsWith("ni:///") ? "un archivo" : `“${name}”`}.`,
   },
   remuxed: {
-    title: "Las mismas imágenes y el mismo sonido, en otro archivo",
+    title: "Pida el archivo original",
     sentence:
-      "Este no es el archivo que se firmó. Cada fotograma está como se firmó; cambian el contenedor o sus metadatos.",
+      "Las mismas imágenes y el mismo sonido, en otro archivo que el firmado. Solo cambian el contenedor o sus metadatos.",
   },
   noPicture:
     "Esta es una grabación con partes ocultas, y no se puede mostrar que ninguna de sus imágenes sea de la grabación.",
   recordingAltered: {
     missing: (seconds) => (seconds === "1" ? "Alterado: falta 1 segundo" : `Alterado: faltan ${seconds} segundos`),
-    missingBytes: (size) => `Alterado: faltan ${size}`,
+    missingBytes: (size) => `Faltan ${size}.`,
     range: (from, to) => `de ${from} a ${to}`,
     cut: (ranges) => `Se grabó y se firmó, pero se cortó de este archivo: ${ranges}.`,
     otherChanges: "También se cambiaron otras partes; se muestran abajo.",
     differingParts: "La grabación difiere de la que se firmó. Las partes distintas se muestran abajo.",
   },
   row: {
-    verified: "La base de datos tenía esta fila cuando su vigilante la revisó.",
+    verified: "El vigilante registró esta fila.",
     altered: "La revisión del vigilante no tenía la fila como la muestra este archivo. No confíe en él.",
-    heading: (table, guard, scan) => `Tabla ${table}, en la revisión ${scan} de ${guard}`,
-    hidden: (count) => (count === 1 ? "Una columna está oculta." : `${count} columnas están ocultas.`),
-    none: "sin valor",
-  },
-  credential: {
-    heading: (record, version) => `Lo que se muestra de la inscripción ${record}, versión ${version}`,
-    hidden: (count) => (count === 1 ? "Una parte está oculta." : `${count} partes están ocultas.`),
-    anybody: "Nada muestra que quien la presenta sea su titular.",
-    holder: "Su titular firmó esta presentación. Puede ser copia de una anterior.",
-    yes: "sí",
-    no: "no",
   },
   title: "Comprobar un documento",
   intro:
@@ -110,30 +99,22 @@ export const words: typeof en = {
   file: "Archivo",
   proofFile: "Prueba",
   container: {
-    notOpened: "No se abrió",
     refusals: {
       ambiguous:
-        "No se comprobaron sus documentos: distintos programas podrían extraer de él archivos distintos. Pida uno nuevo a quien lo envió. O descomprímalo en una carpeta vacía, y compruebe y lea solo esa carpeta.",
+        "No se abrió: distintos programas podrían extraer archivos distintos. Pida uno nuevo, o descomprímalo y compruebe y lea solo esa carpeta.",
       damaged: "No se comprobaron sus documentos: está dañado. Pídalo de nuevo.",
       unsupported: "No se comprobaron sus documentos: está cifrado o comprimido de otra forma. Descomprímalo primero.",
       limit: "No se comprobaron sus documentos: contiene demasiados o es demasiado grande. Descomprímalo primero.",
     },
   },
-  copyOfRecord: {
-    heading: (record) => `Parece ser una copia del documento ${record}, o contener una`,
-    statuses: {
-      in_force: "El original está vigente.",
-      revoked: "El original fue revocado.",
-      superseded: "El original fue sustituido.",
-      issuer_revoked: "El firmante del original ya no se acepta.",
-      unknown: "El original puede haber sido revocado desde entonces.",
-    },
-    endedTitle: "No se encontró, y parece ser una copia de un documento que ya no está vigente",
-    entry: (index) => `Entrada ${index}`,
-    unknown: "Aquí no se sabe nada de ese documento. El archivo indica esta dirección:",
-    advice:
-      "Nada muestra que esta copia sea fiel. Pida a quien la envió o a la agencia el archivo certificado, tal como se expidió.",
+  compare: {
+    title: "Compare con el documento de la oficina",
+    sentence:
+      "Esta copia no está verificada. Su código nombra un documento de aquí, pero cualquiera puede copiar un código. Abra ese documento y compare.",
   },
+  copyOfEnded: "Parece ser una copia de un documento que ya no está vigente.",
+  whyNotFound:
+    "Puede que el archivo nunca se registrara aquí, o que cambiara después, aunque sea en una sola letra. Un escaneo, una foto o la copia de una aplicación de mensajería nunca coinciden: use su código QR o su número.",
   attachments: {
     heading: "Archivos dentro de este archivo",
     doubtful: "Un adjunto fue modificado o ya no está vigente:",
@@ -142,18 +123,19 @@ export const words: typeof en = {
   },
   proofInside: "dentro del archivo",
   seals: {
-    decides: "Este PDF contiene un documento certificado, y este resultado se refiere a ese documento.",
-    decidesCopy: "Este PDF es una copia de un documento certificado, y este resultado se refiere a ese documento.",
+    decides: "Sobre el documento certificado que contiene:",
+    decidesCopy: "Sobre el original certificado de este PDF:",
     damaged: "Este PDF contiene una prueba anterior dañada o falsificada. No confíe en lo que afirma esa prueba.",
     madeFrom:
       "Este PDF se hizo a partir de un documento certificado anterior, cuyo firmante no responde de lo agregado.",
   },
   cutShort: {
-    title: "Este archivo está incompleto",
-    sentence: "Le falta el final, como tras una descarga interrumpida. No confíe en él. Descárguelo o pídalo de nuevo.",
+    title: "Pida el archivo original",
+    sentence:
+      "Este archivo está incompleto, como tras una descarga interrumpida. No confíe en él. Intente descargarlo de nuevo.",
   },
   added: {
-    title: "Alterado: se agregó algo",
+    title: "Alterado",
     sentence:
       "A este PDF se le agregó algo después de registrarlo, y eso puede cambiar lo que muestra. Confíe solo en la versión registrada.",
     save: "Descargar la versión registrada",
@@ -175,8 +157,7 @@ export const words: typeof en = {
       "Las claves de este sitio no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
   },
   step: {
-    sentence:
-      "Este archivo es exactamente el documento de un paso inscrito. Nada ha cambiado en él. Eso no prueba que la oficina lo redactara.",
+    notTheOrder: "Intacto, pero no es la orden.",
     registered: (record, day) => `Consta en la inscripción ${record} desde el ${day}.`,
     ended: (day) => `Un paso posterior, del ${day}, puso fin a su efecto.`,
     partly: (day) => `Un paso posterior, del ${day}, puso fin a una parte de su efecto.`,
@@ -221,12 +202,11 @@ export const words: typeof en = {
   },
   unsignedSearch: {
     not_found:
-      "Este servidor no muestra ninguna entrada de exactamente este contenido, pero no puede probar que no exista. Puede que el archivo nunca se haya registrado, o que haya cambiado después. Agregue su archivo de prueba, o pídalo a la agencia.",
+      "Este servidor no muestra ninguna entrada de este contenido, pero no puede probar que no exista. Agregue su archivo de prueba.",
     found:
       "Este servidor no puede probar que no haya una entrada anterior de este contenido, que podría estar revocada. Para asegurarse, agregue el archivo de prueba.",
   },
   issuerEndedSince: "La oficina que lo registró no acepta a este firmante desde el",
-  currentAsOf: "Vigente al",
   registeredBefore: "Esta entrada es anterior y sigue vigente.",
   otherSigners: (names: string): string =>
     `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primera entrada. Son: ${names}`,

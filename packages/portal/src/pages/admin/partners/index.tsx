@@ -8,9 +8,10 @@ import { Checkbox } from "../../../parts/checkbox.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { fetchAs } from "../../../session.ts";
-import { useReloadable } from "../../../use-remote.ts";
+import { useReloadable, useRemote } from "../../../use-remote.ts";
 import { CollapsibleForm, ConfirmButton, SuccessNotice } from "../admin-components.tsx";
 import type { AdminContext, AdminWords } from "../admin-context.ts";
+import { lacksPublicAddress } from "../checklist-tasks.ts";
 import { PartnerRow } from "./partner-row.tsx";
 
 const pollIntervalMs = 2000;
@@ -30,8 +31,11 @@ export function Partners({ context }: { readonly context: AdminContext }): VNode
   const { value, problem, reloads, reload } = useReloadable(client.list, (list) =>
     isAwaitingOtherOffice(list) ? pollIntervalMs : undefined,
   );
+  const { value: checklist } = useRemote(context.access.checklist, "checklist");
   const pairings = value?.pairings.toReversed() ?? [];
-  const former = pairings.filter(({ state, endedBy }) => state === "ended" && endedBy !== "them");
+  const former = pairings.filter(
+    ({ state, endedBy, condition }) => state === "ended" && endedBy !== "them" && condition === undefined,
+  );
   const toList = (listed: typeof pairings): VNode => (
     <ul class="listed">
       {listed.map((pairing) => (
@@ -48,11 +52,14 @@ export function Partners({ context }: { readonly context: AdminContext }): VNode
   return (
     <>
       <p>
-        {words.intro} <a href="/manual/witness">{words.manual}</a>
+        {words.intro} <a href="/manual/witness#pair">{words.manual}</a>
       </p>
       {problem && <FailureAlert words={adminWords} error={problem} />}
       <SuccessNotice context={context} successCount={reloads} />
       {value?.hasAddress === false && <Alert tone="warning" isSlim text={words.noAddress} />}
+      {value?.hasAddress && checklist && lacksPublicAddress(checklist.items) && (
+        <Alert tone="warning" isSlim isStatic text={words.localAddress} />
+      )}
       {value?.hasAddress &&
         [false, true].map((isAccepting) => (
           <CollapsibleForm key={`${isAccepting} ${reloads}`} title={isAccepting ? words.accept : words.invite}>

@@ -29,7 +29,7 @@ export function PartnerRow({ words: adminWords, client, pairing, onChange }: Par
         <h3>{organization === undefined ? words.openInvitation : <IsolatedName text={organization} />}</h3>
         {url !== undefined && <p>{url}</p>}
         {invitation !== undefined && <InvitationText words={words} text={invitation} />}
-        {organization !== undefined && (
+        {organization !== undefined && state !== "withdrawn" && (
           <p>{endedBy === undefined ? words.directions[direction] : words.endedBy[endedBy]}</p>
         )}
         {code !== undefined && (
@@ -75,16 +75,17 @@ function chooseEnding({
   state,
   endedBy,
   asksToCosign,
+  condition,
 }: Pairing): "cancel" | "end" | "acknowledge" | "withdraw" | undefined {
   if (state === "invited" || state === "comparing") return "cancel";
-  if (state !== "ended") return "end";
-  if (endedBy === "them") return "acknowledge";
+  if (state === "confirmed" || state === "active") return "end";
+  if (endedBy === "them" || condition !== undefined) return "acknowledge";
   return asksToCosign ? "withdraw" : undefined;
 }
 
 function Condition({ words, pairing }: { readonly words: PartnerWords; readonly pairing: Pairing }): VNode | null {
-  const { condition, witnessCondition, problem, missingEntries } = pairing;
-  if (condition === undefined) return null;
+  const { condition, witnessCondition, problem, missingEntries, comparison } = pairing;
+  if (condition === undefined) return comparison === undefined ? null : <p>{words.comparisons[comparison]}</p>;
   const isWorking = condition === "working" && witnessCondition === undefined;
   return (
     <div role="status">

@@ -12,14 +12,18 @@ import { type Office, startOffice } from "../../../../../server/test-kit/pairing
 import { waitUntil } from "../../../../../server/test-kit/postgres/until.ts";
 import { startStandInAuthority } from "../../../../../server/test-kit/tsa.ts";
 import { builtPortal, look, openBrowser, openPage } from "../../../../test-kit/browser.ts";
+import { openTask } from "../../../../test-kit/checklist.ts";
 
 /** Follows the checklist: turns on the time stamps, and opens the page for pairing. */
 async function goLive(t: TestContext, office: Office): Promise<Page> {
   const page = await openPage(t, `${office.url}/admin`, { signInLink: office.makePortalLink() });
   assert.ok(page);
+  await openTask(page, "time-stamps");
   await page.getByRole("button", { name: "Turn on public time stamps" }).click();
   await page.getByText("The notary asks Stamps Inc. for time stamps.").waitFor();
-  await page.locator('[data-check="witnesses"]').getByRole("link", { name: "Pair with another office" }).click();
+  await page.locator('[data-check="witnesses"]').getByText("After step 3.").waitFor();
+  await page.getByRole("link", { name: "Partner offices" }).click();
+  await page.getByText("works only on its own computer").waitFor();
   await page.getByText("Your office is not paired with any other.").waitFor();
   return page;
 }

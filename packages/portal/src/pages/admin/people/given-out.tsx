@@ -1,82 +1,108 @@
 /** What a person has given out, in the dialogs that take something from them. The administrator picks what ends. */
+import { AttestryError } from "@attestry/core";
 import type { StaffMember } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Checkbox } from "../../../parts/checkbox.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { IsolatedName } from "../admin-components.tsx";
-import type { PeopleContext } from "./people-context.ts";
+import type { MemberProps, PeopleContext } from "./people-context.ts";
+import { RequiredChoice } from "./required-choice.tsx";
 
 type Grant = StaffMember["givenOut"][number];
+type Answer = "keep" | "end";
 
 const isKeepable = ({ kind }: Grant): boolean => kind !== "invitation" && kind !== "enrollment-code";
 
+const listOwn = (grants: readonly Grant[]): Grant[] =>
+  grants.filter((grant) => isKeepable(grant) && !grant.isTakenOver);
+
 export interface EndingChoice {
-  /** The tokens and links that keep working. */
-  readonly keptIds: readonly string[];
-  readonly isChanged: boolean;
-  toggle(id: string): void;
+  /** The tokens and links that are still the person's own. */
+  readonly grants: readonly Grant[];
+  /** Reads the person again, since whatever is not kept ends. @throws CONFLICT_EXISTS if they have one that was not shown */
+  confirmKeptIds(): Promise<readonly string[]>;
+  clear(): void;
+  answerOf(grant: Grant): Answer | undefined;
+  choose(grant: Grant, answer: Answer): void;
 }
 
-/** @param endsByDefault whether a token or link ends unless the administrator says otherwise */
-export function useEndingChoice({ givenOut }: StaffMember, endsByDefault: boolean): EndingChoice {
-  const [toggledIds, setToggledIds] = useState<ReadonlySet<string>>(new Set());
+/** @param defaults for a kind that has none, the administrator must answer */
+export function useEndingChoice({ context, person }: MemberProps, defaults: { readonly link?: Answer }): EndingChoice {
+  const [answers, setAnswers] = useState<ReadonlyMap<string, Answer>>(new Map());
+  const grants = listOwn(person.givenOut);
+  const answerOf = ({ id, kind }: Grant): Answer | undefined =>
+    answers.get(id) ?? (kind === "disclosure-link" ? defaults.link : undefined);
   return {
-    keptIds: givenOut
-      .filter((grant) => isKeepable(grant) && toggledIds.has(grant.id) === endsByDefault)
-      .map(({ id }) => id),
-    isChanged: toggledIds.size > 0,
-    toggle: (id) =>
-      setToggledIds(
-        new Set(toggledIds.has(id) ? [...toggledIds].filter((other) => other !== id) : [...toggledIds, id]),
-      ),
+    grants,
+    async confirmKeptIds() {
+      const current = (await context.staffClient.list()).find(({ id }) => id === person.id) ?? person;
+      const shownIds = new Set(grants.map(({ id }) => id));
+      if (listOwn(current.givenOut).some(({ id }) => !shownIds.has(id)))
+        throw new AttestryError("CONFLICT_EXISTS", undefined, { data: { fault: "new-grant" } });
+      return grants.filter((grant) => answerOf(grant) === "keep").map(({ id }) => id);
+    },
+    clear: () => setAnswers(new Map()),
+    answerOf,
+    choose: ({ id }, answer) => setAnswers(new Map(answers).set(id, answer)),
   };
 }
 
-export interface GivenOutProps {
-  readonly context: PeopleContext;
-  readonly person: StaffMember;
-  readonly choice: EndingChoice;
-  /** Whether the change takes the right to invite. */
-  readonly endsInvitations: boolean;
-}
-
-export function GivenOut({ context, person, choice, endsInvitations }: GivenOutProps): VNode {
-  const words = context.words.givenOut;
-  const keepable = person.givenOut.filter(isKeepable);
-  const invitations = endsInvitations ? person.givenOut.filter((grant) => !isKeepable(grant)) : [];
-  const describe = ({ kind, name, madeAt }: Grant): VNode => (
+function describeGrant({ words }: PeopleContext, { kind, name, madeAt }: Grant): VNode {
+  return (
     <span>
-      {words.kinds[kind]} <IsolatedName text={name} /> (<Time at={madeAt} />)
+      {words.givenOut.kinds[kind]} <IsolatedName text={name} /> (<Time at={madeAt} />)
     </span>
   );
+}
+
+export interface EndingChoicesProps {
+  readonly context: PeopleContext;
+  readonly choice: EndingChoice;
+}
+
+export function EndingChoices({ context, choice }: EndingChoicesProps): VNode | null {
+  const words = context.words.givenOut;
+  if (choice.grants.length === 0) return null;
   return (
     <>
-      {keepable.length > 0 && (
-        <fieldset class="choices">
-          <legend>{words.choose}</legend>
-          {keepable.map((grant) => (
-            <Checkbox
-              key={grant.id}
-              isChecked={!choice.keptIds.includes(grant.id)}
-              onChange={() => choice.toggle(grant.id)}
-            >
-              {describe(grant)}
-            </Checkbox>
-          ))}
-          <p>{words.hint}</p>
-        </fieldset>
-      )}
-      {invitations.length > 0 && (
-        <>
-          <p>{words.invitations}</p>
-          <ul>
-            {invitations.map((grant) => (
-              <li key={grant.id}>{describe(grant)}</li>
-            ))}
-          </ul>
-        </>
-      )}
+      <p>{words.choose}</p>
+      {choice.grants.map((grant) => (
+        <RequiredChoice<Answer>
+          key={grant.id}
+          question={describeGrant(context, grant)}
+          answers={[
+            ["keep", words.keep],
+            ["end", words.end],
+          ]}
+          value={choice.answerOf(grant)}
+          onChange={(answer) => choice.choose(grant, answer)}
+        />
+      ))}
     </>
   );
+}
+
+function renderGrants(context: PeopleContext, heading: string, grants: readonly Grant[]): VNode | null {
+  if (grants.length === 0) return null;
+  return (
+    <>
+      <p>{heading}</p>
+      <ul>
+        {grants.map((grant) => (
+          <li key={grant.id}>{describeGrant(context, grant)}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+export function EndingInvitations({ context, person }: MemberProps): VNode | null {
+  const invitations = person.givenOut.filter((grant) => !isKeepable(grant));
+  return renderGrants(context, context.words.givenOut.invitations, invitations);
+}
+
+/** The person may still know these secrets. */
+export function TakenOverGrants({ context, person }: MemberProps): VNode | null {
+  const takenOver = person.givenOut.filter(({ isTakenOver }) => isTakenOver);
+  return renderGrants(context, context.words.givenOut.takenOver, takenOver);
 }

@@ -70,6 +70,7 @@ function PeopleSection({
     registers: [],
     ...value,
     onChange,
+    reload,
   };
   // A person who has left stays in the main list until they have been removed from every office.
   const isFormerMember = ({ state, offices }: StaffMember): boolean => state === "left" && offices.length === 0;

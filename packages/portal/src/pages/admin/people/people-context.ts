@@ -1,5 +1,5 @@
 /** The context shared by the components of the section `people`. */
-import type { StaffMember } from "@attestry/core/client";
+import type { StaffInvitation, StaffMember } from "@attestry/core/client";
 import type { StaffClient } from "@attestry/core/internal/staff-client";
 import type { words as en } from "../../../words/en/people.ts";
 import type { RegisterOffices } from "../../staff/fetch-offices.ts";
@@ -12,7 +12,15 @@ export interface PeopleContext extends Pick<AdminContext, "session"> {
   readonly staffClient: StaffClient;
   readonly people: readonly StaffMember[];
   readonly registers: readonly RegisterOffices[];
+  /** Reports a success, and reads the staff again. */
   onChange(): void;
+  reload(): void;
+}
+
+export interface MemberProps {
+  readonly context: PeopleContext;
+  readonly person: StaffMember;
+  onInvited(invitation: StaffInvitation): void;
 }
 
 export function registerTitle({ registers }: PeopleContext, register: string): string {

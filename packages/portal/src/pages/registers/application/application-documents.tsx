@@ -4,6 +4,7 @@ import { isAttestryError } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
@@ -15,10 +16,10 @@ import { hasPermission, type Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { ApplicationWords } from "../display-context.ts";
-import { readCurrentPass } from "../pass.ts";
+import { isRecognized } from "../recognition.ts";
 import { registers, sendDocuments } from "../register-client.ts";
 import type { ApplicationData } from "./load-application.ts";
-import { getPendingFiles, setPendingFiles } from "./pending-files.ts";
+import { usePendingFiles } from "./pending-files.ts";
 
 type Words = ApplicationWords["documents"];
 
@@ -26,6 +27,8 @@ export interface ApplicationDocumentsProps {
   readonly words: Words;
   readonly applicationData: ApplicationData;
   readonly session: Session | undefined;
+  /** Whether the user is the applicant, and has yet to approve. */
+  readonly awaitsOwnApproval: boolean;
   /** The files whose upload has failed, and may succeed if it is repeated. */
   readonly unsentFiles: readonly File[];
   onUnsent(files: readonly File[]): void;
@@ -38,6 +41,7 @@ export function ApplicationDocuments({
   words,
   applicationData,
   session,
+  awaitsOwnApproval,
   unsentFiles,
   onUnsent,
   onRead,
@@ -48,8 +52,9 @@ export function ApplicationDocuments({
   const { busy, error, run } = useAction();
   const [uploadCount, setUploadCount] = useState(0);
   const [isAdding, setAdding] = useState(false);
+  const [pendingFiles, setPendingFiles] = usePendingFiles(register, applicationNumber);
   const isIdentified =
-    readCurrentPass() !== undefined || (session !== undefined && hasPermission(session, "register:read"));
+    isRecognized(applicationData.rules, session) || (session !== undefined && hasPermission(session, "register:read"));
   const { value: storedDocuments, problem } = useRemote(
     async () => (isIdentified ? registers.documents(register, applicationNumber) : undefined),
     `${isIdentified} ${uploadCount}`,
@@ -62,7 +67,7 @@ export function ApplicationDocuments({
         throw error;
       });
       onUnsent(otherFiles);
-      setPendingFiles(register, applicationNumber, []);
+      setPendingFiles(pendingFiles.filter((file) => !files.includes(file)));
       setUploadCount((count) => count + 1);
       if (applicationData.application.requests !== undefined) await onAdded(); // the upload may answer an examiner's request
     });
@@ -70,14 +75,23 @@ export function ApplicationDocuments({
     run(async () =>
       onRead(new File([(await registers.readDocument(register, applicationNumber, sha256)) as BlobPart], name)),
     );
-  const pendingFiles = getPendingFiles(register, applicationNumber);
   const isListed = state === "waiting" || state === "registered";
   useEffect(() => {
     if (isListed && pendingFiles.length > 0) void uploadFiles(pendingFiles);
   }, [isListed]);
+  const isClosed = !isListed && state !== "received";
+  useEffect(() => {
+    if (isClosed) setPendingFiles([]);
+  }, [isClosed]);
+  const attach = (files: readonly File[]): void => {
+    const isOther = (pending: File): boolean =>
+      files.every(({ name, size }) => name !== pending.name || size !== pending.size);
+    setPendingFiles([...pendingFiles.filter(isOther), ...files]);
+  };
   const mayAdd = isIdentified && state === "waiting";
   if (instruments.length === 0 && !storedDocuments?.length && !mayAdd) return null;
   const missingHashes = instruments.filter((hash) => !storedDocuments?.some(({ sha256 }) => sha256 === hash));
+  const asksForFiles = awaitsOwnApproval && state === "received" && pendingFiles.length < missingHashes.length;
   const failure = error ?? problem;
   const idleStatus =
     uploadCount > 0 && unsentFiles.length === 0
@@ -87,6 +101,7 @@ export function ApplicationDocuments({
     <section aria-labelledby="documents">
       <h2 id="documents">{words.heading(Math.max(1, missingHashes.length + (storedDocuments?.length ?? 0)))}</h2>
       {failure && <FailureAlert words={words} error={failure} />}
+      {asksForFiles && <Alert tone="warning" isSlim isStatic text={words.notAttached} />}
       {unsentFiles.length > 0 && (
         <p>
           <Button
@@ -111,7 +126,7 @@ export function ApplicationDocuments({
           ))}
         </ul>
       )}
-      {storedDocuments !== undefined && missingHashes.length > 0 && pendingFiles.length === 0 && (
+      {storedDocuments !== undefined && missingHashes.length > 0 && pendingFiles.length === 0 && !asksForFiles && (
         <p>{words.onlyHashes(missingHashes.length)}</p>
       )}
       {mayAdd && !isAdding && (
@@ -133,8 +148,8 @@ export function ApplicationDocuments({
         <CompareDocument
           words={words}
           hashes={instruments}
-          missingHashes={isListed && uploadCount === 0 ? missingHashes : []}
-          onSend={uploadFiles}
+          missingHashes={asksForFiles || (isListed && uploadCount === 0) ? missingHashes : []}
+          onSend={asksForFiles ? attach : uploadFiles}
         />
       )}
     </section>

@@ -26,11 +26,11 @@ import type { ApplicationWords } from "../display-context.ts";
 import { FrozenRecords } from "../frozen-records.tsx";
 import { NextAction } from "../next-action.tsx";
 import { shortCode } from "../party-name.tsx";
-import { readCurrentPass } from "../pass.ts";
 import { PassPrompt } from "../pass-prompt.tsx";
+import { isRecognized } from "../recognition.ts";
 import { RecordComparison, resultingRecordsOf } from "../record-comparison.tsx";
 import { recordTitleOf } from "../record-title.ts";
-import { readLinkValues, readRoute, recordHref, searchHref } from "../register-hrefs.ts";
+import { readRoute, recordHref, searchHref } from "../register-hrefs.ts";
 import { SharePanel } from "../share-panel.tsx";
 import { formatTerm, localizeText, nextStepOf, registerTitleOf } from "../terms.ts";
 import { Answers } from "./answers.tsx";
@@ -42,6 +42,7 @@ import { DeclineForm } from "./decline-form.tsx";
 import { DocumentPreview } from "./document-preview.tsx";
 import { InformationRequests, RequestForm } from "./information-requests.tsx";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
+import { sharedHrefOf, useEncryptedFragment, useLinkValues } from "./link-values.ts";
 import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
 import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
@@ -56,6 +57,7 @@ export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
 
 function ApplicationPage({ words, route }: PageProps<ApplicationWords>): VNode {
   const { register, number } = readRoute(route);
+  useEncryptedFragment();
   const { value, problem } = useRemote(() => loadApplication(register, Number(number)), route.path);
   const [reloadedData, setReloadedData] = useState<ApplicationData>();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -112,6 +114,7 @@ function ApplicationHeading({
         { href: recordHref(register, step.record), label: recordName },
       ]}
       title={`${formatTerm(words.terms.steps, step.name)}: ${recordTitle}`}
+      tabTitle={`${formatTerm(words.terms.steps, step.name)}: ${recordName}`}
     >
       {words.application(application.application)}, {words.lodged} <Time at={step.at.time} />
     </RecordHeading>
@@ -170,7 +173,8 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const rule = rules.steps[step.name];
   const [previewFile, setPreviewFile] = useState<File>();
   const [unsentFiles, setUnsentFiles] = useState<readonly File[]>([]);
-  const people = peopleOf(applicationData, readLinkValues(location.hash));
+  const linkValues = useLinkValues(session);
+  const people = peopleOf(applicationData, linkValues);
   const displayContext = { terms, people };
   const recordBefore = record && recordStateOf(record);
   const approvalState = approvalStateOf(applicationData, people, unsentFiles.length > 0);
@@ -185,9 +189,9 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
     needsViewerApproval,
     viewerStatus,
   } = approvalState;
-  // The page can show the parties' names and documents only with a pass.
+  // The page can show the parties' names and documents only to somebody whom the notary knows.
   const isStranger =
-    readCurrentPass() === undefined && !(session && hasPermissionIn(session, step.register, "register:read"));
+    !isRecognized(rules, session) && !(session && hasPermissionIn(session, step.register, "register:read"));
   const blocker = isPending ? findVisibilityBlocker(applicationData, people, isStranger) : undefined;
   // While the ledger takes a step, its record may already be the resulting one.
   const effect = isPending && !isAwaitingLedger(application) ? applicationData.ledgerEffect : undefined;
@@ -277,6 +281,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         words={words.documents}
         applicationData={applicationData}
         session={session}
+        awaitsOwnApproval={people.isYou(step.applicant) && needsViewerApproval}
         unsentFiles={unsentFiles}
         onUnsent={setUnsentFiles}
         onRead={setPreviewFile}
@@ -322,7 +327,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
           words={terms.handOver}
           heading={words.otherApprovers.heading}
           text={words.otherApprovers.text}
-          href={location.href}
+          href={sharedHrefOf(applicationData, linkValues)}
         />
       )}
       <SignedData words={words} step={step} people={people} effect={effect} />

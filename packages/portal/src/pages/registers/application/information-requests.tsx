@@ -8,7 +8,7 @@ import { readOwnPasskeys } from "../../../passkeys.ts";
 import { hasPermission, type Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
 import type { ApplicationWords } from "../display-context.ts";
-import { readCurrentPass, signPass } from "../pass.ts";
+import { signPassUnlessRecognized } from "../recognition.ts";
 import { createRegistersClient } from "../register-client.ts";
 import type { ApplicationData } from "./load-application.ts";
 import { ReasonForm } from "./reason-form.tsx";
@@ -59,7 +59,7 @@ export function RequestForm({
   const isOfficial = readOwnPasskeys().some(({ party }) => party !== step.applicant && officials?.includes(party));
   if (application.state !== "waiting" || !(isRegistrar || isOfficial)) return null;
   const sendRequest = async (text: string): Promise<void> => {
-    if (!isRegistrar && readCurrentPass() === undefined) await signPass();
+    if (!isRegistrar) await signPassUnlessRecognized(rules);
     await createRegistersClient(isRegistrar ? session : undefined).ask(step.register, application.application, text);
     await onDone();
   };

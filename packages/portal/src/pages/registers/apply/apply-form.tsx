@@ -23,13 +23,14 @@ import { readOwnPasskeys } from "../../../passkeys.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
+import { ownFragmentOf } from "../application/link-values.ts";
 import { setPendingFiles } from "../application/pending-files.ts";
 import { barsApplicant } from "../approvers.ts";
 import { KnownPeopleContext } from "../naming/party-picker.tsx";
 import { NewPasskey } from "../new-passkey.tsx";
 import { describeVacancies } from "../next-action.tsx";
-import { readCurrentPass, signPass } from "../pass.ts";
 import { createPeople } from "../people.ts";
+import { signPassUnlessRecognized } from "../recognition.ts";
 import { registers, submitApplication } from "../register-client.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { comparisonTextOf, describeRefusal } from "../terms.ts";
@@ -132,7 +133,7 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
     setRefusalMessage(undefined);
     await run(async () => {
       // The next page shows the application, which in a non-public register only its parties may see.
-      if (!isPublicRegister(rules) && readCurrentPass() === undefined) await signPass();
+      if (!isPublicRegister(rules)) await signPassUnlessRecognized(rules);
       const { application: submitted } = await submitApplication(
         { rules, record: record && recordBefore, others: mergedStates, draft: step },
         requestedChange.values,
@@ -151,7 +152,7 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
           draft.documents.map(({ file }) => file),
         );
       await signPassIfNeeded(step.register, submitted.application);
-      navigate(applicationHref(step.register, submitted.application, requestedChange.values));
+      navigate(applicationHref(step.register, submitted.application) + ownFragmentOf(requestedChange.values));
     });
   };
   const dateRefusal = comparisonTextOf(error);

@@ -1,5 +1,5 @@
 /** Lets a clerk or conveyancer, who may not read the owners' names, choose an owner by the name on the signed paper. */
-import type { RegisterParty } from "@attestry/core/register";
+import type { RegisterParty, Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
@@ -7,25 +7,25 @@ import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useAction } from "../../../use-action.ts";
 import type { ApplicationWords } from "../display-context.ts";
-import { readCurrentPass, signPass } from "../pass.ts";
+import { signPassUnlessRecognized } from "../recognition.ts";
 import { registers } from "../register-client.ts";
 
 export interface FindOwnerByNameProps {
   readonly words: ApplicationWords;
-  readonly register: string;
+  readonly rules: Rules;
   readonly record: string;
   onFound(party: RegisterParty): void;
 }
 
-export function FindOwnerByName({ words, register, record, onFound }: FindOwnerByNameProps): VNode {
+export function FindOwnerByName({ words, rules, record, onFound }: FindOwnerByNameProps): VNode {
   const { busy, error, run } = useAction();
   const [name, setName] = useState("");
   const [outcome, setOutcome] = useState<"none" | "one" | "several">();
   const { byName } = words.apply;
   const find = (): Promise<boolean> =>
     run(async () => {
-      if (readCurrentPass() === undefined) await signPass();
-      const [party, secondParty] = await registers.holdersNamed(register, record, name.trim());
+      await signPassUnlessRecognized(rules);
+      const [party, secondParty] = await registers.holdersNamed(rules.register, record, name.trim());
       const matches = secondParty === undefined ? "one" : "several";
       setOutcome(party === undefined ? "none" : matches);
       if (party !== undefined && secondParty === undefined) onFound(party);

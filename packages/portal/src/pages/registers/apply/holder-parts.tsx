@@ -38,7 +38,7 @@ export function ShareTransferPart(props: PartWithPeopleProps): VNode {
       {isRepresentative && record && unnamedHolders.length > 1 && (
         <FindOwnerByName
           words={words}
-          register={rules.register}
+          rules={rules}
           record={record.number}
           onFound={(foundParty) => selectGiver(String(form.givers.findIndex(({ party }) => party === foundParty)))}
         />

@@ -8,6 +8,7 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { encryptedParameter } from "../../../addresses/typed-values.ts";
 import { agency } from "../../../agency.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { AgencyContact } from "../../../parts/agency-contact.tsx";
@@ -28,6 +29,7 @@ import { OrderAnswer } from "../order/order-answer.tsx";
 import { isLostNumberError, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
+import { UnreadableCode } from "../unreadable-code.tsx";
 import "../../../style/registers.scss";
 import "../../../style/answer.scss";
 
@@ -39,6 +41,7 @@ const fieldOf = (record: RegisterRecord | undefined, field: string): string | un
 const isUnknown = (error: unknown): boolean => hasCode("NOT_FOUND")(error) && !isLostNumberError(error);
 
 export function Page(props: PageProps<Words>): VNode {
+  if (props.route.query.has(encryptedParameter)) return <UnreadableCode title={props.words.title} />;
   const code = props.route.query.get("order");
   const { register, number } = readRoute(props.route);
   return code === null ? (

@@ -247,4 +247,22 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await shows(citizen, words.names.matchedBy.initials);
     await look(citizen, "counter-alerts-preview");
   });
+
+  await t.test("an index outlasts a wrong file, and ends with its own paper though the answer is lost", async () => {
+    const grantors = clerk.locator(".counter__work textarea").first();
+    const betterScan = await paper("Better");
+    await clerk.goto(`${at}/counter`);
+    await index(await paper("Blurred"), "M", "ZWICKY, WANDA", "FIRST BANK");
+    await drop("older.tif", tiff);
+    await shows(clerk, words.alreadyRecorded(mortgage));
+    await index(betterScan);
+    assert.equal(await grantors.inputValue(), "ZWICKY, WANDA");
+    await clerk.route(/\/instruments$/, (route) => route.fetch().then(() => route.abort()));
+    await press(clerk, words.record);
+    await clerk.locator(".counter__work .usa-alert").waitFor();
+    await drop("better.pdf", betterScan);
+    await shows(clerk, words.alreadyRecorded(""));
+    await index(await paper("Next"));
+    assert.equal(await grantors.inputValue(), "");
+  });
 });

@@ -8,6 +8,7 @@ import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { fetchCounterState } from "../../../counter-state.ts";
+import { deleteDraft } from "../../../drafts/draft-store.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
@@ -15,7 +16,7 @@ import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
-import { useDraft, useDraftState } from "../../../use-draft.ts";
+import { useDraft, useDraftName, useDraftState } from "../../../use-draft.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { registers } from "../register-client.ts";
 import { recordHref } from "../register-hrefs.ts";
@@ -25,7 +26,7 @@ import { CounterFrame } from "./counter-frame.tsx";
 import { StillNamedNotice, splitProtectedNames } from "./other-instruments.tsx";
 import { PaperButtons } from "./paper-buttons.tsx";
 import { LostInstrumentNotice, StampedCopyDrop } from "./record-again.tsx";
-import { RecordForm } from "./record-form.tsx";
+import { deleteIndexDraftOf, indexFormNameOf, RecordForm } from "./record-form.tsx";
 
 interface CounterViewProps {
   readonly words: CounterWords;
@@ -55,6 +56,12 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
     setScan(undefined);
     draft.discard();
   };
+  const indexDraftName = useDraftName(indexFormNameOf(scan));
+  const newPaperDraftName = useDraftName(indexFormNameOf(undefined));
+  const finishRejection = (response: CounterAnswer): void => {
+    deleteDraft(indexDraftName);
+    finish(response);
+  };
   async function uploadScan(file: File, isLost = false): Promise<void> {
     latestFile.current = file;
     setScan(undefined);
@@ -65,7 +72,11 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
     if (latestFile.current !== file) return;
     const storedScan = await upload;
     if (storedScan.number === undefined) setScan({ ...storedScan, name: file.name });
-    else finish({ number: storedScan.number, isRepeated: true });
+    else {
+      // If the answer to its recording was lost, the next paper would get its index.
+      deleteIndexDraftOf(storedScan, newPaperDraftName);
+      finish({ number: storedScan.number, isRepeated: true });
+    }
   }
   return (
     <>
@@ -93,7 +104,9 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
           onDone={finish}
         />
       )}
-      {!isClosed && <RejectionForm key={result?.resultCount} words={words} context={context} onDone={finish} />}
+      {!isClosed && (
+        <RejectionForm key={result?.resultCount} words={words} context={context} onDone={finishRejection} />
+      )}
       <StampedCopyDrop
         words={words.lost.counter}
         register={context.register}

@@ -1,5 +1,5 @@
 /** Turns and removes the pages of a scan before it is recorded. The black areas stay on what they cover. */
-import type { HiddenArea, KeptPage } from "@attestry/core/client";
+import type { HiddenArea, KeptPage, ScanAnswer } from "@attestry/core/client";
 
 /** The vault's editor asks a reason for each area. The counter does not. */
 type Area = HiddenArea & { readonly reason?: string };
@@ -13,11 +13,36 @@ export interface Arrangement {
 export const allPagesOf = (pageCount: number): KeptPage[] =>
   Array.from({ length: pageCount }, (_, index) => ({ page: index + 1, turns: 0 }));
 
+interface ArrangedScan {
+  readonly scan: string;
+  /** With the removed pages. */
+  readonly pageCount: number;
+  readonly arrangement: Arrangement;
+  /** Pages were removed or areas hidden on an earlier scan, and their content must not be recorded unnoticed. */
+  readonly hasLostEdits: boolean;
+}
+
+const omitsContent = ({ arrangement, pageCount }: ArrangedScan): boolean =>
+  arrangement.areas.length > 0 || arrangement.pages.length < pageCount;
+
+/** An arrangement fits only the scan on which it was made. */
+export function fitToScan(
+  arranged: ArrangedScan | undefined,
+  { scan, pages }: Pick<ScanAnswer, "scan" | "pages">,
+): ArrangedScan {
+  if (arranged?.scan === scan) return arranged;
+  const hasLostEdits = arranged !== undefined && (arranged.hasLostEdits || omitsContent(arranged));
+  return { scan, pageCount: pages, arrangement: { pages: allPagesOf(pages), areas: [] }, hasLostEdits };
+}
+
 /** A quarter turn clockwise. @param position counts the kept pages, from 1 */
 export function turnPage({ pages, areas }: Arrangement, position: number): Arrangement {
   const turnArea = ({ left, top, width, height, ...rest }: Area): Area => ({
-    ...{ ...rest, left: Number(Math.max(0, 1 - top - height).toFixed(4)), top: left },
-    ...{ width: height, height: width },
+    ...rest,
+    left: Number(Math.max(0, 1 - top - height).toFixed(4)),
+    top: left,
+    width: height,
+    height: width,
   });
   return {
     pages: pages.map((kept, index) => (index + 1 === position ? { ...kept, turns: (kept.turns + 1) % 4 } : kept)),

@@ -4,7 +4,9 @@ import type { CounterAnswer, ScanAnswer } from "@attestry/core/client";
 import { accessOf, isTypedField, type Profile, parseProfile } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { SubmitButton } from "../../../parts/button.tsx";
+import { deleteDraft, readDraft } from "../../../drafts/draft-store.ts";
+import { Alert } from "../../../parts/alert.tsx";
+import { Button, SubmitButton } from "../../../parts/button.tsx";
 import { Checkbox } from "../../../parts/checkbox.tsx";
 import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
@@ -13,7 +15,7 @@ import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import { type CounterContext, type CounterWords, officeToday } from "./counter-context.ts";
 import { FormRefusal, isProtectedWarning } from "./form-refusal.tsx";
 import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
-import { type Arrangement, allPagesOf, pageUrlOf } from "./page-arrangement.ts";
+import { type Arrangement, fitToScan, pageUrlOf } from "./page-arrangement.ts";
 import { resolveReferences } from "./references.tsx";
 import { ScanPages } from "./scan-pages.tsx";
 
@@ -26,17 +28,30 @@ interface RecordFormProps {
   onDone(response: CounterAnswer): void;
 }
 
+/** A better scan of the paper keeps its index. A lost instrument is another paper. */
+export const indexFormNameOf = (scan: ScanAnswer | undefined): string =>
+  `index of ${scan?.lost?.number ?? "a new paper"}`;
+
+/** Deletes an index's draft if it was last typed or sent for this scan. */
+export function deleteIndexDraftOf({ scan }: ScanAnswer, draftName: string): void {
+  if (readDraft(draftName)?.["indexedScan"] === scan) deleteDraft(draftName);
+}
+
 export function RecordForm({ words, context, scan, onProfileChange, onDone }: RecordFormProps): VNode {
   const { register, profile } = context;
-  const draft = useDraft(`index of ${scan.scan} ${scan.lost?.number}`);
+  const draft = useDraft(indexFormNameOf(scan));
   const { busy, error, run } = useAction(draft);
   const [indexInput, setIndexInput] = useDraftState(draft, "indexInput", emptyIndexInput);
+  const [, setIndexedScan] = useDraftState(draft, "indexedScan", scan.scan, { isInput: false });
   const [chargeInput, setChargeInput] = useDraftState(draft, "chargeInput", emptyChargeInput);
   const [day, setDay] = useState(officeToday);
-  const [arrangement, setArrangement] = useDraftState<Arrangement>(draft, "arrangement", {
-    pages: allPagesOf(scan.pages),
-    areas: [],
-  });
+  const [arranged, setArranged] = useDraftState(draft, "arranged", () => fitToScan(undefined, scan));
+  const { arrangement, hasLostEdits } = fitToScan(arranged, scan);
+  const setArrangement = (change: (previous: Arrangement) => Arrangement): void =>
+    setArranged((previous) => {
+      const fitted = fitToScan(previous, scan);
+      return { ...fitted, arrangement: change(fitted.arrangement) };
+    });
   const [shieldedNames, setShieldedNames] = useDraftState<readonly string[]>(draft, "shieldedNames", []);
   const [publicNames, setPublicNames] = useDraftState<readonly string[]>(draft, "publicNames", []);
   const [isWithheld, setWithheld] = useDraftState(draft, "isWithheld", scan.lost?.isWithheld ?? false);
@@ -73,17 +88,17 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
   async function record(expectedTotal: number): Promise<void> {
     const { price, exemptions } = charge;
     const instrument = {
-      ...{
-        ...instrumentFields,
-        scan: scan.scan,
-        lines,
-        pages,
-        hidden: areas,
-        protectedFields,
-        publicNames,
-        isWithheld,
-      },
-      ...{ exemptions, expectedTotal, ...(price !== undefined && { price }) },
+      ...instrumentFields,
+      scan: scan.scan,
+      lines,
+      pages,
+      hidden: areas,
+      protectedFields,
+      publicNames,
+      isWithheld,
+      exemptions,
+      expectedTotal,
+      ...(price !== undefined && { price }),
       ...(scan.lost && { lostTicket: scan.lost.ticket }),
       refers: await resolveReferences(register, instrumentFields.refers),
     };
@@ -93,6 +108,11 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
   const submit = (event: Event): void => {
     event.preventDefault();
     setSubmitted(true);
+    setIndexedScan(scan.scan);
+    if (hasLostEdits) {
+      form.current?.querySelector<HTMLElement>("#lost-edits button")?.focus();
+      return;
+    }
     const bill = scan.lost ? { total: 0 } : charge.bill;
     if (lines.length > 0 && bill !== undefined && !hasStaleSelection && !busy) void run(() => record(bill.total));
   };
@@ -107,8 +127,15 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
   const fault = wasSubmitted && lines.length === 0 ? "no_lines" : indexFaultOf(error);
   return (
     <div class="counter__work">
-      <form ref={form} onSubmit={submit} onKeyDown={onKeyDown}>
-        <IndexFields {...{ words, context, indexInput, fault }} step="record" onChange={setIndexInput} />
+      <form ref={form} onSubmit={submit} onKeyDown={onKeyDown} onChange={() => setIndexedScan(scan.scan)}>
+        <IndexFields
+          words={words}
+          context={context}
+          indexInput={indexInput}
+          fault={fault}
+          step="record"
+          onChange={setIndexInput}
+        />
         {!scan.lost && (
           <ChargeFields
             words={words.charge}
@@ -142,6 +169,17 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
         <p class="field__error" role="alert">
           {hasStaleSelection && words.staleSelection}
         </p>
+        {hasLostEdits && (
+          <div id="lost-edits">
+            <Alert tone="warning" isSlim text={words.lostEdits.text}>
+              <Button
+                variant="unstyled"
+                label={words.lostEdits.done}
+                onClick={() => setArranged({ ...fitToScan(arranged, scan), hasLostEdits: false })}
+              />
+            </Alert>
+          </div>
+        )}
         <FormRefusal
           words={words}
           register={register}

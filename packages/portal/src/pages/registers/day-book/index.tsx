@@ -5,7 +5,7 @@ import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } 
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatCountsTable, formatDayBookTable, readDayBook } from "@attestry/core/internal/day-book";
 import { localeOf } from "@attestry/core/internal/format";
-import { describeBill } from "@attestry/core/internal/register";
+import { describeBill, feedStepKindOf } from "@attestry/core/internal/register";
 import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -129,7 +129,8 @@ function DayRangeForm({
 
 /** A kind is a step's name, or a value of the field `kind`. */
 function formatKind({ terms }: RegisterWords, kind: string): string {
-  return Object.hasOwn(terms.steps, kind) ? formatTerm(terms.steps, kind) : (formatFieldValue(terms, kind) ?? kind);
+  const isStep = Object.hasOwn(terms.steps, kind) || feedStepKindOf(kind) !== undefined;
+  return isStep ? formatTerm(terms.steps, kind) : (formatFieldValue(terms, kind) ?? kind);
 }
 
 const saveCsv = (table: string, name: string): void => saveFile(new Blob([table], { type: "text/csv" }), `${name}.csv`);

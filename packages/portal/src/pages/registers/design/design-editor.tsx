@@ -14,6 +14,7 @@ import type { Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { AddedFields } from "../added-fields.tsx";
+import { setUpHref } from "../feeds/feed-client.ts";
 import { createRegistersClient, registers } from "../register-client.ts";
 import { applyHref } from "../register-hrefs.ts";
 import { toUniqueName } from "../unique-name.ts";
@@ -132,6 +133,11 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
             {isNew && (
               <a class="usa-button" href="/admin/people">
                 {isCounter ? words.counter.invite : words.appoint}
+              </a>
+            )}
+            {isNew && (
+              <a class="usa-button usa-button--outline" href={setUpHref(design.rules.register)}>
+                {words.setUpFeed}
               </a>
             )}
             {isProposed && (

@@ -2,10 +2,12 @@
 import { hasCounter, stampSpecimenKind } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
 import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { Preview } from "../../../parts/preview.tsx";
+import { saveFile } from "../../../parts/save-file.ts";
 import type { Session } from "../../../session.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { ApplyForm } from "../apply/apply-form.tsx";
@@ -44,7 +46,8 @@ export function DesignPreview(props: DesignPreviewProps): VNode {
           <ApplyForm
             key={form.name}
             words={applicationWords}
-            {...{ form, rules }}
+            form={form}
+            rules={rules}
             record={undefined}
             giverParty={null}
             isSample
@@ -87,7 +90,12 @@ function CertificatePreview({ words, checkedDesign: { texts }, session, kind, ti
       {choice}
       {problem && <FailureAlert words={words} error={problem} />}
       {file ? (
-        <Preview words={words.application.documents} file={file} />
+        <>
+          <Preview words={words.application.documents} file={file} />
+          <div class="buttons">
+            <Button label={words.application.documents.save} onClick={() => saveFile(file, file.name)} />
+          </div>
+        </>
       ) : (
         !problem && <p role="status">{words.loading}</p>
       )}

@@ -1,4 +1,4 @@
-// Somebody new makes a register of dog licenses as docs/register-templates.md says, and a dog's owner gets the certificate.
+// Somebody new makes a register of dog licenses as docs/registers/make-a-register.md says, and a dog's owner gets the certificate.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
@@ -33,7 +33,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await follow(desk, "Start from “Recorded instruments”");
   await press(desk, "See the form and the certificate");
   await desk.getByRole("region", { name: "The form" }).getByLabel("Grantor").waitFor();
-  const stamp = desk.getByRole("region", { name: "The stamp and the fees" }).getByRole("link");
+  const stamp = desk.getByRole("region", { name: "The stamp and the fees" }).getByRole("button", { name: "Save" });
   assert.match(textOf((await save(stamp)).buffer), /Receipt.*\d{4}-000000.*Further pages.*Total\s+\$27\.00/s);
   assert.equal(await desk.getByText("before version").count(), 0);
   await look(desk, "counter-specimen");
@@ -62,7 +62,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   assert.doesNotMatch((await desk.locator("main").textContent()) ?? "", /\[|\{"|":/, "the page shows no JSON");
   await press(desk, "See the form and the certificate");
   await desk.getByRole("region", { name: "The form" }).getByLabel("Size").waitFor();
-  await desk.getByRole("region", { name: "Dog license" }).getByRole("link", { name: "Open the file" }).waitFor();
+  await desk.getByRole("region", { name: "Dog license" }).getByRole("button", { name: "Save" }).waitFor();
   await sees(desk, "Attestry before version 0.3 does not know these rules");
   await look(desk, "register-specimen");
   await assert.rejects(anybody.rules("dog-licenses"), { code: "NOT_FOUND" }, "looking makes nothing");
@@ -93,9 +93,8 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await heading(desk, "The changes are saved");
 
   await goTo(desk, "/registers/passkey");
-  await sees(desk, "Some applications appear here only after");
+  await desk.getByRole("link", { name: /^Application for/ }).waitFor();
   await goTo(desk, "/registers/mine");
-  await press(desk, "Show with your passkey");
   await desk
     .getByRole("region", { name: "What awaits you" })
     .getByRole("link", { name: /^Application for/ })

@@ -35,7 +35,13 @@ export function Page({ words, route }: PageProps<DesignWords>): VNode {
           {name === null ? (
             <TemplateChooser words={words} />
           ) : (
-            <EditorLoader key={`${template} ${register}`} {...{ words, session, name }} isNew={template !== null} />
+            <EditorLoader
+              key={`${template} ${register}`}
+              words={words}
+              session={session}
+              name={name}
+              isNew={template !== null}
+            />
           )}
         </div>
       )}
@@ -76,7 +82,7 @@ function TemplateChooser({ words }: { readonly words: DesignWords }): VNode {
     <>
       <h1>{words.title}</h1>
       <p class="intro">
-        {words.intro} <a href="/manual/register-templates">{words.manual}</a>
+        {words.intro} <a href="/manual/make-a-register">{words.manual}</a>
       </p>
       {problem && <FailureAlert words={words} error={problem} />}
       <h2>{words.templates}</h2>

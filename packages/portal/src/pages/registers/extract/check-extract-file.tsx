@@ -64,14 +64,7 @@ export function CheckExtractFile({ words, verdicts, extract }: CheckExtractFileP
           </>
         )}
       </p>
-      {verifyResult && (
-        <VerdictBanner
-          words={verdicts}
-          outcome={verifyResult.outcome}
-          standing={verifyResult.standing}
-          reason={verifyResult.reason}
-        />
-      )}
+      {verifyResult && <VerdictBanner words={verdicts} result={verifyResult} />}
     </>
   );
 }

@@ -11,9 +11,11 @@ import { standingOfVersion } from "@attestry/core/internal/standing";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
+import { encryptedFragmentPrefix } from "../../../addresses/typed-values.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestStatusProof, requestVerification } from "../../../verify/verifier.ts";
@@ -26,6 +28,7 @@ import { fetchRules, isLostNumberError, registers } from "../register-client.ts"
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
 import { formatTerm, localizeText, registerTitleOf } from "../terms.ts";
+import { UnreadableCode } from "../unreadable-code.tsx";
 import { CheckExtractFile } from "./check-extract-file.tsx";
 import { ExtractFacts } from "./extract-facts.tsx";
 import "../../../style/registers.scss";
@@ -99,7 +102,8 @@ const doubtsByVerdict: { readonly [verdict in Verdict]?: keyof Words["doubts"] }
  */
 function useFragment(): string {
   const fragment = useRef("");
-  if (location.hash !== "#main") fragment.current = location.hash.slice(1);
+  const { hash } = useShell().url;
+  if (hash !== "#main") fragment.current = hash;
   return fragment.current;
 }
 
@@ -123,9 +127,15 @@ function withPaperWords(words: Words): Words {
 
 export function Page({ words: extractWords, route }: PageProps<Words>): VNode {
   const words = withPaperWords(extractWords);
+  const fragment = useFragment();
+  if (fragment.startsWith(encryptedFragmentPrefix))
+    return <UnreadableCode title={words.heading(readRoute(route).number)} />;
+  return <ExtractAnswer words={words} route={route} fragment={fragment.slice(1)} />;
+}
+
+function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly fragment: string }): VNode {
   const { register, number } = readRoute(route);
   const version = Number(route.query.get("version"));
-  const fragment = useFragment();
   const { value, problem, fetchedAt } = useRemote(
     () =>
       Promise.all([

@@ -12,8 +12,8 @@ test("every page that checks a struck lien's paper says that it is void, and by 
   const { number } = await record(await paper("LIEN"), "lien", "PINE, JO", "ACME");
   await clerk.correct(number, { version: 1, note: "Struck", voidedBy: "77", refersOutside: true });
   const page = (await openPage(t, `${server.url}/registers/instruments/extracts/${number}?version=2`)) ?? assert.fail();
-  await page.getByRole("heading", { name: "Void" }).waitFor();
-  assert.match(await page.locator("main").innerText(), /Void\s.*order is recorded as 77/s);
+  await page.getByRole("heading", { name: "Not in force" }).waitFor();
+  assert.match(await page.locator("main").innerText(), /Void:.*order is recorded as 77/s);
   assert.equal(await page.getByText(words.current.heading).count(), 0);
   await look(page, "extract-void");
 
@@ -21,17 +21,17 @@ test("every page that checks a struck lien's paper says that it is void, and by 
   await page.goto(`${server.url}/registers/instruments/copies/${number}?version=2`);
   await page.getByRole("link", { name: words.verdicts.standing.order("77") }).waitFor();
 
-  const banner = page.locator(".verdict");
+  const banner = page.locator(".verdict-with-notes");
   await page.goto(server.url);
   await page
     .locator(".verify > .file-drop input")
     .setInputFiles({ name: "copy.pdf", mimeType: "application/pdf", buffer });
-  assert.match(await banner.innerText(), /^Void\s.*order is recorded as 77/s);
-  assert.equal(await banner.getAttribute("class"), "verdict verdict--bad");
+  assert.match(await banner.innerText(), /^Not in force\s+Void:.*order is recorded as 77/s);
+  assert.equal(await banner.locator(".verdict").getAttribute("class"), "verdict verdict--bad");
   await look(page, "verify-void");
 
   await page.goto(
     `${server.url}/entry/${parseProofFile(openSealedPdf(buffer)?.proof ?? assert.fail()).receipts[0]?.index}`,
   );
-  assert.match(await banner.innerText(), /^Void\s.*order is recorded as 77/s);
+  assert.match(await banner.innerText(), /^Not in force\s+Void:.*order is recorded as 77/s);
 });

@@ -1,26 +1,28 @@
 /** What an alarm is about: both values of each part that differs, and both images. */
 import type { FeedAlarm } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
-import { ScanViewer } from "../../../parts/scan-viewer.tsx";
+import { ScanViewer, type ShownPage } from "../../../parts/scan-viewer.tsx";
 import { Table } from "../../../parts/table.tsx";
 import { useRemote } from "../../../use-remote.ts";
 import { pageUrlOf, recordedPagesOf } from "../counter/page-arrangement.ts";
 import { registers } from "../register-client.ts";
 import { recordHref } from "../register-hrefs.ts";
+import { useDifferenceMarks } from "./difference-marks.tsx";
 import type { FeedContext, FeedWords } from "./feed-frame.tsx";
-import type { FeedTarget } from "./feed-target.ts";
+import type { MappingTarget } from "./mapping-target.ts";
 
 type AlarmProps = FeedContext & { readonly alarm: FeedAlarm };
 
 /** @param part such as `field kind` or `file` */
-export function describePart(words: FeedWords, target: FeedTarget, part: string): string {
+export function describePart(words: FeedWords, target: MappingTarget, part: string): string {
   if (part === "file withheld") return words.alarm.imageGone;
   if (part === "record") return words.alarm.wholeRecord;
   return target.labelOf(part === "reference" ? "refers" : part);
 }
 
-export function RecordLink({ target, number }: { readonly target: FeedTarget; readonly number: string }): VNode {
+export function RecordLink({ target, number }: { readonly target: MappingTarget; readonly number: string }): VNode {
   const text = <bdi>{number}</bdi>;
   return target.kind === "register" ? <a href={recordHref(target.name, number)}>{text}</a> : text;
 }
@@ -71,26 +73,36 @@ function BothScans({
   const values = Object.fromEntries(record?.fields.map(({ name, value }) => [name, value]) ?? []);
   const oldScan = values["counter-scan"];
   const oldPages = recordedPagesOf(values);
+  const [oldShown, setOldShown] = useState<ShownPage>();
+  const [newShown, setNewShown] = useState<ShownPage>();
+  const renderMarks = useDifferenceMarks(oldShown, newShown);
   return (
-    <div class="feeds__scans">
-      <div>
-        <h4>{words.alarm.before}</h4>
-        {problem && <ProblemAlert error={problem} />}
-        {record && oldScan === undefined && <p>{words.alarm.noImage}</p>}
-        {oldScan !== undefined && (
+    <>
+      {oldScan !== undefined && <p>{words.alarm.marks}</p>}
+      <div class="feeds__scans">
+        <div>
+          <h4>{words.alarm.before}</h4>
+          {problem && <ProblemAlert error={problem} />}
+          {record && oldScan === undefined && <p>{words.alarm.noImage}</p>}
+          {oldScan !== undefined && (
+            <ScanViewer
+              urlOf={(page) => pageUrlOf(target.name, oldScan, oldPages[page - 1] ?? { page, turns: 0 })}
+              pageCount={oldPages.length || undefined}
+              onShown={setOldShown}
+              renderOverlay={renderMarks}
+            />
+          )}
+        </div>
+        <div>
+          <h4>{words.alarm.after}</h4>
           <ScanViewer
-            urlOf={(page) => pageUrlOf(target.name, oldScan, oldPages[page - 1] ?? { page, turns: 0 })}
-            pageCount={oldPages.length || undefined}
+            urlOf={(page) => pageUrlOf(target.name, newScan.id, { page, turns: 0 })}
+            pageCount={newScan.pages}
+            onShown={setNewShown}
+            renderOverlay={renderMarks}
           />
-        )}
+        </div>
       </div>
-      <div>
-        <h4>{words.alarm.after}</h4>
-        <ScanViewer
-          urlOf={(page) => pageUrlOf(target.name, newScan.id, { page, turns: 0 })}
-          pageCount={newScan.pages}
-        />
-      </div>
-    </div>
+    </>
   );
 }

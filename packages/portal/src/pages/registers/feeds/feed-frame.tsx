@@ -11,7 +11,7 @@ import { useRemote } from "../../../use-remote.ts";
 import type { words as en } from "../../../words/en/register-feeds.ts";
 import { readRoute } from "../register-hrefs.ts";
 import { feedsHref } from "./feed-client.ts";
-import { type FeedTarget, loadTarget } from "./feed-target.ts";
+import { loadTarget, type MappingTarget } from "./mapping-target.ts";
 import "../../../style/registers.scss";
 import "../../../style/feeds.scss";
 
@@ -20,7 +20,7 @@ export type FeedWords = typeof en;
 export interface FeedContext {
   readonly words: FeedWords;
   readonly session: Session;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
 }
 
 interface FeedFrameProps {

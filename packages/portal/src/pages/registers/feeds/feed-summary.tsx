@@ -12,14 +12,14 @@ import {
 import type { VNode } from "preact";
 import { KeyText, LabeledRows } from "../../../parts/labeled-rows.tsx";
 import type { FeedWords } from "./feed-frame.tsx";
-import type { FeedTarget } from "./feed-target.ts";
 import { nameColumn } from "./mapping/column-field.tsx";
 import { nameFormat } from "./mapping/template-fields.tsx";
+import type { MappingTarget } from "./mapping-target.ts";
 import "../../../style/feeds.scss";
 
 interface FeedSummaryProps {
   readonly words: FeedWords;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   readonly settings: FeedSettings;
 }
 
@@ -33,7 +33,7 @@ function describeTemplate({ mapping, summary }: FeedWords, template: string): st
   return [...pieces, after && summary.quoted(after)].filter(Boolean).join(" + ");
 }
 
-function describeValue(words: FeedWords, target: FeedTarget, meaning: string, value: FeedValue): string {
+function describeValue(words: FeedWords, target: MappingTarget, meaning: string, value: FeedValue): string {
   const { summary } = words;
   const { or, codes, otherwise } = typeof value === "string" ? ({} as Exclude<FeedValue, string>) : value;
   const source = describeTemplate(words, templateOf(value)) + (or ? summary.or(describeTemplate(words, or)) : "");

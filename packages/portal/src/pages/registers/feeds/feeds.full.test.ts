@@ -124,6 +124,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     const [before, after] = await readPictures(swap.getByRole("img"), 2);
     assert.notEqual(before, after);
     recordedPicture = before;
+    await swap.locator(".feeds__marks path").nth(1).waitFor();
     await look(recorder, "feed-nights");
     await press(swap, "Reject");
     await shows(swap, "Say why");
@@ -168,6 +169,8 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await shows(visitor.locator(".history__step", { hasText: "Correction from the office’s system" }), "ESPARSA");
     assert.equal(await visitor.getByText(/^Grantor: corrected on \w+ \d+, \d{4}/).count(), 2);
     await look(visitor, "feed-record");
+    await goTo(visitor, "/registers/instruments/day-book");
+    await visitor.getByRole("cell", { name: "Correction from the office’s system" }).first().waitFor();
     await goTo(visitor, "/registers/instruments/records/1002");
     await shows(visitor, "Under review");
     await shows(visitor, "There is no public image");

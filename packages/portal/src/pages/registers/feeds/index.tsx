@@ -9,9 +9,10 @@ import { Time } from "../../../parts/time.tsx";
 import { fetchSession } from "../../../session.ts";
 import { useRegisterTitles } from "../../../use-profiles.ts";
 import { useRemote } from "../../../use-remote.ts";
+import { DeedsOffer } from "./deeds-offer.tsx";
 import { casesFeed, feedPageHref, listOwnFeeds, setUpHref } from "./feed-client.ts";
 import { type FeedWords, Refusal } from "./feed-frame.tsx";
-import { casesTitleOf } from "./feed-target.ts";
+import { casesTitleOf } from "./mapping-target.ts";
 
 function describeState({ states, refusal }: FeedWords, feed: FeedState): string {
   const { settings, proposed, openAlarms, openRefusals, unread, waiting, awaitedRecords, overdueSince, lastNight } =
@@ -72,6 +73,7 @@ export function Page({ words }: PageProps<FeedWords>): VNode {
         <>
           <h2>{words.setUpFor}</h2>
           <ul>
+            <DeedsOffer label={words.newRegisterOfDeeds} />
             {unfed.map((name) => (
               <li key={name}>
                 <a href={setUpHref(name)}>{titleOf(name)}</a>

@@ -42,7 +42,9 @@ export function ImportQuestions({ words, questions, refused, onAnswer }: ImportQ
                 <Button key={formatAnswer(option)} label={formatAnswer(option)} onClick={() => onAnswer(option)} />
               ))}
             </div>
-            {question.code === "names" && <OtherNames {...{ words, question, row, onAnswer }} />}
+            {question.code === "names" && (
+              <OtherNames words={words} question={question} row={row} onAnswer={onAnswer} />
+            )}
           </div>
         </fieldset>
       ))}

@@ -81,7 +81,7 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
       />
       <h1>{words.title}</h1>
       <p>
-        {words.intro} <a href="/manual/register-tables">{words.manual}</a>
+        {words.intro} <a href="/manual/import">{words.manual}</a>
       </p>
       <fieldset class="import" disabled={isBusy && isImporting}>
         <legend class="usa-sr-only">{words.files}</legend>

@@ -82,7 +82,11 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
     <SourceField
       key={id}
       id={`column-${id}`}
-      {...{ words, label, source, columns: readResult.columns, ...options }}
+      words={words}
+      label={label}
+      source={source}
+      columns={readResult.columns}
+      {...options}
       onChange={(next) => updateMapping(toPatch(next), next)}
     />
   );

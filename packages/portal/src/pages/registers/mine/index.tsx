@@ -18,6 +18,7 @@ import type { ApplicationWords } from "../display-context.ts";
 import { NewPasskey } from "../new-passkey.tsx";
 import { clearPass, readCurrentPass, signPass } from "../pass.ts";
 import { listInAllRegisters, PendingApplications } from "../pending-applications.tsx";
+import { readKnownSession } from "../recognition.ts";
 import { findPasskeyOrigin, registers } from "../register-client.ts";
 import { getCopyHref, passkeyHref } from "../register-hrefs.ts";
 import { WrongOriginNotice } from "../wrong-origin-notice.tsx";
@@ -33,6 +34,12 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const [passkeys, setPasskeys] = useState(readOwnPasskeys);
   const [pass, setPass] = useState(readCurrentPass);
   const { value: signingOrigin, problem } = useRemote(findPasskeyOrigin, "signing");
+  const sessionParty = useRemote(readKnownSession, "session").value?.party;
+  // A pass counts in place of the session, since the user's own rights may lie with another passkey.
+  const keyProof = pass ?? sessionParty;
+  const shownPasskeys =
+    pass === undefined && sessionParty !== undefined ? [{ party: sessionParty, name: "" }] : passkeys;
+  const showLabel = sessionParty === undefined ? terms.identify.showPasskey : labels.showOther;
   const { busy, error, run } = useAction();
   const togglePass = (): Promise<boolean> =>
     run(async () => {
@@ -55,12 +62,12 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
           <p>{labels.lostPasskey}</p>
         </>
       )}
-      {passkeys.length > 0 && pass !== undefined && (
+      {shownPasskeys.length > 0 && keyProof !== undefined && (
         <>
-          <PendingApplications words={words} passkeys={passkeys} />
-          <OwnOverview key={pass} words={words} />
+          <PendingApplications key={`pending ${keyProof}`} words={words} passkeys={shownPasskeys} />
+          <OwnOverview key={keyProof} words={words} />
           {signingOrigin?.register && (
-            <OwnAlerts key={`alerts ${pass}`} words={terms.mail} register={signingOrigin.register} />
+            <OwnAlerts key={`alerts ${keyProof}`} words={terms.mail} register={signingOrigin.register} />
           )}
         </>
       )}
@@ -71,10 +78,10 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
       {signingOrigin && passkeys.length > 0 && canSignAt(signingOrigin.passkeyOrigin) && (
         <div class="buttons">
           <Button
-            variant={pass ? "outline" : "big"}
+            variant={keyProof ? "outline" : "big"}
             disabled={busy}
             onClick={togglePass}
-            label={pass ? labels.hide : terms.identify.showPasskey}
+            label={pass ? labels.hide : showLabel}
           />
         </div>
       )}

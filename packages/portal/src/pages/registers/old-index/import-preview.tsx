@@ -11,8 +11,8 @@ import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { CounterWords } from "../counter/counter-context.ts";
 import { CounterError } from "../counter/counter-error.tsx";
-import type { FeedTarget, MappingWords } from "../feeds/feed-target.ts";
 import { describePlace, RecordPreview, ShortList } from "../feeds/mapping/record-preview.tsx";
+import type { MappingTarget, MappingWords } from "../feeds/mapping-target.ts";
 import { createRegistersClient } from "../register-client.ts";
 import { findEarlierDocuments } from "./find-earlier-documents.ts";
 
@@ -22,7 +22,7 @@ interface ImportPreviewProps {
   readonly words: CounterWords;
   readonly mapping: MappingWords;
   readonly session: Session;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   readonly tables: readonly (IndexTable & TableDraft)[];
   readonly dates: DayOrder;
 }

@@ -19,8 +19,8 @@ import { mappingWords as en } from "../../../words/en/register-mapping.ts";
 import { mappingWords as es } from "../../../words/es/register-mapping.ts";
 import type { CounterContext, CounterWords } from "../counter/counter-context.ts";
 import { CounterFrame } from "../counter/counter-frame.tsx";
-import { createRegisterTarget, type FeedTarget, type MappingWords } from "../feeds/feed-target.ts";
 import { describeUnanswered, TableMeanings, Unanswered } from "../feeds/mapping/table-meanings.tsx";
+import { createRegisterTarget, type MappingTarget, type MappingWords } from "../feeds/mapping-target.ts";
 import { ImportPreview } from "./import-preview.tsx";
 import { IndexTableField } from "./index-table-field.tsx";
 
@@ -50,7 +50,10 @@ export function Page({ words, route }: PageProps<CounterWords>): VNode {
 }
 
 /** An import happens once and has no images, but it can follow references by book and page. */
-function createIndexTarget({ words, context: { rules, profile } }: OldIndexProps, mapping: MappingWords): FeedTarget {
+function createIndexTarget(
+  { words, context: { rules, profile } }: OldIndexProps,
+  mapping: MappingWords,
+): MappingTarget {
   const target = createRegisterTarget(mapping, rules, profile);
   const meanings = [
     ...target.meanings.filter(({ key }) => !["correction", "deleted", "file"].includes(key)),

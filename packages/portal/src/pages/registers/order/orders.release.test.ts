@@ -101,7 +101,7 @@ test("protective orders, from their entry to their expiry or expungement", async
         .locator("input[type=file]")
         .first()
         .setInputFiles(testFile(`${name}.pdf`, bytes));
-      await phone.locator(".verdict", { hasText: expected }).waitFor();
+      await phone.locator(".verdict-with-notes", { hasText: expected }).waitFor();
       await screenshot(phone, `order-file-${name}`);
     }
   }

@@ -63,6 +63,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
           { href: searchHref(register), label: registerTitleOf({ name: register, title: rules?.title ?? register }) },
         ]}
         title={title ?? words.record.title(number)}
+        tabTitle={(hasCounter && title) || words.record.title(number)}
       >
         {record && hasCounter === false && <RecordAbout words={words} record={record} hasTitle={title !== undefined} />}
       </RecordHeading>

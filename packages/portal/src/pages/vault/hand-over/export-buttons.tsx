@@ -4,6 +4,7 @@ import type { VaultObject } from "@attestry/core/client";
 import type { CourtPackage, DisclosureResult, PackingProgress } from "@attestry/core/internal/disclosure";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Alert } from "../../../parts/alert.tsx";
 import { Button, SubmitButton } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
@@ -202,6 +203,9 @@ function ExportDialog({
         {error && <RefusalAlert error={error} />}
         {result && !busy && (
           <div ref={outcome} tabIndex={-1}>
+            {result.unconfirmedBy && (
+              <Alert tone="warning" isSlim text={words.unconfirmed(result.unconfirmedBy.join(", "))} />
+            )}
             <ExportResult result={result} />
           </div>
         )}

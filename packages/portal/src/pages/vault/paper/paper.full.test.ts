@@ -34,13 +34,24 @@ test("a case's report is blacked out, and handed over with a note that was redac
   await page.goto(new URL(`/vault/${report}`, link).href);
   const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
   const sheet = page.locator('.counter__sheet[aria-busy="false"]');
-  async function openEditor(): Promise<void> {
+  async function showPaper(): Promise<void> {
     await page.getByLabel("What do you need it for?").fill("discovery");
     await press("Show here");
+  }
+  async function openEditor(): Promise<void> {
     await press("Redact");
     await sheet.waitFor();
   }
 
+  await showPaper();
+  // A tab with the bare picture would outlast the session, and have the purpose in its address.
+  await page.getByText("Enlarge").waitFor();
+  assert.equal(await page.locator('a[href*="purpose"]').count(), 0);
+  await page.locator(".scan-viewer img").evaluate((image: HTMLImageElement) => image.decode());
+  await press("Enlarge");
+  await page.keyboard.press("ArrowRight");
+  await page.waitForFunction(() => document.querySelector(".scan-viewer :focus")?.scrollLeft);
+  await look(page, "paper-enlarged");
   await openEditor();
   await sheet.evaluate((element) => element.scrollIntoView());
   const { x, y, width, height } = (await sheet.boundingBox()) ?? assert.fail();
@@ -62,6 +73,7 @@ test("a case's report is blacked out, and handed over with a note that was redac
   await page.getByLabel("Reason for removing page 2").fill("medical records");
   await page.getByText("Your draft is saved.").waitFor();
   await page.reload();
+  await showPaper();
   await openEditor();
   assert.equal(await page.getByLabel("Reason for removing page 2").inputValue(), "medical records");
   await press("Make the redacted copy");
@@ -102,8 +114,8 @@ test("a case's report is blacked out, and handed over with a note that was redac
   const court = await openFromDisk(t, folder);
   assert.deepEqual(await checkFolder(court, folder), ["whole"]);
   const verdicts = (await court.locator("[data-verdict]").allInnerTexts()).join("\n");
-  assert.match(verdicts, /report-7.*R\. Diaz.*blacked out on page 1 .*a victim’s name.*page 2 .*medical records/s);
-  assert.match(verdicts, /note-8.*R\. Diaz.*Only its maker’s word.*a caller’s name/s);
+  assert.match(verdicts, /R\. Diaz.*report-7.*blacked out on page 1 .*a victim’s name.*page 2 .*medical records/s);
+  assert.match(verdicts, /002-redacted.*R\. Diaz.*note-8.*Only its maker’s word.*a caller’s name/s);
   await look(court, "paper-verdicts");
 
   const [text = assert.fail()] = globSync(join(folder, "*/*redacted*.txt"));

@@ -104,7 +104,7 @@ export function ClipForm({ proof, recording, range, positions, playbackSeconds, 
             onChange={setIncludesRoute}
           />
         ) : (
-          <FeedNotice words={copyProps.context.words.route} {...{ ...positions, recording, range }} />
+          <FeedNotice words={copyProps.context.words.route} {...positions} recording={recording} range={range} />
         )}
         <div class="use__buttons">
           <SubmitButton label={words.export} />

@@ -71,7 +71,14 @@ export function MediaView(props: MediaViewProps): VNode {
         />
       )}
       {kind !== "image" && !isWaiting && (
-        <RecordingPlayer key={workingCopy?.url} {...props} {...{ kind, workingCopy, isUnplayable }} onError={fail} />
+        <RecordingPlayer
+          key={workingCopy?.url}
+          {...props}
+          kind={kind}
+          workingCopy={workingCopy}
+          isUnplayable={isUnplayable}
+          onError={fail}
+        />
       )}
       {media && kind !== "image" && !failedSources.includes("file") && (
         <p>

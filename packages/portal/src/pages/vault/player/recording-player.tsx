@@ -118,7 +118,11 @@ function Player(props: PlayerProps): VNode {
       {source !== "address" && source.lacksSound && <p role="status">{words.noSound}</p>}
       {!isRedactedCopyName(object.subject) && (
         <PlayerControls
-          {...{ context, object, purpose, segmentList, onAccessed }}
+          context={context}
+          object={object}
+          purpose={purpose}
+          segmentList={segmentList}
+          onAccessed={onAccessed}
           videoSeconds={time.position - leadSeconds}
           syncWithPlayer={isUnplayable ? undefined : syncWithPlayer}
         />

@@ -43,16 +43,23 @@ export function TelemetryView({ context, object, purpose, onAccessed }: Telemetr
       {tracks.length > 0 && !isOnlyTrack && (
         <VehicleField
           words={context.words.route}
-          {...{ tracks, isComplete }}
+          tracks={tracks}
+          isComplete={isComplete}
           value={chosenVehicle}
           onChange={setChosenVehicle}
         />
       )}
       <TimelineControls
-        {...{ context, object, purpose, segmentList, onAccessed }}
+        context={context}
+        object={object}
+        purpose={purpose}
+        segmentList={segmentList}
+        onAccessed={onAccessed}
         positions={{ tracks, vehicle, isComplete }}
         renderMap={(recording, playhead) =>
-          shownTracks.length === 0 ? null : <TrackViews {...{ words, recording, playhead }} tracks={shownTracks} />
+          shownTracks.length === 0 ? null : (
+            <TrackViews words={words} recording={recording} playhead={playhead} tracks={shownTracks} />
+          )
         }
       />
     </>

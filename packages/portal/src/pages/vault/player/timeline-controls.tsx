@@ -39,7 +39,15 @@ export function PlayerControls({ videoSeconds, ...props }: PlayerControlsProps):
     const playhead = recording?.unit === "bytes" && route.file ? videoSeconds : stripPosition;
     // Without a player, only the strip moves the mark.
     const seconds = props.syncWithPlayer ? videoSeconds : playhead;
-    return <RouteView words={props.context.words} {...{ route, recording, playhead }} videoSeconds={seconds} />;
+    return (
+      <RouteView
+        words={props.context.words}
+        route={route}
+        recording={recording}
+        playhead={playhead}
+        videoSeconds={seconds}
+      />
+    );
   };
   return <TimelineControls {...props} positions={{ route }} renderMap={renderMap} />;
 }
@@ -48,7 +56,7 @@ export function TimelineControls(props: TimelineControlsProps): VNode {
   const { context, object, purpose, segmentList, renderMap } = props;
   return (
     <>
-      <SegmentCheck {...{ context, object, purpose, segmentList }}>
+      <SegmentCheck context={context} object={object} purpose={purpose} segmentList={segmentList}>
         {(recording) => <VerifiedTimeline {...props} recording={recording} />}
       </SegmentCheck>
       {segmentList.isLoaded && segmentList.value === undefined && renderMap()}
@@ -86,7 +94,14 @@ function VerifiedTimeline(props: TimelineControlsProps & { readonly recording: R
       {renderMap(recording, position)}
       {proof && (
         <ClipForm
-          {...{ context, object, purpose, proof, recording, range, positions, onAccessed }}
+          context={context}
+          object={object}
+          purpose={purpose}
+          proof={proof}
+          recording={recording}
+          range={range}
+          positions={positions}
+          onAccessed={onAccessed}
           playbackSeconds={position}
         />
       )}

@@ -49,8 +49,18 @@ export const isRate = ({ basis }: FeeDraft): boolean => basis === "unit" || basi
 
 export function createFeeDraft(): FeeDraft {
   return withNewId({
-    ...{ label: { en: "" }, basis: "once", amount: "", after: "0", unit: "", rounding: "up", marginal: false },
-    ...{ brackets: [{ upTo: "", value: "" }], scope: "all", kinds: [], taxCondition: "always", waivedBy: [] },
+    label: { en: "" },
+    basis: "once",
+    amount: "",
+    after: "0",
+    unit: "",
+    rounding: "up",
+    marginal: false,
+    brackets: [{ upTo: "", value: "" }],
+    scope: "all",
+    kinds: [],
+    taxCondition: "always",
+    waivedBy: [],
     rest: { for: ["record"], when: {} },
   });
 }
@@ -63,10 +73,16 @@ function toFeeDraft(fee: Fee, currency: string): FeeDraft {
   const { kind: exceptKinds, ...unless } = fee.unless ?? {};
   return {
     ...createFeeDraft(),
-    ...{ label, basis: per, amount: write(fee.amount), after: String(fee.after), waivedBy },
+    label,
+    basis: per,
+    amount: write(fee.amount),
+    after: String(fee.after),
+    waivedBy,
     ...(rate && {
-      ...{ basis: rate.unit === undefined ? "percent" : "unit", unit: write(rate.unit) },
-      ...{ rounding: rate.rounding, marginal: rate.marginal },
+      basis: rate.unit === undefined ? "percent" : "unit",
+      unit: write(rate.unit),
+      rounding: rate.rounding,
+      marginal: rate.marginal,
       brackets: rate.brackets.map(({ upTo, amount, percent }) => ({
         upTo: write(upTo),
         value: percent === undefined ? write(amount) : String(percent),
@@ -143,7 +159,9 @@ export function parseTableDrafts(tables: readonly TableDraft[], currency: string
     const unless = { ...rest.unless, ...(scope === "except" && { kind: kinds }) };
     const waivedBy = draft.waivedBy.filter((name) => Object.hasOwn(exemptions, name));
     return {
-      ...{ label, for: rest.for, ...readCharge(draft) },
+      label,
+      for: rest.for,
+      ...readCharge(draft),
       when: { ...rest.when, ...(scope === "only" && { kind: kinds }) },
       ...(Object.keys(unless).length > 0 && { unless }),
       ...(waivedBy.length > 0 && { waivedBy }),

@@ -136,7 +136,12 @@ function TermsForm({ words, session, context }: TermsProps & { readonly context:
       {!maySave && <Alert tone="info" isSlim isStatic text={words.errors.POLICY_FORBIDDEN} />}
       <div class="counter__work">
         <TableEditor
-          {...{ words, tables, shownDay, today, currency, kinds }}
+          words={words}
+          tables={tables}
+          shownDay={shownDay}
+          today={today}
+          currency={currency}
+          kinds={kinds}
           problems={showsProblems ? problems : new Map()}
           onChange={setTables}
           onShow={setShownDay}

@@ -66,7 +66,11 @@ export function TableEditor(props: TableEditorProps): VNode {
         <FeeEditor
           key={fee.id}
           words={words.fee}
-          {...{ fee, currency, kinds, exemptions, problems }}
+          fee={fee}
+          currency={currency}
+          kinds={kinds}
+          exemptions={exemptions}
+          problems={problems}
           onChange={(change) =>
             changeFees((fees) => fees.map((other) => (other.id === fee.id ? { ...other, ...change } : other)))
           }

@@ -15,7 +15,7 @@ import {
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../../parts/button.tsx";
-import type { MappingWords } from "../feed-target.ts";
+import type { MappingWords } from "../mapping-target.ts";
 import { CodeFields, MarkFields } from "./code-fields.tsx";
 import { ColumnField } from "./column-field.tsx";
 import { TemplateFields } from "./template-fields.tsx";

@@ -5,7 +5,7 @@ import { useId, useMemo, useState } from "preact/hooks";
 import { Button } from "../../../../parts/button.tsx";
 import { Checkbox } from "../../../../parts/checkbox.tsx";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../feed-target.ts";
+import type { MappingWords } from "../mapping-target.ts";
 
 interface MarkFieldsProps {
   readonly words: MappingWords;

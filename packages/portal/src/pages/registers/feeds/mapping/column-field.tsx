@@ -3,7 +3,7 @@ import { findColumn, isUsableColumn, type TableSample } from "@attestry/intake/f
 import type { VNode } from "preact";
 import { useId } from "preact/hooks";
 import { ChoiceField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../feed-target.ts";
+import type { MappingWords } from "../mapping-target.ts";
 
 interface ColumnFieldProps {
   readonly words: MappingWords;

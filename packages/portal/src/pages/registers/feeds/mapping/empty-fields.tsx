@@ -2,7 +2,7 @@
 import type { PlaceholderChoice } from "@attestry/intake";
 import type { VNode } from "preact";
 import { Checkbox, toggleItem } from "../../../../parts/checkbox.tsx";
-import type { MappingWords } from "../feed-target.ts";
+import type { MappingWords } from "../mapping-target.ts";
 import { nameColumn } from "./column-field.tsx";
 
 interface EmptyFieldsProps {

@@ -3,7 +3,7 @@ import { type ColumnPositions, formatPositions, parsePositions } from "@attestry
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { TextField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../feed-target.ts";
+import type { MappingWords } from "../mapping-target.ts";
 
 interface PositionsFieldProps {
   readonly words: MappingWords;

@@ -3,11 +3,11 @@ import type { OldRecord } from "@attestry/core/client";
 import type { BadRow } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { type LabeledRow, LabeledRows } from "../../../../parts/labeled-rows.tsx";
-import type { FeedTarget, MappingWords } from "../feed-target.ts";
+import type { MappingTarget, MappingWords } from "../mapping-target.ts";
 import { nameColumn } from "./column-field.tsx";
 
 interface RecordPreviewProps {
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   readonly record: OldRecord;
   readonly files?: readonly string[];
 }

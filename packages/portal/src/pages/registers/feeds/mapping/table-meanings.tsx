@@ -13,14 +13,14 @@ import type { VNode } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { Button } from "../../../../parts/button.tsx";
 import { ChoiceField } from "../../../../parts/field.tsx";
-import type { FeedTarget, MappingWords } from "../feed-target.ts";
+import type { MappingTarget, MappingWords } from "../mapping-target.ts";
 import { AssignmentFields } from "./assignment-fields.tsx";
 import { nameColumn } from "./column-field.tsx";
 import "../../../../style/feeds.scss";
 
 interface TableMeaningsProps {
   readonly words: MappingWords;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   /** Whether it has one row for each record. */
   readonly isFirst: boolean;
   readonly sample: TableSample;
@@ -107,7 +107,7 @@ export function TableMeanings({ words, target, isFirst, sample, assignments, onC
 }
 
 /** "night-cfn.txt: Kind", for each question that is open. */
-export function describeUnanswered(target: FeedTarget, tables: readonly TableDraft[]): string[] {
+export function describeUnanswered(target: MappingTarget, tables: readonly TableDraft[]): string[] {
   const open = listUnanswered(tables, target.meanings);
   return [...new Set(open.map(({ table, meaning }) => `${tables[table]?.layout.file}: ${target.labelOf(meaning)}`))];
 }

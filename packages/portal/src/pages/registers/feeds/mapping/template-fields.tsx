@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useId } from "preact/hooks";
 import { Button } from "../../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../feed-target.ts";
+import type { MappingWords } from "../mapping-target.ts";
 import { ColumnField } from "./column-field.tsx";
 
 interface TemplateFieldsProps {

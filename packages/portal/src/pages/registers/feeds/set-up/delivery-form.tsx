@@ -13,7 +13,7 @@ import { fetchAs, type Session } from "../../../../session.ts";
 import { useAction } from "../../../../use-action.ts";
 import { createFeedsClient } from "../feed-client.ts";
 import type { FeedWords } from "../feed-frame.tsx";
-import type { FeedTarget } from "../feed-target.ts";
+import type { MappingTarget } from "../mapping-target.ts";
 import { PublicationField } from "./publication-field.tsx";
 
 export interface SavedFeed {
@@ -25,7 +25,7 @@ export interface SavedFeed {
 interface DeliveryFormProps {
   readonly words: FeedWords;
   readonly session: Session;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   readonly earlier: FeedSettings | undefined;
   /** Whether the notary has a folder for feeds. */
   readonly hasFolder: boolean;

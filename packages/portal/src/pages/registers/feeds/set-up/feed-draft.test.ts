@@ -204,3 +204,28 @@ test("XML is named as XML", async () => {
   const { night } = await openSample(judici.nights[0] ?? {});
   assert.deepEqual(night.faults, [{ path: "cases.xml", fault: "xml" }]);
 });
+
+test("a birth's columns are guessed by the names that an import knows", async () => {
+  const fields = ["name", "mother", "father", "place-of-birth"].map((name) => ({ key: `field ${name}`, label: "" }));
+  const table = `CERT_NO,CHILD_LAST,CHILD_FIRST,MOTHER_NAME,Father's first name,Father's surname,BIRTH_PLACE
+2026-101,Reed,Ana,Eva Reed,Bo,Lund,County Hospital`;
+  const night = await addToSample({ tables: [], files: [] }, [new File([table], "births.csv")]);
+  assert.deepEqual(withSample({ tables: [] }, night, fields).tables[0]?.assignments.slice(1), [
+    { meaning: "field name", value: "{CHILD_FIRST} {CHILD_LAST}" },
+    { meaning: "field mother", value: "{MOTHER_NAME}" },
+    { meaning: "field father", value: "{Father's first name} {Father's surname}" },
+    { meaning: "field place-of-birth", value: "{BIRTH_PLACE}" },
+  ]);
+});
+
+test("KIND is a child's name only if no other column is", async () => {
+  const fields = ["name", "mother"].map((name) => ({ key: `field ${name}`, label: "" }));
+  for (const [header, value] of [
+    ["KIND,CHILD_NAME", "{CHILD_NAME}"],
+    ["KIND,MUTTER", "{KIND}"],
+  ]) {
+    const night = await addToSample({ tables: [], files: [] }, [new File([`CERT_NO,${header}\n1,a,b`], "births.csv")]);
+    const [table] = withSample({ tables: [] }, night, fields).tables;
+    assert.deepEqual(table?.assignments[1], { meaning: "field name", value });
+  }
+});

@@ -4,13 +4,13 @@ import type { VNode } from "preact";
 import { Alert } from "../../../../parts/alert.tsx";
 import { useRemote } from "../../../../use-remote.ts";
 import type { FeedWords } from "../feed-frame.tsx";
-import type { FeedTarget } from "../feed-target.ts";
 import { describePlace, RecordPreview, ShortList } from "../mapping/record-preview.tsx";
+import type { MappingTarget } from "../mapping-target.ts";
 import { previewSample, type SampleNight } from "./sample-night.ts";
 
 interface SampleResultProps {
   readonly words: FeedWords;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   readonly mapping: FeedMapping;
   readonly night: SampleNight;
   /** Changes with the sample. */

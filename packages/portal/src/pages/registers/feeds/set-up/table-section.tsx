@@ -4,8 +4,8 @@ import type { VNode } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
 import { Button } from "../../../../parts/button.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
-import type { FeedTarget } from "../feed-target.ts";
 import { TableMeanings } from "../mapping/table-meanings.tsx";
+import type { MappingTarget } from "../mapping-target.ts";
 import { EmptyChoices } from "./empty-choices.tsx";
 import { type FeedDraft, findSampleFile, sampleOf, textOf } from "./feed-draft.ts";
 import { LayoutFields } from "./layout-fields.tsx";
@@ -13,7 +13,7 @@ import type { SampleNight } from "./sample-night.ts";
 
 interface TableSectionProps {
   readonly words: FeedWords;
-  readonly target: FeedTarget;
+  readonly target: MappingTarget;
   readonly night: SampleNight;
   readonly draft: FeedDraft;
   readonly table: TableDraft;

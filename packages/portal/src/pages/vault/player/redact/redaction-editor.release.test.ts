@@ -78,7 +78,7 @@ test("a moving face is covered by pointer, and the verdict says whose word the r
     .first()
     .setInputFiles([second, `${second}.proof`]);
   await stranger.getByRole("heading", { name: "Verified: a redacted copy" }).waitFor();
-  await stranger.getByText("copy of “unit-12/cam.mp4”, redacted by “R. Diaz”. That nothing else was changed").waitFor();
+  await stranger.getByText("“R. Diaz” claims to have only redacted “unit-12/cam.mp4”.").waitFor();
   await stranger.getByText("Covered in black, up to 15 % of the picture: throughout. Reason: a minor").waitFor();
   await stranger.getByText("Muted: 0:01.5 to 0:03.5. Reason: <b>a name</b>").waitFor();
   await screenshot(stranger, "verify-recipe");

@@ -42,7 +42,8 @@ export function RedactionEditor(props: RedactionEditorProps): VNode {
       {value && (
         <LoadedEditor
           {...props}
-          {...{ words, client }}
+          words={words}
+          client={client}
           media={value[0]}
           loaded={value[1]}
           onReload={() => setLoadCount(loadCount + 1)}
@@ -109,11 +110,20 @@ function LoadedEditor({ words, client, media, loaded, onReload, ...props }: Load
         </Alert>
       )}
       {copy && index && (
-        <RedactionWorkspace key={copy.path} {...{ words, copy, index, draftState, job }} kind={media.kind} />
+        <RedactionWorkspace
+          key={copy.path}
+          words={words}
+          copy={copy}
+          index={index}
+          draftState={draftState}
+          job={job}
+          kind={media.kind}
+        />
       )}
       <RedactionResult
         {...props}
-        {...{ words, job }}
+        words={words}
+        job={job}
         renderCopy={(copy) => <MediaView {...props} kind={media.kind} object={copy} onAccessed={() => {}} />}
       />
     </>

@@ -113,15 +113,26 @@ export function RedactionWorkspace({ words, kind, copy, index, draftState, job }
           )}
           {canCover && (
             <BoxOverlay
-              {...{ words, clock, actions, isSeeThrough, follows }}
+              words={words}
+              clock={clock}
+              actions={actions}
+              isSeeThrough={isSeeThrough}
+              follows={follows}
               boxes={draft.boxes}
               onSelect={(position) => setSelected({ list: "boxes", index: position })}
             />
           )}
         </div>
-        {kind !== "image" && <PlaybackControls {...{ words, clock, kind, isMuted }} />}
+        {kind !== "image" && <PlaybackControls words={words} clock={clock} kind={kind} isMuted={isMuted} />}
         {clock.length > 0 && (
-          <RedactionTimeline {...{ words, clock, draft, selected }} peaks={index.peaks} onSelect={setSelected} />
+          <RedactionTimeline
+            words={words}
+            clock={clock}
+            draft={draft}
+            selected={selected}
+            peaks={index.peaks}
+            onSelect={setSelected}
+          />
         )}
         <div class="use__buttons">
           {kind !== "audio" && <Button label={words.addBox} disabled={!canCover} onClick={addBox} />}
@@ -157,7 +168,9 @@ export function RedactionWorkspace({ words, kind, copy, index, draftState, job }
         </details>
       </fieldset>
       <RedactionForm
-        {...{ words, draftState, actions }}
+        words={words}
+        draftState={draftState}
+        actions={actions}
         clock={kind === "image" ? undefined : clock}
         isBusy={job.isBusy}
         onSubmit={() => {

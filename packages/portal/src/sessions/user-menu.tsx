@@ -1,23 +1,28 @@
 /** The signed-in user, and signing out. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Session } from "../session.ts";
+import { sessionState } from "../session-events.ts";
 import { useShell } from "../shell.ts";
+import { hasUnfinishedWork } from "./clear-stored-work.ts";
+import { signOut } from "./session-watcher.ts";
 
 interface UserMenuProps {
   readonly session: Session;
   readonly hasEnded: boolean;
-  readonly onSignOut: () => Promise<void>;
 }
 
-export function UserMenu({ session, hasEnded, onSignOut }: UserMenuProps): VNode {
+export function UserMenu({ session, hasEnded }: UserMenuProps): VNode {
   const { words } = useShell();
   const [failed, setFailed] = useState(false);
   if (hasEnded) return <div class="site-header__person">{words.sessionEnded}</div>;
-  const signOut = async (): Promise<void> => {
+  const askAndSignOut = async (): Promise<void> => {
+    const losesWork = sessionState.hasUnstoredFiles || (await hasUnfinishedWork());
+    if (losesWork && !confirm(words.signOutUnstored)) return;
     setFailed(false);
     try {
-      await onSignOut();
+      await signOut(session);
     } catch {
       setFailed(true); // harmless: reported
     }
@@ -29,7 +34,7 @@ export function UserMenu({ session, hasEnded, onSignOut }: UserMenuProps): VNode
         {session.name}
       </a>
       {session.csrf !== undefined && (
-        <button type="button" onClick={signOut}>
+        <button type="button" onClick={askAndSignOut}>
           {words.signOut}
         </button>
       )}

@@ -1,4 +1,4 @@
-/** What a feed can fill: a register, or the vault's cases. It says what a column can mean there. */
+/** What a mapping of columns can fill: a register, or the vault's cases. It says what a column can mean there. */
 
 import type { FeedSettings } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -27,7 +27,7 @@ import { casesFeed } from "./feed-client.ts";
 
 export type MappingWords = typeof mappingWords;
 
-export interface FeedTarget {
+export interface MappingTarget {
   readonly name: string;
   readonly kind: FeedSettings["target"];
   readonly title: string;
@@ -48,9 +48,9 @@ const indexFields = ["price", "legal-description"];
 
 function createTarget(
   words: MappingWords,
-  facts: Omit<FeedTarget, "labelOf" | "formatValue">,
+  facts: Omit<MappingTarget, "labelOf" | "formatValue">,
   profile?: Profile,
-): FeedTarget {
+): MappingTarget {
   const language = currentLanguage();
   const meanings = [
     ...generalKeys.map(
@@ -72,7 +72,7 @@ function createTarget(
   };
 }
 
-export function createRegisterTarget(words: MappingWords, rules: Rules, profile: Profile | undefined): FeedTarget {
+export function createRegisterTarget(words: MappingWords, rules: Rules, profile: Profile | undefined): MappingTarget {
   const language = currentLanguage();
   const isCounter = hasCounter(profile);
   const { change = [] } = rules.steps["take-over"] ?? {};
@@ -126,7 +126,7 @@ export const casesTitleOf = (words: MappingWords, name: string): string =>
  * Loads what the feed fills: the register of that name or, if there is none, the vault's cases.
  * @throws UNAVAILABLE_SERVER
  */
-export async function loadTarget(words: MappingWords, name: string): Promise<FeedTarget> {
+export async function loadTarget(words: MappingWords, name: string): Promise<MappingTarget> {
   const rules = await fetchRules(name).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
   if (rules !== undefined) return createRegisterTarget(words, rules, (await loadProfiles([name]))[0]);
   const meanings = Object.entries(words.caseFields).map(([field, label]) => ({ key: `field ${field}`, label }));

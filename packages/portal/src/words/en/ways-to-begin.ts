@@ -1,0 +1,22 @@
+/** English words of the three ways to begin, on a new office's home page. */
+export const words = {
+  heading: "Three ways to begin",
+  intro: "The easiest way is first. You can combine them.",
+  follow: {
+    title: "Follow your present system",
+    text: "Staff work as before. Each night’s export gets proofs, and a swapped image raises an alarm.",
+    action: "Set up a nightly export",
+  },
+  guard: {
+    title: "Guard your database",
+    text: "Staff work as before. A program reads your database, and reports changes that break your rules.",
+    action: "See how to install a guard",
+  },
+  keep: {
+    title: "Keep the register here",
+    text: "Clerks and citizens work in this portal. A record changes only when all required parties have signed.",
+    action: "Choose a register",
+  },
+  checklist: "Before you go live: the checklist",
+  hide: "Hide the ways to begin",
+};

@@ -1,0 +1,24 @@
+/** Spanish words of the three ways to begin, on a new office's home page. */
+import type { words as en } from "../en/ways-to-begin.ts";
+
+export const words: typeof en = {
+  heading: "Tres maneras de empezar",
+  intro: "La más fácil es la primera. Puede combinarlas.",
+  follow: {
+    title: "Siga su sistema actual",
+    text: "El personal trabaja como antes. La exportación de cada noche recibe comprobantes, y una imagen cambiada activa una alarma.",
+    action: "Configurar una exportación nocturna",
+  },
+  guard: {
+    title: "Vigile su base de datos",
+    text: "El personal trabaja como antes. Un programa lee su base de datos y avisa de los cambios que violan sus reglas.",
+    action: "Ver cómo instalar un vigilante",
+  },
+  keep: {
+    title: "Lleve el registro aquí",
+    text: "El personal y el público usan este portal. Un expediente solo cambia cuando firman todas las partes requeridas.",
+    action: "Elegir un registro",
+  },
+  checklist: "Antes de abrir al público: la lista de tareas",
+  hide: "Ocultar las maneras de empezar",
+};
