@@ -1,4 +1,4 @@
-# A notary in a container: docker build --tag attestry . (docs/install.md says how to run it)
+# A notary in a container: docker build --tag attestry . (docs/set-up/install.md#container says how to run it)
 ARG NODE_VERSION=26.15.1
 
 FROM node:${NODE_VERSION}-slim AS build

@@ -3,6 +3,10 @@
  * is compared with `restic backup` of the same folder, and a later full export with reading and hashing it. All times
  * are processor times, so that a busy machine changes them little. They include all the notary's threads and processes,
  * and the work that it does after the night.
+ *
+ * The main thread has about three fifths of that time, and V8's threads for compiling and collecting garbage a fifth. The
+ * main thread's largest parts are SHA-256 and the search index. An image is hashed three times: in the survey, when it is
+ * read again, and inside the message that is stored.
  */
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";

@@ -7,13 +7,8 @@
  * - A single statement costs almost twice as much, mostly for its own HTTP exchange on the main thread. With 64
  *   connections instead of 256, the rate is about a quarter lower.
  *
- * Single statements are slower than in Tessera if Tessera answers without waiting for a signed checkpoint (README.md).
- * If both wait for one, Attestry is about twice as fast. That suffices for a nation, so we rejected two speed-ups:
- *
- * - A precomputed table for each issuer's key made batches 1.6 times as fast. It needs our own ECDSA code, an
- *   experimental module of Node and deprecated calls of OpenSSL. That is too risky until Node or a reviewed library
- *   offers such tables.
- * - Reading the raw socket made single statements 1.3 times as fast, but needs a second HTTP parser.
+ * Single statements are slower than in Tessera if Tessera answers without waiting for a signed checkpoint.
+ * If both wait for one, Attestry is about twice as fast. docs/reference/decisions.md names the speed-ups that we rejected.
  */
 import { Agent, request } from "node:http";
 import { join } from "node:path";

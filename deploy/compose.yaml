@@ -1,4 +1,4 @@
-# A notary that serves HTTPS. Set up as in docs/deploy.md.
+# A notary that serves HTTPS. Set up as in docs/set-up/deploy.md#with-docker-compose.
 name: attestry
 
 x-attestry: &attestry

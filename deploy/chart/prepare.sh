@@ -92,7 +92,7 @@ if has_keys && [ "$IMAGE" != "$(cat /data/image 2>/dev/null)" ]; then
   until grep -q '"verifierKeys"' /tmp/trial; do
     if ! kill -0 "$trial" 2>/dev/null; then
       cat /tmp/trial >&2
-      undo_upgrade || fail "The new version does not start, and has added to the log. See docs/move.md."
+      undo_upgrade || fail "The new version does not start, and has added to the log. See docs/operate/upgrade.md#roll-back-an-upgrade."
       fail "The new version does not start. The data folder is as it was, so you can roll back."
     fi
     sleep 1

@@ -1,4 +1,4 @@
-# The two images of a cluster (docs/cluster.md). Both run as user 1000.
+# The two images of a cluster (docs/set-up/several-notaries.md#run-a-cluster-in-containers). Both run as user 1000.
 
 # The project's own image, with the driver for PostgreSQL.
 FROM attestry AS notary

@@ -1,4 +1,4 @@
-# Three notaries behind a balancer, on PostgreSQL with failover. Set up as in docs/cluster.md.
+# Three notaries behind a balancer, on PostgreSQL with failover. Set up as in docs/set-up/several-notaries.md#with-docker-compose.
 name: attestry-cluster
 
 x-container: &container

@@ -16,7 +16,7 @@ groups:
         expr: attestry_witness_refuses == 1
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: "A witness has seen another history of the log. See docs/restore.md." }
+        annotations: { summary: "A witness has seen another history of the log. See docs/operate/restore.md#when-lost-entries-turn-up." }
       - alert: AttestryWitnessSilent
         expr: attestry_witness_healthy == 0
         for: 15m
