@@ -1,5 +1,5 @@
 /**
- * The drill of an upgrade and of each way to roll it back (docs/move.md), with the real earlier program and this
+ * The drill of an upgrade and of each way to roll it back (docs/operate/upgrade.md), with the real earlier program and this
  * clone's: `upgrade-drill.ts --old PROGRAM`. It prints whether each guarantee held.
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -89,15 +89,19 @@ await withNotary("old", "notary", (notaryArgs) => runAttestry("old", "notarize",
 const [firstBackup] = await runAttestry("new", "backup", "--data", "notary", "--to", "backup");
 
 console.log("\nThe new version starts, and registers nothing. The way back: the snapshot.");
-cpSync(join(home, "notary"), join(home, "unused"), { recursive: true });
-await withNotary("new", "unused", async () => {});
-await runAttestry("new", "backup", "--data", "unused", "--to", "backup");
+await withNotary("new", "notary", async () => {});
+const [unusedBackup] = await runAttestry("new", "backup", "--data", "notary", "--to", "backup");
 const restoreArgs = ["restore", "--from", "backup", "--snapshot", String(firstBackup.snapshot)];
 const [plainRestore] = await runAttestry("new", ...restoreArgs, "--data", "restored");
-reportGuarantee("The restore finds nothing missing.", plainRestore.registers);
-await checkWorks("old", "restored", [storedFile]);
+if (unusedBackup.treeSize === firstBackup.treeSize) {
+  reportGuarantee("The restore finds nothing missing.", plainRestore.registers);
+  await checkWorks("old", "restored", [storedFile]);
+} else {
+  const isNamed = !plainRestore.registers && plainRestore.missing?.from === firstBackup.treeSize;
+  reportGuarantee("This way is closed, since the start has logged its upgrade, and the restore says so.", isNamed);
+}
 
-console.log("\nInstead, the new version goes on in the old one's folder.");
+console.log("\nThe new version goes on in the old one's folder.");
 await checkWorks("new", "notary", [storedFile]);
 const laterFile = join("scans", "notary");
 

@@ -1,4 +1,4 @@
-/** Words docs/accessibility.md. */
+/** Words docs/reference/accessibility.md. */
 import axe from "axe-core/package.json" with { type: "json" };
 import manifest from "../../package.json" with { type: "json" };
 import type { Observation } from "../../packages/portal/test-kit/conformance.ts";

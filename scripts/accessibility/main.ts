@@ -1,4 +1,4 @@
-// `npm run accessibility [-- FILE…]`: runs the portal's tests in a browser, and writes docs/accessibility.md from what they checked.
+// `npm run accessibility [-- FILE…]`: runs the portal's tests in a browser, and writes docs/reference/accessibility.md from what they checked.
 import { spawnSync } from "node:child_process";
 import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
@@ -12,7 +12,7 @@ const scope =
   testFiles.length > 0
     ? `these of the portal's tests: ${testFiles.map((file) => basename(file, ".test.ts")).join(", ")}`
     : "all tests of the portal";
-writeFileSync("docs/accessibility.md", formatReport(observations, scope));
+writeFileSync("docs/reference/accessibility.md", formatReport(observations, scope));
 
 function runTests(files: readonly string[]): Observation[] {
   const path = resolve(".tmp/accessibility.jsonl");

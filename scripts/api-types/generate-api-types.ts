@@ -37,7 +37,7 @@ const membersAllowingUndefined: Readonly<Record<string, readonly string[]>> = {
 
 const header = `// biome-ignore-all format: generated
 /**
- * What a notary's HTTP API answers and takes in JSON (docs/http.md).
+ * What a notary's HTTP API answers and takes in JSON (docs/develop/vendors.md).
  * Do not edit: \`npm run api-types\` writes this file from the server's schemas.
  */
 `;

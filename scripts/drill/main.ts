@@ -1,4 +1,4 @@
-// `npm run drill [NAME…]`: the failover drills, on real processes (docs/failover.md). Prints each step and whether each
+// `npm run drill [NAME…]`: the failover drills, on real processes (docs/set-up/several-notaries.md). Prints each step and whether each
 // guarantee held. The exit code is 1 if one did not, and 2 if a drill could not begin.
 import { clusterDrill } from "./cluster-drill.ts";
 import { type Drill, runDrill } from "./drill.ts";

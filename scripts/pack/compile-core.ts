@@ -35,6 +35,7 @@ export function compilePackage(folder: string, outDir: string, options: object =
     extends: relative(outDir, join(root, "tsconfig.json")),
     compilerOptions: {
       noEmit: false,
+      isolatedDeclarations: true, // published types are written out, so that none changes unnoticed
       rewriteRelativeImportExtensions: true,
       types: [relative(outDir, join(root, "node_modules/@types/node"))],
       rootDir: relative(outDir, join(folder, "src")),

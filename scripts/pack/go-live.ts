@@ -1,5 +1,5 @@
 /**
- * The story of docs/go-live.md, with an installed command and a real browser. No file is edited, and three commands come
+ * The story of docs/set-up/go-live.md, with an installed command and a real browser. No file is edited, and three commands come
  * before the browser: `init`, the notary's start, and Caddy. It needs no test runner.
  */
 import assert from "node:assert/strict";

@@ -125,7 +125,7 @@ async function runExamples(folder: string): Promise<void> {
   const { XDG_CACHE_HOME } = environment(folder);
   const env = { HOME: folder, XDG_CACHE_HOME, PATH, EXAMPLES, ATTESTRY_DATA: data };
   const ATTESTRY_SERVER = await startNotary(running, folder, env);
-  await followPages(["docs/tutorial.md", "examples/README.md"], { ...env, ATTESTRY_SERVER });
+  await followPages(["docs/start/tutorial.md", "examples/README.md"], { ...env, ATTESTRY_SERVER });
 
   let connections = 0;
   const proxy = running.use(createServer((socket) => socket.end(`HTTP/1.1 502 No ${++connections}\r\n\r\n`).resume()));

@@ -13,7 +13,14 @@ const names = ["index", "types"];
 export const libraryEntry: string = join(sourceFolder, "index.ts");
 
 export function writeLibraryTypes(outDir: string): void {
-  const options = ["--ignoreConfig", "--declaration", "--emitDeclarationOnly", "--noCheck", "--noResolve"];
+  const options = [
+    "--ignoreConfig",
+    "--declaration",
+    "--isolatedDeclarations",
+    "--emitDeclarationOnly",
+    "--noCheck",
+    "--noResolve",
+  ];
   const files = names.map((name) => join(sourceFolder, `${name}.ts`));
   const compiler = join(root, "node_modules/typescript/bin/tsc");
   execFileSync(process.execPath, [compiler, ...options, "--outDir", outDir, ...files], { stdio: ["ignore", 2, 2] });

@@ -21,7 +21,9 @@ export function findKeycloak(): { readonly home: string; readonly version: strin
   const home = process.env["KEYCLOAK_HOME"] ?? "";
   if (home !== "" && existsSync(join(home, "bin/kc.sh")))
     return { home, version: readFileSync(join(home, "version.txt"), "utf8").trim() };
-  throw new Error("Unpack Keycloak, and name its folder in KEYCLOAK_HOME (docs/tested.md).");
+  throw new Error(
+    "Unpack Keycloak, and name its folder in KEYCLOAK_HOME (contributing/testing.md#on-the-real-programs).",
+  );
 }
 
 export async function startKeycloak(story: Story, realm: string): Promise<Keycloak> {

@@ -1,5 +1,5 @@
 // `npm run test:real -- NAME`: runs an end-to-end scenario (a "story") on the real programs, and
-// prints a report to send in (docs/tested.md). Exit code 1: a step failed. 2: it could not begin.
+// prints a report to send in (contributing/testing.md). Exit code 1: a step failed. 2: it could not begin.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { writeAtomically } from "@attestry/files";

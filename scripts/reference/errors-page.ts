@@ -24,7 +24,7 @@ ${rows.join("\n")}
 
 ## Why a step is refused or waits
 
-When a register [decides](format/register.md#decision) on a step, it gives one of these codes as the reason. A refused
+When a register [decides](../format/register.md#decision) on a step, it gives one of these codes as the reason. A refused
 application is closed, and must be made again.
 
 ${formatReasonTable("refused", refusals)}

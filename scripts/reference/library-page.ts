@@ -16,7 +16,7 @@ export function buildLibraryPage(): string {
   const calls = parseCalls(read("cli/src/library/index.ts"));
   return `# Library reference
 
-A program needs only these calls of \`attestry\`. They run on Node. [Use the library](library.md) is the introduction.
+A program needs only these calls of \`attestry\`. They run on Node. [Use the library](../develop/library.md) is the introduction.
 \`npm run docs\` writes this page from the source.
 
 | call | what it does |

@@ -9,6 +9,7 @@ export const architecturePath: string = join(root, "ARCHITECTURE.md");
 const filesByRow: readonly (readonly string[])[] = [
   ["core/src/{crypto,cose,merkle,note}/**/*.ts"],
   ["core/src/{statement,log-keys,trust,verify}/**/*.ts"],
+  ["core/src/client/judge/**/*.ts"],
   [
     "server/src/{platform/keys,log/issuers,log/signatures,log/status,log/store/sqlite}/**/*.ts",
     "server/src/{log,log/store}/*.ts",

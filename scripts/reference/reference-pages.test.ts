@@ -17,7 +17,7 @@ test("the architecture's counts of lines are within a tenth of today's", () => {
   const stated = countsIn(page);
   // Each stated count is set to a wrong one first, so that a count which the update misses fails too.
   const current = countsIn(updateLineCounts(page.replace(/\d+,\d00/g, "999,000")));
-  assert.equal(current.length, 8);
+  assert.equal(current.length, 9);
   for (const [position, count] of current.entries())
     assert.ok(
       Math.abs(count - (stated[position] ?? 0)) < count / 10,

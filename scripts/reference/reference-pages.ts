@@ -14,6 +14,6 @@ export async function buildReferencePages(): Promise<Map<string, string>> {
     settings: settingsPage,
   };
   return new Map(
-    Object.entries(pages).map(([name, text]) => [join(import.meta.dirname, `../../docs/${name}.md`), text]),
+    Object.entries(pages).map(([name, text]) => [join(import.meta.dirname, `../../docs/reference/${name}.md`), text]),
   );
 }

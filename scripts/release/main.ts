@@ -1,6 +1,6 @@
 /**
  * `npm run release [-- --out FOLDER]`: writes the packages `attestry` and `@attestry/core`, their SBOMs and `SHA256SUMS`
- * into `release/`. It publishes and tags nothing. CONTRIBUTING.md has the steps.
+ * into `release/`. It publishes and tags nothing. contributing/releasing.md has the steps.
  */
 import { hash } from "node:crypto";
 import { mkdirSync, mkdtempDisposableSync, realpathSync, writeFileSync } from "node:fs";

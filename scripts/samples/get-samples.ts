@@ -8,7 +8,7 @@ import { digestOf, readSample, type SampleContent, writeSample } from "./sample-
 export interface SamplesDeps {
   readonly folder: string;
   /** Laid out like `folder`. It is only read, and need not exist. */
-  readonly cacheFolder: string;
+  readonly cacheFolder: string | undefined;
   readonly hosts: Hosts;
   /** @throws an error that says what to do */
   buildPackage(commit: string, fileName: string): Uint8Array;
@@ -43,17 +43,22 @@ export async function* getSamples({ sources, releases }: Manifest, deps: Samples
 }
 
 async function getSample(recipe: Recipe, { folder, cacheFolder }: SamplesDeps): Promise<SampleResult> {
-  const { name, cachedSha256, stateIfMade } = recipe;
+  const { name, stateIfMade } = recipe;
   const path = join(folder, name);
   const present = await readSample(path);
   if (present !== undefined && recipe.isRight(present)) return { name, state: "kept" };
   await rm(path, { recursive: true, force: true }); // no test may read a wrong sample, even if the right one cannot be had
 
-  const cachePath = join(cacheFolder, name);
-  const cached = await readSample(cachePath);
-  if (cached !== undefined) checkDigest(cached, cachedSha256, cachePath, "Replace it, or remove it from the cache.");
+  const cached = cacheFolder === undefined ? undefined : await readCached(recipe, cacheFolder);
   await writeSample(path, cached ?? (await recipe.make()));
   return { name, state: cached === undefined ? stateIfMade : "copied" };
+}
+
+async function readCached({ name, cachedSha256 }: Recipe, cacheFolder: string): Promise<SampleContent | undefined> {
+  const path = join(cacheFolder, name);
+  const cached = await readSample(path);
+  if (cached !== undefined) checkDigest(cached, cachedSha256, path, "Replace it, or remove it from the cache.");
+  return cached;
 }
 
 function planDownload(name: string, source: Source, sample: Sample, hosts: Hosts): Recipe {

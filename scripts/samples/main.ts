@@ -1,5 +1,5 @@
-// `npm run samples`: gets others' samples, and the packages of our earlier releases, for the tests (CONTRIBUTING.md).
-// Exit code 1: a sample is missing.
+// `npm run samples`: gets others' samples, and the packages of our earlier releases, for the tests (contributing/testing.md).
+// ATTESTRY_SAMPLES_CACHE may name a folder to copy them from. Exit code 1: a sample is missing.
 import { join } from "node:path";
 import { v } from "@attestry/core/internal/schema";
 import { samplesFolder } from "../../packages/core/test-kit/samples.ts";
@@ -13,7 +13,7 @@ const root = join(import.meta.dirname, "../..");
 const results: SampleResult[] = [];
 for await (const result of getSamples(v.parse(manifestSchema, manifest), {
   folder: samplesFolder,
-  cacheFolder: join(root, "..", "shared"),
+  cacheFolder: process.env["ATTESTRY_SAMPLES_CACHE"] || undefined,
   hosts: { files: "https://raw.githubusercontent.com", archives: "https://github.com" },
   buildPackage(commit, fileName) {
     console.log(`Building ${fileName} (once; a minute or two)`);

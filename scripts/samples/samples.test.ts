@@ -11,7 +11,7 @@ import { v } from "@attestry/core/internal/schema";
 import { testZip } from "../../packages/core/test-kit/containers.ts";
 import { findSamples } from "../../packages/core/test-kit/samples.ts";
 import { buildPackage } from "./build-package.ts";
-import { getSamples } from "./get-samples.ts";
+import { getSamples, type SamplesDeps } from "./get-samples.ts";
 import realManifest from "./manifest.json" with { type: "json" };
 import { type Manifest, manifestSchema, type Sample } from "./manifest.ts";
 
@@ -75,8 +75,9 @@ async function setUp(t: TestContext, samples: Record<string, Sample>, ownRelease
     work,
     read: (name: string): string => readFileSync(join(folder, name), "utf8"),
     /** By each sample's name: its state, or why it is missing. */
-    async run(): Promise<Record<string, string>> {
-      const results = await Array.fromAsync(getSamples(manifest, { folder, cacheFolder, hosts, buildPackage: build }));
+    async run(overrides: Partial<SamplesDeps> = {}): Promise<Record<string, string>> {
+      const deps = { folder, cacheFolder, hosts, buildPackage: build, ...overrides };
+      const results = await Array.fromAsync(getSamples(manifest, deps));
       return Object.fromEntries(results.map((one) => [one.name, one.state === "missing" ? one.problem : one.state]));
     },
   };
@@ -103,6 +104,11 @@ test("a sample is taken out of the file that carries it", async (t) => {
   const { run, read } = await setUp(t, samples);
   await run();
   for (const name of Object.keys(samples)) assert.equal(read(name), "quote", name);
+});
+
+test("if no cache is named, a sample is downloaded", async (t) => {
+  const { run } = await setUp(t, { quote });
+  assert.deepEqual(await run({ cacheFolder: undefined }), { quote: "downloaded" });
 });
 
 test("with a cache, nothing is downloaded or built", async (t) => {

@@ -1,13 +1,16 @@
 /**
  * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (import-cycles.ts),
- * on an import from a higher layer of the server (layers.ts), and on an error that is dropped unseen (swallowed-errors.ts).
+ * on an import from a higher layer of the server (layers.ts), on an error that is dropped unseen (swallowed-errors.ts), and
+ * on code that evades the compiler or the formatter (unchecked-forms.ts).
  */
+
 import { globSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type CycleEdge, findCycles } from "./import-cycles.ts";
 import { findUpwardImports } from "./layers.ts";
 import { readImports } from "./read-imports.ts";
 import { harmlessKinds, readSwallowedErrors } from "./swallowed-errors.ts";
+import { adviceByForm, readUncheckedForms } from "./unchecked-forms.ts";
 
 const maxImportsShown = 4;
 
@@ -42,6 +45,11 @@ if (faults.length > 0) {
   console.error("\nMove what both sides need into the lower folder, or what needs both into a higher one.");
   process.exitCode = 1;
 }
+for (const folder of folders)
+  for (const { file, line, form } of readUncheckedForms(join(folder, "src"))) {
+    console.error(`${basename(folder)}: ${file}:${line} ${adviceByForm[form]}`);
+    process.exitCode = 1;
+  }
 const unexplainedErrors = folders.flatMap(findUnexplainedErrors);
 for (const message of unexplainedErrors) console.error(message);
 if (unexplainedErrors.length > 0) {

@@ -14,10 +14,10 @@ const affectsAllTestsPattern =
 const hiddenImports: Readonly<Record<string, RegExp>> = {
   "packages/cli/bin/attestry": /^packages\/cli\/(bin\/|src\/main\.ts$)/,
   "packages/demo/build.ts": /^packages\/demo\/(public|src\/page)\//,
-  "packages/portal/build.ts": /^packages\/portal\/(index\.html$|public\/|src\/)|^docs\//,
+  "packages/portal/build.ts": /^packages\/portal\/(index\.html$|public\/|src\/)|^(docs|contributing)\//,
   "packages/server/test-kit/cluster/find-stories.ts": /^packages\/server\/src\/.*\.test\.ts$/,
   "scripts/api-types/generate-api-types.ts": /^packages\/server\/src\//,
-  "scripts/pack/main.ts": /^(packages\/\w+\/(?!test-kit)|docs\/|deploy\/|examples\/|[^/]+$)/,
+  "scripts/pack/main.ts": /^(packages\/\w+\/(?!test-kit)|docs\/|contributing\/|deploy\/|examples\/|[^/]+$)/,
 };
 
 const isCode = (file: string): boolean => /\.(tsx?|[cm]?js)$/.test(file);

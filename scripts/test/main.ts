@@ -1,5 +1,5 @@
 // `npm test`, `npm run test:full` and `npm run test:release`: runs the test files, and prints each one's result and
-// processor time as soon as it ends. CONTRIBUTING.md explains the tiers.
+// processor time as soon as it ends. contributing/testing.md explains the tiers.
 //
 // Tests run on Node's own runner, which needs no dependency and transforms no code, though it starts a few seconds
 // slower than others.
@@ -110,7 +110,7 @@ const requestedFiles = paths.flatMap((path) =>
   statSync(path).isDirectory() ? tierFiles.filter((file) => file.startsWith(relative(".", path) + sep)) : [path],
 );
 if (paths.length > 0 && requestedFiles.length === 0) exitWith(`This tier has no test file in ${paths.join(" or ")}.`);
-const candidates = paths.length > 0 ? requestedFiles : tierFiles;
+const candidates = paths.length > 0 ? [...new Set(requestedFiles)] : tierFiles;
 const selectedFiles = options.changed === undefined ? candidates : filterAffected(candidates, options.changed);
 const files = shardCount === 1 ? selectedFiles : (toShards(selectedFiles, shardCount, costOf)[shard - 1] ?? []);
 if (files.length === 0 && selectedFiles.length > 0)
