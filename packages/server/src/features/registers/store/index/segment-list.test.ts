@@ -32,7 +32,9 @@ function open(t: TestContext, folder: string, own = key) {
 test("however steps arrive, the index answers as a scan would, from few files that show no word", async (t) => {
   const folder = join(temporaryFolder(t), "index");
   const { segments, errors } = open(t, folder);
-  for (const count of [1, 1, 200, 500, 3, ...upTo(20).map(() => 500), 7]) await add(segments, count);
+  for (const count of [1, 1, 200, 500, 3, ...upTo(20).map(() => 500)]) await add(segments, count);
+  await segments.waitUntilIdle(); // a merge that began later would store the next steps too
+  await add(segments, 7); // too few to be stored
   await segments.waitUntilIdle();
   const all = upTo(10_712);
   const both = [[exactRange("moreau3")], [exactRange("lane1")]];
