@@ -243,10 +243,23 @@ testCases(
   },
 );
 
-testCases("withdrawing", (pairing: Pairing) => take({ pairing }, (steps) => steps.withdraw(actor, pairing.id)), {
-  "an ended pairing": [ended, "withdrawn by us"],
-  "one in force": [active, "NOT_FOUND"],
-});
+const earlier: Pairing = { ...ended, id: "earlier", endedBy: "renewal" };
+const withdrawn = "withdrawn by us";
+testCases(
+  "withdrawing",
+  (given: Case) => take({ pairing: ended, ...given }, (steps) => steps.withdraw(actor, ended.id)),
+  {
+    "an ended pairing": [{}, withdrawn],
+    "one in force": [{ pairing: active }, "NOT_FOUND"],
+    "covers an earlier pairing with the same keys": [{ others: [earlier] }, `withdrawn by renewal, ${withdrawn}`],
+    "not one with other keys": [
+      { others: [{ ...earlier, partner: { ...birch, witnessKeys: cedar.witnessKeys } }] },
+      withdrawn,
+    ],
+    "nor one that relied on no cosignature": [{ others: [{ ...earlier, asksToCosign: false }] }, withdrawn],
+    "nor one in force": [{ others: [{ ...active, id: "later" }] }, withdrawn],
+  },
+);
 
 testCases("telling of an end", (status: number) => setUp(answer({}, status)).messages.sendEnd(ended), {
   "an office that takes note": [200, undefined],
