@@ -1,5 +1,5 @@
 /** Goes on reading the logs of former partners, so that ending a pairing hides no rewrite. */
-import { isAttestryError, parseVerifierKey } from "@attestry/core";
+import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Notary } from "../../notary/notary.ts";
 import {
@@ -10,7 +10,7 @@ import {
 import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
 import { takesPlaceOf } from "./find-succession.ts";
 import type { FormerPartnerRecord } from "./former-partner-records.ts";
-import { findLastCosigned, listVouchedFor } from "./last-cosigned.ts";
+import { findLastCosigned, listKnownKeys, listVouchedFor } from "./last-cosigned.ts";
 import { pairingPrincipal } from "./pairing-steps.ts";
 import {
   isInForce,
@@ -46,12 +46,12 @@ export function createFormerPartnerWatch({ notary, store, memory, fetch }: Forme
   const comparisonById = new Map<string, Comparison>();
 
   async function visit(pairing: PairingWithPartner, state: PairingsState, signal: AbortSignal): Promise<Comparison> {
-    const { url, origin, logKeys } = pairing.partner;
+    const { url, origin } = pairing.partner;
     const record = state.formerRecords.get(pairing.id);
     const log = await findLastCosigned(origin, state, memory);
     const cosigned = log?.head?.note;
     if (cosigned === undefined) return "unknown";
-    const keys = [...new Set([...logKeys, ...(log?.keyHistory?.verifierKeys ?? [])])].map(parseVerifierKey);
+    const keys = listKnownKeys(pairing.partner, log);
     // A shorter log that grows again has other entries in the place of the cosigned ones, which is news.
     const noted = record?.noted?.condition === "shorter" ? undefined : record?.noted?.served;
     const result = await visitFormerPartner({ url, keys, cosigned, noted }, fetch, signal).catch(

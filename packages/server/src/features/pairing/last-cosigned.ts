@@ -1,4 +1,6 @@
 /** The checkpoint with which a partner's log is compared. It outlasts this office's keys (docs/format/pairing.md). */
+import { parseVerifierKey, type VerifierKey } from "@attestry/core";
+import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { hasPartner, type PairingsState, type PairingWithPartner } from "./pairing-store.ts";
 import { type CosignedLog, parseHead, type WitnessMemory } from "./witness-memory.ts";
 
@@ -8,6 +10,11 @@ export function listVouchedFor({ pairings, confirmedIds }: PairingsState): Pairi
     .filter(hasPartner)
     .filter(({ wasConfirmed, partner }) => wasConfirmed && partner.asksToCosign)
     .sort((a, b) => confirmedIds.indexOf(a.id) - confirmedIds.indexOf(b.id));
+}
+
+/** The offered keys of the log, and the last ones that it has announced, even if they were replaced or stolen. */
+export function listKnownKeys({ logKeys }: Offer, log: CosignedLog | undefined): VerifierKey[] {
+  return [...new Set([...logKeys, ...(log?.keyHistory?.verifierKeys ?? [])])].map(parseVerifierKey);
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   ended,
   lostMemory,
   memory,
+  offerOf,
   type ServedLog,
   serve,
   stateOf,
@@ -49,6 +50,10 @@ function setUp(given: Case) {
 }
 
 const rewritten = { isRewritten: true };
+const earlierKeys = [{ verifierKeys: birch.logKeys, stolenSince: "1970-01-01T00:00:01Z" }];
+const afterTheft = stub<WitnessMemory>({
+  read: async (...args) => ({ ...(await memory.read(...args)), keyHistory: { verifierKeys: [], earlierKeys } }),
+});
 const unasking = { partner: { ...birch, asksToCosign: false } };
 testCases(
   "a visit",
@@ -67,6 +72,13 @@ testCases(
     "a successor": [{ log: { origin: "elm" } }, "successor"],
     "a rewrite": [{ log: rewritten }, "rewritten, alarm, logged"],
     "a rewrite under another name": [{ log: { ...rewritten, origin: "elm" } }, "rewritten, alarm, logged"],
+    "a theft of the log's keys": [{ memory: afterTheft }, "silent"],
+    "it hides no rewrite": [{ memory: afterTheft, log: rewritten }, "rewritten, alarm, logged"],
+    "nor missing entries": [{ memory: afterTheft, log: { size: 4 } }, "shorter, alarm"],
+    "unknown keys prove no rewrite": [
+      { pairing: { partner: { ...birch, logKeys: offerOf("birch", 2).logKeys } }, log: rewritten },
+      "silent",
+    ],
     "a rewrite that is logged already": [{ log: rewritten, pairing: { rewrittenAt: 1 } }, "rewritten, alarm"],
     "a closed copy logs nothing": [{ log: rewritten, isClosed: true }, "rewritten, alarm"],
     "the witness has new keys": [{ pairing: { keysId: "earlier" } }, "outdated"],

@@ -1,11 +1,13 @@
 /** Keeps in touch with the partners: waits for their first cosignature, reads their logs, and tells them of an end. */
 import { emptyRoot, isAttestryError, parseVerifierKey } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Notary, WitnessOption } from "../../notary/notary.ts";
 import { resolveCurrentLogKeys } from "../../notary/witness/log-keys.ts";
 import { witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
+import { visitFormerPartner } from "../../notary/witness/pairing/visit-former-partner.ts";
 import { visitPartner } from "../../notary/witness/pairing/visit-partner.ts";
 import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
-import { findLastCosigned } from "./last-cosigned.ts";
+import { findLastCosigned, listKnownKeys } from "./last-cosigned.ts";
 import { type PairingMessages, pairingPrincipal } from "./pairing-steps.ts";
 import {
   hasPartner,
@@ -106,7 +108,18 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
     if (log === undefined) return undefined;
     const keys = resolveCurrentLogKeys(logKeys.map(parseVerifierKey), log.keyHistory);
     const cosigned = log.head ?? { size: 0, rootHash: emptyRoot };
-    const result = await visitPartner({ url, origin, keys, cosigned }, fetch, AbortSignal.timeout(requestTimeoutMs));
+    const signal = AbortSignal.timeout(requestTimeoutMs);
+    const result = await visitPartner({ url, origin, keys, cosigned }, fetch, signal);
+    if (result.code === "silent" && log.head !== undefined) {
+      // Keys that were not announced, or that follow a theft, get no cosignature. They must hide no difference either.
+      const known = { url, keys: listKnownKeys(pairing.partner, log), cosigned: log.head.note, noted: undefined };
+      const found = await visitFormerPartner(known, fetch, signal).catch(fallbackIf(isAttestryError, undefined));
+      if (typeof found === "object" && found.condition !== "other-log") {
+        const { condition, missingEntries, served } = found;
+        visitById.set(pairing.id, condition === "rewritten" ? { condition } : { condition, missingEntries });
+        return condition === "rewritten" ? served : undefined;
+      }
+    }
     if (result.code === "successor" && result.isRewritten) {
       visitById.set(pairing.id, { condition: "rewritten" });
       return new TextEncoder().encode(result.head.note);
