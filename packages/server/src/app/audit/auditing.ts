@@ -242,6 +242,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
     else if (problem !== undefined) logger.error(logFields, "the audit did not finish");
     else logger.info(logFields, "audit finished: no inconsistencies");
     try {
+      // Not a `loadStateStore`: if the report is not on the disk, the audit must stay unfinished.
       await replacePrivateFile(reportPath, content);
       await unfinishedAudits.remove();
       // harmless: optional; retried with each heartbeat

@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { isUndecided, loadPendingRestores, type PendingRestoresDeps } from "./pending-restores.ts";
@@ -14,5 +16,19 @@ testCases(
     "no decision": [undefined, [true]],
     "a successor": ["successor", [false]],
     "the clean stop of version 0.5": ["clean-stop", [true]],
+  },
+);
+
+testCases(
+  "the file of the pending restores",
+  async (text: string | undefined, t) => {
+    const folder = temporaryFolder(t);
+    if (text !== undefined) writeFileSync(join(folder, "unconfirmed.json"), text);
+    return (await loadPendingRestores(stub<PendingRestoresDeps>({ folder }))).list();
+  },
+  {
+    "may be missing": [undefined, []],
+    "does not count as missing if it is cut short": ["[", "USAGE_FILE"],
+    "nor if a restore is incomplete": ['[{ "id": "a" }]', "USAGE_FILE"],
   },
 );

@@ -39,7 +39,10 @@ const recordSchema = v.object({
 });
 const recordsSchema = v.array(v.tuple([v.string(), recordSchema]));
 
-/** A damaged file or note counts as empty: that costs one early request, and the next write mends it. */
+/**
+ * A damaged file or note counts as empty: that costs one early request, and the next write mends it. Unlike in
+ * `loadStateStore`, a failed save is an error, since no request may be sent whose time a restart would forget.
+ */
 export function createPaceStore(folder: string, notes: SealedNotes | undefined): PaceStore {
   if (notes !== undefined) return openNote(notes, "witness pace");
   const path = join(folder, "witness-pace.json");

@@ -46,7 +46,7 @@ const restoresSchema: Schema<UnconfirmedRestore[]> = v.array(
 
 const pathIn = (folder: string): string => join(folder, "unconfirmed.json");
 
-/** @throws USAGE_FILE */
+/** A damaged file must not count as missing, since that would reopen the copy. @throws USAGE_FILE */
 export function readUnconfirmedRestores(folder: string): UnconfirmedRestore[] {
   const path = pathIn(folder);
   const restores = existsSync(path) ? tryParseJson(readFileSync(path, "utf8"), restoresSchema) : [];
