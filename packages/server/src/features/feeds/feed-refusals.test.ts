@@ -1,5 +1,3 @@
-import assert from "node:assert/strict";
-import { test } from "node:test";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import { createLocalPrincipal } from "../../access/roles.ts";
 import type { AlarmContext } from "./feed-alarms.ts";
@@ -55,11 +53,18 @@ testCases(
   },
 );
 
-test("a row without a number shows its reason", async () => {
-  const { pages, list } = setUp({});
-  pages.set("v1", [{ id: "a", count: 2, refusal }]);
-  assert.deepEqual(await list(), [{ id: "a", count: 2, refusal }]);
-});
+testCases(
+  "an entry",
+  async (members: object) => {
+    const { pages, list } = setUp({});
+    pages.set("v1", [{ id: "a", count: 2, ...members }]);
+    return list();
+  },
+  {
+    "without a number shows its reason": [{ refusal }, [{ id: "a", count: 2, refusal }]],
+    "without a reason shows no number": [{ number: "a" }, [{ id: "a", count: 2 }]],
+  },
+);
 
 testCases("the list has", async (before?: string) => (await setUp({}).list(before)).map(({ id }) => id), {
   "only open rows": [undefined, ["a", "b"]],

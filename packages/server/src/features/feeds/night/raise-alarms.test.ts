@@ -20,8 +20,8 @@ interface Case {
 
 const mother = { part: "field", name: "mother", before: "Ines", after: "Yara" } as const;
 
-/** Resolves to the first details that are stored. */
-async function raise(given: Case): Promise<AlarmDetails | undefined> {
+/** Resolves to the first details that are stored, and to the new alarms. */
+async function raise(given: Case) {
   using scratch = openNightScratch();
   const row = stub<ComparedCandidate>({
     fingerprint: "row",
@@ -30,6 +30,7 @@ async function raise(given: Case): Promise<AlarmDetails | undefined> {
   });
   const alarm = stub<StoredAlarm>({ id: "a", difference: "row", raisedSize: 10, ...given.earlierAlarm });
   const stored: AlarmDetails[] = [];
+  const alarms: StoredAlarm[] = [];
   const context = stub<NightContext>({
     definition: { name: "births" },
     hashText: (text) => text,
@@ -41,7 +42,7 @@ async function raise(given: Case): Promise<AlarmDetails | undefined> {
     },
     store: {
       readLogSize: () => 20,
-      putAlarm: async () => {},
+      putAlarm: async (_feed, raised) => void alarms.push(raised),
       putMembers: async () => {},
       readAlarmDetails: async () => ({ version: "1", item: row.item, storedFiles: "old", ...given.repeats }),
       putAlarmDetails: async (_id, details) => void stored.push(details),
@@ -58,7 +59,7 @@ async function raise(given: Case): Promise<AlarmDetails | undefined> {
   const raiser = createAlarmRaiser({ ...context, scratch }, deps);
   for (let count = 0; count < (given.rowCount ?? 1); count++) scratch.push("file", row);
   await (given.repeats ? raiser.repeat(alarm, row) : raiser.raiseAll("file"));
-  return stored[0];
+  return { details: stored[0], alarms };
 }
 
 const kept = (files?: string) => ({ keepsItem: true, obstacle: undefined, files });
@@ -68,7 +69,7 @@ const sealed: Case = { comparison: { sealEntry: 10 }, earlierAlarm: {} };
 testCases(
   "an alarm's copy of the row and its files",
   async (given: Case) => {
-    const details = await raise(given);
+    const { details } = await raise(given);
     return (
       details && { keepsItem: details.item !== undefined, obstacle: details.obstacle?.code, files: details.storedFiles }
     );
@@ -98,6 +99,21 @@ testCases(
   },
 );
 
-testCases("an alarm's stored differences", async (given: Case) => (await raise(given))?.differences, {
+testCases("an alarm's stored differences", async (given: Case) => (await raise(given)).details?.differences, {
   "have no values": [{}, [{ part: "field", name: "mother" }, { part: "file" }]],
 });
+
+/** A group of version 0.5.0 has no list of members. */
+const oldGroup = { kind: "file", count: 21, state: "accepted", decidedSize: 15 } as const;
+testCases(
+  "the number of alarms for 21 rows",
+  async (given: Case) => (await raise({ rowCount: 21, ...given })).alarms.length,
+  {
+    "is one": [{}, 1],
+    "also if they differ alike": [{ comparison: { differences: [{ part: "file" }] } }, 1],
+    "is 21 once an old group is accepted": [{ earlierAlarm: oldGroup }, 21],
+    "not while that is open": [{ earlierAlarm: { ...oldGroup, state: "open" } }, 1],
+    "not if that is of another kind": [{ earlierAlarm: { ...oldGroup, kind: "vanished" } }, 1],
+    "not if that lists its members": [{ earlierAlarm: { ...oldGroup, hasMembers: true } }, 1],
+  },
+);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { FeedDifference } from "@attestry/core/client";
-import { parseRules } from "@attestry/core/register";
+import { parseRules, type Rules } from "@attestry/core/register";
 import { stub, testCases } from "../../../../test-kit/cases.ts";
 import { endsOrderEarly } from "./early-ending.ts";
 
@@ -18,7 +18,9 @@ testCases(
     state = "in force",
     values,
     more = [],
+    ruleChanges,
   }: {
+    ruleChanges?: Partial<Rules>;
     more?: FeedDifference[];
     change: FeedDifference;
     state?: string;
@@ -26,7 +28,7 @@ testCases(
   }) =>
     endsOrderEarly(
       stub({ now: () => Date.parse("2026-06-01T12:00Z") / 1000 }),
-      rules,
+      { ...rules, ...ruleChanges },
       stub({ record: { state }, values: { "order-type": "protective order", [expires]: "2026-12-31", ...values } }),
       [{ part: "holder", after: "ALDER" }, change, ...more],
     ),
@@ -35,6 +37,14 @@ testCases(
     "by a first last day": [{ change: toLastDay("2030-01-01"), values: { [expires]: undefined } }, true],
     "not by a later one": [{ change: toLastDay("2027-01-01") }, false],
     "not by another date": [{ change: { part: "field", name: "served-on", after: "2026-01-01" } }, false],
+    "not by an entry that is named like the last day": [
+      { change: { ...toLastDay("2026-01-01"), part: "entry" } },
+      false,
+    ],
+    "not in a register that keeps no orders": [
+      { change: toLastDay("2026-12-30"), ruleChanges: { entries: {} } },
+      false,
+    ],
     "by calling it ended": [{ change: toState("ended") }, true],
     "not after its last day": [{ change: toState("ended"), values: { [expires]: "2026-05-31" } }, false],
     "not if a judge has vacated it": [{ change: toState("vacated"), more: [toLastDay("2026-06-01")] }, false],

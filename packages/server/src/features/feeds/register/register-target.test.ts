@@ -5,7 +5,7 @@ import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
 import { createLocalPrincipal, type Role } from "../../../access/roles.ts";
 import type { Registers } from "../../registers/registers.ts";
 import { loadTemplates } from "../../registers/store/state/templates.ts";
-import type { FeedItem } from "../model/feed-target.ts";
+import type { FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
 import { createRegisterTargets } from "./register-target.ts";
 
 /** By default, a registrar works with a court's register, which has one fed order. */
@@ -113,12 +113,41 @@ testCases(
   },
 );
 
+testCases(
+  "a new record joins a backlog, which mails nobody and holds no documents",
+  async (given: { backlogKind?: Parameters<FeedTarget["add"]>[1]; isFollowed?: boolean; files?: object }) => {
+    let isInBacklog = false;
+    const context: Stub<Registers["keeper"]["context"]> = {
+      ruleBook: { current: () => ({ rules: template }) },
+      followedNames: { findTargets: async () => (given.isFollowed ? ["a follower"] : []) },
+      loadSecrets: async () => ({}),
+      searchIndex: {
+        postponeIndexing() {
+          isInBacklog = true;
+          return new DisposableStack();
+        },
+      },
+      transact: async () => [],
+    };
+    const targets = createRegisterTargets(stub({ keeper: { context } }), stub({ papers: { claim: async () => {} } }));
+    const item = stub<ItemToWrite>({ record: { number: "2" }, storedFiles: JSON.stringify(given.files ?? {}) });
+    await targets.open(register).add([item], given.backlogKind);
+    return isInBacklog;
+  },
+  {
+    "in a large night": [{ backlogKind: "large-night" }, true],
+    "not in an ordinary one": [{}, false],
+    "not if somebody follows a name in it": [{ backlogKind: "large-night", isFollowed: true }, false],
+    "not with a document": [{ backlogKind: "large-night", files: { documents: [{ object: "a" }] } }, false],
+  },
+);
+
 /** A counter with one fed instrument, which protects a name. A value is its own digest. */
-function openCounter() {
+function openCounter(parcels: readonly { number: string }[] = []) {
   const instruments = loadTemplates().get("instruments") ?? assert.fail();
   const rules = parseRules(instruments.rules);
   const fields = [{ name: "protected", digest: "ALDER, MONA" }];
-  const records = [{ number: "1", fields, holders: [], entries: [], parcels: [], links: [] }];
+  const records = [{ number: "1", fields, holders: [], entries: [], parcels, links: [] }];
   const parsedStep = { name: "feed-entry", record: "1", change: [], instruments: ["row"] };
   const steps = [{ entry: 1, parsedStep, registeredStep: { orders: [] } }];
   const context: Stub<Registers["keeper"]["context"]> = {
@@ -140,7 +169,7 @@ function openCounter() {
 
 testCases(
   "a new party may conceal an instrument",
-  async (name: string) => {
+  async ({ name, parcels }: { name: string; parcels?: { number: string }[] }) => {
     const record = {
       number: "1",
       holders: [],
@@ -150,11 +179,12 @@ testCases(
       ],
     };
     const unchanged = stub<FeedItem>({ record: { number: "1" }, files: [], fingerprint: "row" });
-    const [comparison] = await openCounter().compare([stub({ record, files: [] }), unchanged]);
+    const [comparison] = await openCounter(parcels).compare([stub({ record, files: [] }), unchanged]);
     return comparison?.kind === "different" ? comparison.mayConceal : comparison;
   },
   {
-    "if the name is like a protected one": ["ALDER, MONA B", true],
-    "not otherwise": ["BIRCH, TOM", false],
+    "if the name is like a protected one": [{ name: "ALDER, MONA B" }, true],
+    "not otherwise": [{ name: "BIRCH, TOM" }, false],
+    "nor beside a value that is gone": [{ name: "BIRCH, TOM", parcels: [{ number: "7" }] }, false],
   },
 );

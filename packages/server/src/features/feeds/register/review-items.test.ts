@@ -163,10 +163,16 @@ testCases("a record that the feed does not follow", summarize, {
 
 const fed = stepOf("feed-entry", { instruments: ["row"] });
 const imported = stepOf("take-over");
+const importedWithFile = stepOf("take-over", { instruments: ["original"] });
 const returned = [stepOf("feed-removal"), stepOf("feed-change", { instruments: ["row"] })];
 testCases("a late file", (given: Case) => summarize({ ...sameRow, files: ["new"], ...given }), {
   "is a fed record's first": [{ steps: [fed] }, "first: file"],
   "is an imported record's first": [{ steps: [imported] }, "first: file"],
+  "is none if the import has named it": [{ steps: [importedWithFile], files: ["original"] }, "same"],
+  "is noticed beside one that the import has named": [
+    { steps: [importedWithFile], files: ["original", "new"] },
+    "first: file",
+  ],
   "is an order's first": [{ register: orders, steps: [fed] }, "first: file"],
   "is not listed beside a changed value": [{ steps: [fed], after: { mother: "Mona" }, item: {} }, "first: mother"],
   "is a change after an import's first": [{ steps: [imported, entry] }, "allowed: file"],

@@ -1,8 +1,10 @@
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { FeedDifference } from "@attestry/core/client";
-import { feedStepNameOf, removedState, withProofsOnly } from "@attestry/core/internal/register";
+import { feedStepNameOf, parseProfile, removedState, withProofsOnly } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
+import { loadTemplates } from "../../registers/store/state/templates.ts";
 import type { FeedItem } from "../model/feed-target.ts";
 import { type StoredRecord, sealingKinds } from "./compare-record.ts";
 import { hasWithdrawn, lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
@@ -49,6 +51,19 @@ testCases(
   },
 );
 
+const profile = parseProfile(loadTemplates().get("instruments")?.profile ?? assert.fail());
+testCases(
+  "a new kind withdraws an instrument",
+  (after: string) =>
+    mayWithdraw(
+      stub({ profiles: { readParsed: async () => profile } }),
+      instruments,
+      stub({ values: { kind: "lien" } }),
+      [{ part: "field", name: "kind", before: "lien", after }],
+    ),
+  { "if it is restricted": ["military-discharge", true], "not if it is public": ["deed", false] },
+);
+
 testCases(
   "a late file may show what the office took back",
   ({ steps, name = "ALDER", value = "1" }: { steps: ("removal" | "change")[]; name?: string; value?: string }) =>
@@ -74,7 +89,7 @@ testCases(
       isPublic ? instruments : { ...instruments, visibility: { ...instruments.visibility, public: [] } },
       stub({ record: { fields: [], entries: [], holders: [] } }),
       [],
-      [difference],
+      [{ part: "field", name: "price", before: "1", after: "2" }, difference],
     ),
   {
     "without a party, even in a closed register": [{ part: "entry", before: "ALDER", isPublic: false }, true],

@@ -119,3 +119,21 @@ testCases(
     "a new title is no move": [{ fields: { case: "1", title: "Stop" }, closedCase: "1" }, false],
   },
 );
+
+const versions = [written, { ...written, files: [otherVideo], fingerprint: "later row" }].map((item) => ({
+  row: item.fingerprint,
+  files: hashFileList(item),
+}));
+testCases(
+  "a row would undo a later version",
+  async (item: Partial<FeedItem>) => {
+    const comparison = await compare({ item, state: { values: { case: "2" }, versions } });
+    return comparison.kind === "different" ? comparison.isEarlierVersion : comparison.kind;
+  },
+  {
+    "if it was written before, with its file": [{}, true],
+    "also without a file": [{ files: [] }, true],
+    "not with another file": [{ files: [otherVideo] }, false],
+    "not if it is new": [{ fingerprint: "new row" }, false],
+  },
+);
