@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import fs, { fstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
@@ -61,5 +62,27 @@ testCases(
       false,
     ],
     "not if its file is deleted": [{ sizes: { b: 4 } }, false],
+  },
+);
+
+testCases(
+  "the files are synced at their last sizes",
+  async (given: Case, t) => {
+    const syncedSizes: number[] = [];
+    const { mock } = t.mock.method(fs, "fsyncSync", (file: number) => {
+      const stats = fstatSync(file);
+      if (stats.isFile()) syncedSizes.push(stats.size);
+    });
+    syncBuiltinESMExports();
+    t.after(() => {
+      mock.restore();
+      syncBuiltinESMExports();
+    });
+    await apply(given, t);
+    return syncedSizes;
+  },
+  {
+    "a shortened one and a new one": [{ sizes: { a: 1, b: 4, c: 2 } }, [1, 4, 2]],
+    "not a deleted one": [{ sizes: { b: 4 } }, [4]],
   },
 );

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
-import { renameSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import fs, { appendFileSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
 import { testCases } from "../../../../test-kit/cases.ts";
 import { type FolderWatch, type StoredFiles, watchFolder } from "./folder-watch.ts";
@@ -37,6 +38,63 @@ testCases(
     "a log that has grown": [{ name: "access.log", text: "older" }, ["2 at 3"]],
     "a log that was cut": [{ name: "access.log", text: "x" }, ["1 at 0"]],
     "a log that was replaced": [{ name: "access.log", text: "newer", isReplaced: true }, ["5 at 0"]],
+  },
+);
+
+/** Calls `action` once, just after the file is opened. Returns a function that counts the openings. */
+function afterOpening(t: TestContext, path: string, action: () => void): () => number {
+  const { openSync } = fs;
+  let count = 0;
+  const { mock } = t.mock.method(fs, "openSync", (...args: Parameters<typeof openSync>) => {
+    const file = openSync(...args);
+    if (args[0] === path && args[1] === "r" && ++count === 1) action();
+    return file;
+  });
+  syncBuiltinESMExports();
+  t.after(() => {
+    mock.restore();
+    syncBuiltinESMExports();
+  });
+  return () => count;
+}
+
+function replace(path: string): void {
+  writeFileSync(`${path}.new`, "newer");
+  renameSync(`${path}.new`, path);
+}
+
+testCases(
+  "a capture reads a file again",
+  async ([name, change]: readonly [name: string, change: (path: string) => void], t) => {
+    const data = temporaryFolder(t);
+    const path = join(data, name);
+    using watch = watchFolder(data);
+    writeFileSync(path, "old");
+    const countOpenings = afterOpening(t, path, () => change(path));
+    await capture(watch);
+    return countOpenings() > 1;
+  },
+  {
+    "if it is replaced meanwhile": [["outbox.json", replace], true],
+    "if another file appears": [["outbox.json", (path) => replace(join(dirname(path), "alarms.json"))], true],
+    "not if nothing changes": [["outbox.json", () => {}], false],
+    "not if a log grows": [["access.log", (path) => appendFileSync(path, "er")], false],
+  },
+);
+
+testCases(
+  "a database with an empty write-ahead file is watched by its pages",
+  async (path: string, t) => {
+    const data = temporaryFolder(t);
+    mkdirSync(join(data, "predecessors"));
+    using db = new DatabaseSync(join(data, path));
+    db.exec("PRAGMA journal_mode = WAL; CREATE TABLE note (text); PRAGMA wal_checkpoint(TRUNCATE)");
+    using watch = watchFolder(data);
+    return { isCaptured: (await capture(watch)).files.has(path), isWatched: watch.databaseOf(path) !== undefined };
+  },
+  {
+    "in the data folder": ["notes.db", { isCaptured: true, isWatched: true }],
+    "not an archive in a subfolder": ["predecessors/notes.db", { isCaptured: true, isWatched: false }],
   },
 );
 

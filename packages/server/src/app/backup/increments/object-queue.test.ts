@@ -10,7 +10,7 @@ type Result = Awaited<ReturnType<ObjectTransfer["copy"]>>;
 
 const deed = stub<VaultObjectRow>({ id: "deed", segments: 1 });
 
-function setUp(copy: ObjectTransfer["copy"], waitMs = 10_000) {
+function setUp(copy: ObjectTransfer["copy"], waitMs = 1) {
   const removed: string[] = [];
   return { removed, queue: createObjectQueue({ copy, remove: async ({ id }) => void removed.push(id) }, waitMs) };
 }
@@ -42,9 +42,30 @@ testCases(
   },
 );
 
+testCases(
+  "an erasure ends the problem of a damaged file",
+  async (erasedId: string) => {
+    const { queue } = setUp(async () => "damaged");
+    await queue.copy([deed]);
+    await queue.remove([{ ...deed, id: erasedId }]);
+    return queue.findProblem() === undefined;
+  },
+  { "if it is that file's": ["deed", true], "not if it is another's": ["other", false] },
+);
+
+testCases(
+  "an increment waits no longer than its copies take",
+  async (count: number) => {
+    const { queue } = setUp(async () => "stored", 1000);
+    const rows = Array.from({ length: count }, (_, index) => ({ ...deed, id: String(index) }));
+    return Promise.race([queue.copy(rows).then(() => [...queue.listPending()]), setImmediate("still waiting")]);
+  },
+  { "for one file": [1, []], "for more files than workers": [20, []] },
+);
+
 test("an erased file is removed only after the write that is under way", async () => {
   const write = Promise.withResolvers<Result>();
-  const { queue, removed } = setUp(() => write.promise, 1);
+  const { queue, removed } = setUp(() => write.promise);
   await queue.copy([deed]);
   await queue.remove([deed]);
   assert.equal(removed.length, 0);
@@ -54,7 +75,7 @@ test("an erased file is removed only after the write that is under way", async (
 });
 
 test("a paused queue removes nothing until the next capture", async () => {
-  const { queue, removed } = setUp(async () => "stored", 1);
+  const { queue, removed } = setUp(async () => "stored");
   queue.pause();
   await queue.remove([deed]);
   assert.equal(removed.length, 0);
@@ -65,14 +86,14 @@ test("a paused queue removes nothing until the next capture", async () => {
 
 test("a scan does not wait behind videos, and is copied once", async () => {
   const started: string[] = [];
-  const { queue } = setUp(({ id }) => new Promise(() => started.push(id)), 1);
+  const { queue } = setUp(({ id }) => new Promise(() => started.push(id)));
   await queue.copy([5, 64, 65, 66, 67].map((segments) => ({ ...deed, id: `${segments} MiB`, segments })));
   await queue.copy([{ ...deed, segments: 4 }, deed]);
   assert.deepEqual(started, ["5 MiB", "64 MiB", "65 MiB", "66 MiB", "deed"]);
 });
 
 test("an erasure does not wait behind copies", async () => {
-  const { queue, removed } = setUp(() => new Promise(() => {}), 1);
+  const { queue, removed } = setUp(() => new Promise(() => {}));
   await queue.copy([..."123456"].map((id) => ({ ...deed, id })));
   await queue.remove([deed]);
   assert.deepEqual(removed, ["deed"]);
