@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Rules } from "@attestry/core/register";
+import { names, party } from "../../../../../../core/test-kit/register-people.ts";
 import {
   actionOf,
   announced,
@@ -11,7 +12,7 @@ import {
   rulesOf,
   signed,
 } from "../../../../../test-kit/access/recovery-log.ts";
-import { testCases } from "../../../../../test-kit/cases.ts";
+import { stub, testCases } from "../../../../../test-kit/cases.ts";
 import type { RecordedAction } from "../../../../access/action-event.ts";
 import { describeRecovery, findRecoveryRemarks, loadRecoveryHistory } from "./read-recoveries.ts";
 
@@ -54,6 +55,20 @@ test("a later announcement is not taken for an earlier recovery", async () => {
   const { announcements } = await describeRecovery(contextOf({ actions, later: [recovered] }), "land");
   assert.equal(announcements[1]?.state, "announced");
 });
+
+testCases(
+  "a register needs a recovery key",
+  async ({ rules = first, staff = "Ana, Eva" }: { rules?: Rules; staff?: string }) => {
+    const actions = names(staff).map((name) => actionOf("staff-joined", { passkey: party(name) }));
+    return (await describeRecovery(createContext(rules, actions), "land")).needsKey;
+  },
+  {
+    "if all approvers have passkeys": [{}, true],
+    "not if one has a key file": [{ staff: "Ana" }, false],
+    "not while an office is vacant": [{ rules: rulesOf("Ana", "") }, false],
+    "not on a ledger": [{ rules: { ...first, ledger: stub<Rules["ledger"]>({}) } }, false],
+  },
+);
 
 const completedWithEva = actionOf("office-recovered", { ...completed.facts, proposal: rulesOf("Ida", "Eva").draft });
 const withSecondParty = actionOf("office-recovered", { proposal: recovered.draft });

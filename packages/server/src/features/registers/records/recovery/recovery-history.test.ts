@@ -90,9 +90,13 @@ const clerk = longAgo(joined("clerk"));
 testCases(
   "a recovery is acknowledged",
   async (given: { by?: string; before?: RecordedAction[]; after?: RecordedAction[]; appointedEntry?: number }) => {
-    const { by = "clerk", before = [], after = [completed], appointedEntry } = given;
+    const { by = "clerk", before = [], after = [completed], appointedEntry = 1 } = given;
     const actions = [...before, announced, ...after, await signed(by, "acknowledgment", announcementId)];
-    return (await read(actions, undefined, appointedEntry)).announcements[0]?.acknowledgment !== undefined;
+    const files = [
+      { rules: rulesOf("", ""), entryIndex: 0 },
+      { rules: rulesOf("Ana", "Eva"), entryIndex: appointedEntry },
+    ];
+    return (await readRecoveryHistory("land", files, inLog(actions))).announcements[0]?.acknowledgment !== undefined;
   },
   {
     "by a former holder": [{ by: "Ana" }, true],
@@ -105,6 +109,11 @@ testCases(
       { before: [clerk], after: [completed, { ...invited("administrator"), time: 1 }] },
       true,
     ],
+    "by staff whose id an administrator's token has too": [
+      { before: [{ ...invited("administrator"), action: "token-added" }, clerk] },
+      true,
+    ],
+    "not by a passkey that never joined": [{ before: [{ ...clerk, action: "staff-passkey-reset" }] }, false],
     "not by a successor": [{ by: "Ida", before: [longAgo(joined("Ida"))] }, false],
   },
 );

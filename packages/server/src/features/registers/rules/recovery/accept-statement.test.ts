@@ -1,4 +1,4 @@
-import { AttestryError } from "@attestry/core";
+import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import { type RecoveryStatement, recoveryStatementHash } from "@attestry/core/internal/recovery";
 import { party } from "../../../../../../core/test-kit/register-people.ts";
 import {
@@ -96,9 +96,17 @@ testCases("the key's approval", accept, {
   "of nothing that is pending": [{ ...approval, about: otherHash }, "NOT_FOUND"],
 });
 
+const earlier = { ...announced, event: Uint8Array.of(1) };
 const objection: Case = { kind: "objection", about: announcementId, actions: [announced] };
 testCases("an objection", accept, {
   "by an ended passkey": [{ ...objection, hasEnded: true }, "logged"],
   "after another": [{ ...objection, actions: [announced, await signed("Eva", "objection", announcementId)] }, "known"],
+  "after one to another announcement": [
+    {
+      ...objection,
+      actions: [earlier, await signed("Eva", "objection", encodeHex(sha256(earlier.event))), announced],
+    },
+    "logged",
+  ],
   "to an unknown announcement": [{ ...objection, about: otherHash }, "POLICY_FORBIDDEN"],
 });

@@ -50,6 +50,7 @@ testCases(
 /** By default, the passkeys of Ana and Eva ended at time 0, and Ida and Joe are proposed. */
 interface Case {
   readonly time?: number;
+  readonly officers?: string;
   readonly actions?: RecordedAction[];
   readonly ended?: string;
   readonly evaEndedAt?: number;
@@ -67,7 +68,7 @@ async function recover(given: Case): Promise<string> {
   const { time = 0, actions = [], ended = "Ana, Eva", text = bothReplaced, ledger } = given;
   const id = parseRules(text).draft;
   const approvals = await Promise.all(names(given.by).map((name) => approve(name, id)));
-  const context = createContext({ ...rulesOf("Ana", "Eva"), ledger }, actions, {
+  const context = createContext({ ...rulesOf(given.officers ?? "Ana", "Eva"), ledger }, actions, {
     now: () => time,
     unconfirmedSeconds: () => given.unconfirmedSeconds ?? 0,
     reader: { listProposals: async () => [{ id, text, approvals, time }], listSubscriptions: async () => [] },
@@ -103,6 +104,10 @@ testCases("a recovery", recover, {
   "waits for that holder": [{ ...withEva, by: "" }, "approval-missing"],
   "also in the week after her passkey ended": [
     { ...withEva, by: "", evaEndedAt: 1, actions: sheet },
+    "approval-missing",
+  ],
+  "takes no ended passkey's approval in place of a holder's": [
+    { officers: "Ana, Bo", text: ruleTextOf("Ida, Bo", "Joe", { version: 2 }), by: "Ana", time: 7 * daySeconds },
     "approval-missing",
   ],
   "replaces no working passkey": [{ ...withEva, text: bothReplaced }, "not-a-succession"],
