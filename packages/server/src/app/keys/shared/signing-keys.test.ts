@@ -6,6 +6,7 @@ import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
 import { testCases } from "../../../../test-kit/cases.ts";
 import { filesIn } from "../../../../test-kit/storage.ts";
 import { openLogKeys } from "../../../log/head-signer.ts";
+import { keyChangesFileName } from "../../../log/key-change-files.ts";
 import type { LogStore } from "../../../log/store/log-store.ts";
 import { openLogStore } from "../../../log/store/open-log-store.ts";
 import { dataFolder } from "../../../platform/folder/data-folder.ts";
@@ -69,6 +70,18 @@ test("the log's keys are replaced neither by themselves nor by those of a rolled
   await replaceLogKeys({ data: newer.folder.folder });
   assert.equal((await mergeLogKeys(newer, bundle, withLogOf(newer))).log?.generation, 2);
 });
+
+testCases(
+  "a folder takes later keys of the log",
+  async (changes: Record<string, string>, t) => {
+    const { newer, older } = await replaceKeys(t);
+    const { log = assert.fail() } = await mergeLogKeys(newer, emptyBundle, withLogOf(newer));
+    const bundle = { ...emptyBundle, log: { ...log, files: { ...log.files, ...changes } } };
+    await mergeLogKeys(older, bundle, withLogOf(newer));
+    return (await mergeLogKeys(older, emptyBundle, withLogOf(newer))).log?.generation === log.generation;
+  },
+  { "with their change": [{}, true], "not without it": [{ [keyChangesFileName]: "" }, false] },
+);
 
 test("no private key is read unless it is to be shared", async (t) => {
   const deps = { ...createDeps(t), isPublishing: false };
