@@ -25,7 +25,7 @@ import { generateSecret, hashSecret } from "./secrets.ts";
 import { toCredential } from "./sql-access-store.ts";
 import type { ExpectedToken } from "./state/expected-settings.ts";
 import { createRevocationFact } from "./state/revocation-facts.ts";
-import { listOwnerChain, readTokenGrants } from "./state/token-grants.ts";
+import { listOwnerChain, type NamedPrincipal, readTokenGrants } from "./state/token-grants.ts";
 import type { TokenRightsReader } from "./token-rights.ts";
 
 export interface NewCredential {
@@ -63,9 +63,10 @@ export interface CredentialStore {
   revoke(actor: Principal, id: string): Promise<Credential>;
   /**
    * Makes the actor the credential's owner, whose rights limit it from now on. Safe to repeat.
+   * @param owner one of the actor's own owners, who gets it in the actor's place
    * @throws NOT_FOUND as `revoke`; POLICY_FORBIDDEN if the actor is that token, or gets its rights from it
    */
-  takeOver(actor: Principal, id: string): Promise<Credential>;
+  takeOver(actor: Principal, id: string, owner?: NamedPrincipal): Promise<Credential>;
   /** The roles that a credential has now, which its owner's rights limit. */
   readonly readRights: TokenRightsReader;
   /** The token's principal. @throws POLICY_UNAUTHORISED, with the reason in `data.why` for the server's log */
@@ -265,16 +266,17 @@ export function createCredentialStore({
         return { ...target, revokedAt: time };
       }),
 
-    takeOver: (actor, id) =>
+    takeOver: (actor, id, owner) =>
       lock.run(async () => {
         const target = await requireUnrevoked(id);
         const grants = readTokenGrants((await sources.readHistory()).actions);
-        if (listOwnerChain(actor, grants).some((owner) => isSamePrincipal(owner, target))) {
+        if (listOwnerChain(actor, grants).some((principal) => isSamePrincipal(principal, target))) {
           const message = "A token cannot take over itself, or the token that made it. Ask an administrator.";
           throw new AttestryError("POLICY_FORBIDDEN", message);
         }
         const facts = { id, kind: target.kind, name: target.name, roles: [...target.roles] };
-        await actions.record(actor, "token-taken-over", facts);
+        if (owner === undefined) await actions.record(actor, "token-taken-over", facts);
+        else await actions.record(actor, "token-taken-over", { ...facts, owner: owner.name }, { "owner-id": owner.id });
         return target;
       }),
 

@@ -10,9 +10,9 @@ export interface NamedPrincipal extends PrincipalRef {
 export interface TokenGrant {
   readonly maker: NamedPrincipal;
   /**
-   * The principal whose rights limit the token: its maker, or whoever took it over. A device that enrolled itself has
-   * no owner. A token of an earlier version has no owner either, because its maker may be long gone; the exception is a
-   * token that the data folder's token made.
+   * The principal whose rights limit the token: its maker, or whoever it was taken over by or for. A device that
+   * enrolled itself has no owner. A token of an earlier version has no owner either, because its maker may be long
+   * gone; the exception is a token that the data folder's token made.
    */
   readonly owner: NamedPrincipal | undefined;
   /** The log's entry from which that owner counts. */
@@ -41,7 +41,9 @@ export function readTokenGrants(actions: readonly RecordedAction[]): TokenGrants
       const owner = details["owned"] === true || who === localName ? actor : undefined;
       grants.set(id, { maker: actor, owner, ownedSinceEntry, laterOwners: [] });
     } else if (earlier !== undefined) {
-      grants.set(id, { ...earlier, owner: actor, ownedSinceEntry, laterOwners: [...earlier.laterOwners, actor] });
+      const named = listOwnerChain(actor, grants).find(({ id: ownerId }) => ownerId === details["owner-id"]);
+      const owner = named === undefined ? actor : { ...named, name: String(facts["owner"]) };
+      grants.set(id, { ...earlier, owner, ownedSinceEntry, laterOwners: [...earlier.laterOwners, owner] });
     }
   }
   cache.set(actions, { length: actions.length, grants });

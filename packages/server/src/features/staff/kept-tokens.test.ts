@@ -99,15 +99,55 @@ test("a kept token", async (t) => {
     assert.equal(await statusOf(child), 401);
   });
 
-  await t.test("says when it stops, if its new owner is a token that expires", async () => {
-    const max = await hireWithDock("Maxine");
-    const script = await access.addToken({
-      name: "For a day",
-      roles: ["administrator"],
-      expiresAt: new Date(clock.ms + 86_400_000),
-    });
-    const { givenOut } = await createStaffClient({ url, token: script.token ?? "" }).remove(max.id, [max.dock.id]);
-    assert.equal(givenOut[0]?.ownerExpiresAt, script.expiresAt ?? assert.fail());
+  async function addScriptForADay(maker: AccessClient, name: string) {
+    const expiresAt = new Date(clock.ms + 86_400_000);
+    const { token = "", ...script } = await maker.addToken({ name, roles: ["administrator"], expiresAt });
+    return { ...script, staff: createStaffClient({ url, token }), access: createAccessClient({ url, token }) };
+  }
+
+  await t.test("outlasts a script that expires, since it passes to the script's owner", async () => {
+    const [max, nia] = [await hireWithDock("Maxine"), await hireWithDock("Nia")];
+    const script = await addScriptForADay(nia.access, "For a day");
+    const helper = await addToken(script.access, "Helper of the script", "administrator");
+    const { givenOut } = await createStaffClient({ url, token: helper.token }).remove(max.id, [max.dock.id]);
+    assert.equal(givenOut[0]?.ownerExpiresAt, undefined);
+    assert.equal(await ownerOf(max.dock), "Nia");
+    await access.revokeToken(script.id);
+    assert.equal(await statusOf(max.dock), 200);
+    await staff.remove(nia.id);
+    assert.equal(await statusOf(max.dock), 401);
+  });
+
+  await t.test("ends with that script, and says when, if it would prolong the script's own rights", async () => {
+    const oda = await hireWithDock("Oda");
+    const script = await addScriptForADay(access, "For another day");
+    const administrator = await addToken(oda.access, "Administers", "administrator");
+    const named = await addToken(script.access, "Oda", "administrator");
+    const ofScript = await addToken(named.access, "Made by way of the script");
+    await oda.staff.setRoles(oda.id, ["administrator", "reader"]);
+    const stopped = await addToken(oda.access, "Stopped", "reader");
+    await staff.setRoles(oda.id, ["administrator"]);
+    const keep = [administrator.id, ofScript.id, stopped.id];
+    const { givenOut } = await script.staff.remove(oda.id, keep);
+    assert.deepEqual(
+      givenOut.map(({ id, ownerExpiresAt }) => [id, ownerExpiresAt]),
+      keep.map((id) => [id, script.expiresAt ?? assert.fail()]),
+    );
+  });
+
+  await t.test("goes on signing if it bears the leaver's name", async () => {
+    const pia = await hire("Pia");
+    const program = await addToken(access, "Pia", "issuer");
+    const sign = async (): Promise<number> => {
+      const headers = { authorization: `Bearer ${program.token}`, "content-type": "application/json" };
+      const body = JSON.stringify({ sha256: hashSecret(generateSecret()) });
+      return (await fetch(`${url}/v1/notarize`, { method: "POST", headers, body })).status;
+    };
+    const before = await sign();
+    assert.ok(before < 300);
+    assert.deepEqual((await staff.list()).find(({ id }) => id === pia.id)?.keys, []);
+    await staff.remove(pia.id, [program.id]);
+    assert.equal(await sign(), before);
   });
 
   await t.test("works again if it had stopped, which the list shows", async () => {

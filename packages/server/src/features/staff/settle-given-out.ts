@@ -6,7 +6,7 @@ import { type Person, personIdOf } from "../../access/people/person.ts";
 import type { PrincipalRef } from "../../access/principal.ts";
 import type { Principal } from "../../access/roles.ts";
 import type { ActionHistory } from "../../access/state/action-history.ts";
-import { isCredential, listOwnerChain, readTokenGrants } from "../../access/state/token-grants.ts";
+import { isCredential, listOwnerChain, type NamedPrincipal, readTokenGrants } from "../../access/state/token-grants.ts";
 import type { Disclosures } from "../evidence/disclosure/disclosures.ts";
 import type { GivenOut, Grant } from "./given-out.ts";
 
@@ -51,12 +51,33 @@ export async function prepareSettlement(
   return async () => {
     // What a token gave out changes hands with it. So that is settled first, and a retry after a failure still finds it.
     for (const { grant, action } of planSteps(change, await listKeepable(), await sources.readHistory()).reverse()) {
-      if (action === "take-over") await credentials.takeOver(actor, grant.id);
+      if (action === "take-over")
+        await credentials.takeOver(actor, grant.id, findLastingOwner(actor, grant, await sources.readHistory()));
       if (action !== "end") continue;
       if (grant.kind === "disclosure-link") await disclosures?.withdraw(actor, grant.id);
       else await credentials.revoke(actor, grant.id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
     }
   };
+}
+
+/**
+ * Who gets a token in the actor's place, so that it does not stop when a script's token expires: the owner of the last
+ * token in the actor's chain that expires. Undefined if the actor gets it.
+ */
+function findLastingOwner(
+  actor: Principal,
+  token: Grant,
+  { actions, expectedSettings: { tokens } }: ActionHistory,
+): NamedPrincipal | undefined {
+  // A script must not outlast its own token. So it passes on only what would have lasted without it, and nothing that
+  // could make further tokens in another's name.
+  if (token.ownerExpiresAt !== undefined || token.lostRoles !== undefined) return undefined;
+  if (tokens.get(token.id)?.roles.includes("administrator")) return undefined;
+  const grants = readTokenGrants(actions);
+  const expiring = listOwnerChain(actor, grants).findLast(
+    (principal) => isCredential(principal) && tokens.get(principal.id)?.expiresAt !== undefined,
+  );
+  return expiring && grants.get(expiring.id)?.owner;
 }
 
 function checkKept(change: StaffChange, grants: readonly Grant[], history: ActionHistory): void {

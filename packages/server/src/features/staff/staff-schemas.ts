@@ -24,7 +24,7 @@ const keepSchema = (defaultText: string) =>
   Type.Optional(
     Type.Array(Type.String({ maxLength: 64 }), {
       maxItems: 1000,
-      description: `Ids from \`givenOut\`. The person's other tokens and disclosure links end. The caller takes over the kept tokens that need a new owner; if the caller's own rights do not outlast the change, it is refused. Default: ${defaultText}`,
+      description: `Ids from \`givenOut\`. The person's other tokens and disclosure links end. The caller takes over the kept tokens that need a new owner, or its own owner does if the caller is a token that expires; if the caller's own rights do not outlast the change, it is refused. Default: ${defaultText}`,
     }),
   );
 export const leaveBody = Type.Object({
