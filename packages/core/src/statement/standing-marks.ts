@@ -39,7 +39,7 @@ export interface StandingMarks {
   readonly isLand?: true;
   /** The fingerprint of the list of instruments that an extract of land prints. */
   readonly list?: string;
-  /** It is a redacted copy of a file that was only stored. */
+  /** It is a redacted copy whose original, or whose content, was only stored. */
   readonly isCopyOfStored?: true;
 }
 

@@ -185,7 +185,7 @@ export interface Report {
     readonly relation?: Relation;
     readonly after?: QuotedCheckpoint;
     readonly isRecording?: true;
-    /** It is the notary's redacted copy of a file that was only stored. */
+    /** It is the notary's redacted copy, and its original or its content was only stored. */
     readonly isCopyOfStored?: true;
     readonly redaction?: Redaction;
     readonly recipe?: Recipe;

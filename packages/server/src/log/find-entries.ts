@@ -3,12 +3,11 @@
  */
 
 import { AttestryError, equalBytes, leafHash, parseStatement, type Statement } from "@attestry/core";
-import { storedFileIssuer } from "@attestry/core/internal/owners";
-import { standingMarksOf } from "@attestry/core/internal/proofs";
 import { createCandidateCursor, findCandidates } from "./find-candidates.ts";
 import { digestKey, issuerKey, subjectKey, targetByIssuerKey, targetKey } from "./look-up-keys.ts";
 import { type DigestIndex, digestIndexKeyOf } from "./map/digest-index.ts";
 import type { MismatchTracker } from "./map/mismatches.ts";
+import { isOnlyStored } from "./only-stored.ts";
 import { findSizeBefore } from "./size-before.ts";
 import type { LogStore } from "./store/log-store.ts";
 
@@ -161,7 +160,7 @@ function matchesQuery({ statement, registeredAt }: FoundEntry, query: EntryQuery
   const { digest, issuer, subject, relatesTo, from = registeredAt, to = Number.POSITIVE_INFINITY } = query;
   const { relation } = statement;
   const skipsStored = digest !== undefined && issuer === undefined && !query.includesStored;
-  if (skipsStored && (statement.issuer === storedFileIssuer || standingMarksOf(statement).isCopyOfStored)) return false;
+  if (skipsStored && isOnlyStored(statement)) return false;
   return (
     registeredAt >= from &&
     registeredAt < to &&

@@ -128,7 +128,7 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
       );
   const lists = [
     [
-      "It was redacted with another program, and only its maker's word ties it to the original. Reason",
+      "It is said to be redacted with another program, and only its maker's word ties it to the original. Reason",
       editsOf("elsewhere"),
     ],
     ["Blacked out in parts of the original", editsOf("covered")],

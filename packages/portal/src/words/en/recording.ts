@@ -34,7 +34,7 @@ export const recording = {
       removed: (pages: string, count: number): string =>
         `Left out: ${count === 1 ? "page" : "pages"} ${pages} of the original.`,
       elsewhere: (_pages: string, _count: number): string =>
-        "It was redacted with another program. Only its maker’s word says that it was made from that original, and nothing shows what was changed.",
+        "Its maker says it was redacted with another program. Nothing shows that it was made from that original, or what was changed.",
     },
     reason: "Reason:",
   },

@@ -34,7 +34,7 @@ export const recording: typeof en = {
         `Hay partes tachadas en ${count === 1 ? "la página" : "las páginas"} ${pages} del original.`,
       removed: (pages, count) => `Omitido: ${count === 1 ? "la página" : "las páginas"} ${pages} del original.`,
       elsewhere: () =>
-        "Las partes se ocultaron con otro programa. Solo la palabra de su autor dice que procede de ese original, y nada muestra qué se cambió.",
+        "Su autor dice que ocultó partes con otro programa. Nada muestra que proceda de ese original, ni qué se cambió.",
     },
     reason: "Motivo:",
   },

@@ -115,7 +115,7 @@ test("a case's report is blacked out, and handed over with a note that was redac
   assert.deepEqual(await checkFolder(court, folder), ["whole"]);
   const verdicts = (await court.locator("[data-verdict]").allInnerTexts()).join("\n");
   assert.match(verdicts, /R\. Diaz.*report-7.*blacked out on page 1 .*a victim’s name.*page 2 .*medical records/s);
-  assert.match(verdicts, /002-redacted.*R\. Diaz.*note-8.*Only its maker’s word.*a caller’s name/s);
+  assert.match(verdicts, /002-redacted.*R\. Diaz.*note-8.*Its maker says.*a caller’s name/s);
   await look(court, "paper-verdicts");
 
   const [text = assert.fail()] = globSync(join(folder, "*/*redacted*.txt"));

@@ -151,6 +151,27 @@ test("a stored file's proof puts nothing in force, and hides no revocation or br
   assert.partialDeepStrictEqual(await judgeStored(forgery, true), onlyStored);
 });
 
+test("a file that was only stored is not certified by filing it as a signed file's redacted copy", async (t) => {
+  const { server, custodian } = await startOffice(t);
+  const [permit, deed] = [await server.store(randomContent(100)), await server.store(randomContent(100))];
+  const edited = randomContent(90);
+  const context = {
+    trust: await server.notary.ownTrust(),
+    pins: { list: () => [], add() {} },
+    reach: () => reachNotary({ url: server.url }),
+  };
+  const exhibit = { digest: sha256(edited), content: contentOf(edited) };
+  let file = (await store(custodian, "forgery.txt", edited)).id;
+  // The second round files the first one's copy, which the notary has signed.
+  for (const original of [permit, deed]) {
+    file = await custodian.fileRedactedCopy(original.id, { file, reason: "victim", purpose: "a test" });
+    const proof = await server.notary.proofFile((await custodian.object(file)).entryIndex);
+    const { standing } = await judgeContent({ ...exhibit, proof }, context);
+    assert.deepEqual(standing, { state: "unknown", cause: "stored" });
+    assert.equal((await judgeContent(exhibit, context)).verdict, "not_found");
+  }
+});
+
 test("a redacted copy claims no more than its stored original", async (t) => {
   const { server, custodian } = await startOffice(t);
   const edited = randomContent(90);

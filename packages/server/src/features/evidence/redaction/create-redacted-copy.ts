@@ -22,10 +22,10 @@ import {
 } from "@attestry/core";
 import { isHiddenFileSubject, isPublicFileSubject, parseFileSubject } from "@attestry/core/file-subject";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { standingSubjects } from "@attestry/core/internal/proofs";
 import { withBlockCache } from "@attestry/core/internal/rendering";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import { isOnlyStored } from "../../../log/only-stored.ts";
 import { encodeUnprovenSource, type RedactedCopy, render } from "../../../media/render.ts";
 import { openScratchFile } from "../../../media/scratch-file.ts";
 import type { Notary } from "../../../notary/notary.ts";
@@ -68,8 +68,8 @@ interface CopyContent {
 /** How a copy is made whose recipe has only edits. */
 export interface EditedCopyPlan {
   readonly edits: readonly RecipeEdit[];
-  /** The copy's SHA-256, if that is known beforehand. */
-  readonly digest?: Uint8Array;
+  /** The stored file whose bytes the copy gets, if the notary does not make them itself. */
+  readonly file?: VaultObject;
   produce(request: RedactedCopyRequest): Promise<CopyContent>;
 }
 
@@ -94,15 +94,16 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
   };
 }
 
-/** If the plan knows its digest, a repeated request returns the copy that the first one filed. */
+/** If the plan names a file, a repeated request returns the copy that the first one filed. */
 export async function createEditedCopy(
   deps: RedactedCopyDeps,
   request: RedactedCopyRequest,
-  { digest, produce }: EditedCopyPlan,
+  { file, produce }: EditedCopyPlan,
 ): Promise<FiledCopy> {
   const { vault, notary } = deps;
   const proof = await readOriginalProof(deps, request);
   const recipe = { ...request.recipe, by: request.actor.who };
+  const digest = file?.contentHash;
   for (const id of digest === undefined ? [] : (await vault.readExhibit(request.source.id)).redactedCopyIds) {
     const { object, parts } = await vault.readExhibit(id);
     const isComplete = object.state === "whole" && parts.length > 0;
@@ -112,7 +113,9 @@ export async function createEditedCopy(
     if (isComplete && isSameOrder && digest && equalBytes(statement.digest, digest)) return { release: id };
   }
   const copy = { ...(await produce(request)), recipe, source: encodeUnprovenSource(proof) };
-  return { release: await fileCopy(deps, request, proof, copy) };
+  // The notary's signature must not certify bytes that nobody has signed, and that it has not compared with the original.
+  const hasStoredBytes = file !== undefined && isOnlyStored((await notary.entry(file.entryIndex)).statement);
+  return { release: await fileCopy(deps, request, proof, { ...copy, hasStoredBytes }) };
 }
 
 async function readOriginalProof(deps: RedactedCopyDeps, request: RedactedCopyRequest): Promise<ProofFile> {
@@ -129,7 +132,7 @@ async function fileCopy(
   { vault, notary, issuer }: RedactedCopyDeps,
   request: RedactedCopyRequest,
   proof: ProofFile,
-  redactedCopy: CopyContent & Pick<RedactedCopy, "recipe" | "source">,
+  redactedCopy: CopyContent & Pick<RedactedCopy, "recipe" | "source"> & { readonly hasStoredBytes?: boolean },
 ): Promise<string> {
   const { source, actor, signal } = request;
   const isOfPaper = await vault.papers.isPaper(source);
@@ -152,7 +155,7 @@ async function fileCopy(
       const subject = createRedactedCopyName(source, redactedCopy);
       await vault.addLabel(fileUpload.id, { file: { name: subject.slice(subject.indexOf("/") + 1) } });
       const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
-      const marks = proof.statement.issuer === storedFileIssuer && {
+      const marks = (redactedCopy.hasStoredBytes || isOnlyStored(proof.statement)) && {
         also: standingSubjects({ isCopyOfStored: true }, fileUpload.content.hash),
       };
       const { index } = await issuer.submit(

@@ -71,7 +71,7 @@ export function planCopyFromFile(
     });
   return {
     edits: [{ kind: "elsewhere", reason: reason.trim(), pages: [] }],
-    digest: edited.contentHash,
+    file: edited,
     async produce({ actor: { who, purpose }, signal, onProgress }) {
       const { id, size, subject, contentType = "application/octet-stream" } = edited;
       const headParts = vault.readWithoutLogging(id, 0, Math.min(size, formatHeadBytes));
