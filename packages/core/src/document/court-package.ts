@@ -37,4 +37,6 @@ export interface ExhibitFile {
   readonly hash: string;
   /** What the notary knew of its registration when it made the package. A proof cannot show a revoked signer. */
   readonly standing: "in_force" | "revoked" | "superseded" | "revocation" | "issuer_revoked" | "unknown";
+  /** Nobody has certified it, so `in_force` says only that the entry of its storing was not withdrawn. */
+  readonly isOnlyStored?: true | undefined;
 }

@@ -6,6 +6,7 @@
 import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri } from "@attestry/core";
 import type { JudgedContent, UnknownCause } from "@attestry/core/client/judge";
 import { formatDay, formatTime } from "@attestry/core/internal/format";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { closedSubject } from "@attestry/core/register";
 import { type CertificateFacts, type EntryToCertify, readCertificateFacts } from "./certificate-facts.ts";
 import { type CertificateMessages, certificateMessages, type TimeStyle } from "./localization.ts";
@@ -150,6 +151,7 @@ function isIdentifier(text: string): boolean {
 }
 
 function nameForPeople(issuer: string, { summary }: CertificateMessages): string {
+  if (issuer === storedFileIssuer) return summary.storedSigner;
   return isIdentifier(issuer) ? summary.unnamedSigner : shortenName(issuer);
 }
 

@@ -22,6 +22,7 @@ export interface CertificateMessages {
   readonly certifies: (agency: string) => string;
   readonly summary: {
     readonly signedBy: string;
+    readonly storedSigner: string;
     readonly unnamedSigner: string;
     readonly byOwnClock: string;
     readonly confirmedBy: (names: string) => string;

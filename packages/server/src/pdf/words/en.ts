@@ -64,6 +64,7 @@ export const en: CertificateMessages = {
     `${agency} certifies that its records hold this registration, as described above. The technical details at the end identify the file exactly.`,
   summary: {
     signedBy: "Signed by",
+    storedSigner: "This office’s system, which only stored it",
     unnamedSigner: "A signer without a name on file",
     byOwnClock: "by this office’s own clock",
     confirmedBy: (names) => `confirmed by ${names}`,

@@ -4,6 +4,8 @@ import { randomBytes } from "node:crypto";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { encodeProofFile, maxProofFileLength, parseProofFile } from "@attestry/core";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
+import type { ExhibitList } from "@attestry/core/internal/package";
 import { override } from "../../../../../test-kit/bare-features.ts";
 import { openDisclosureFixture } from "../../../../../test-kit/disclosure-fixture.ts";
 import type { Exhibit, VaultObject } from "../../../vault/vault.ts";
@@ -21,8 +23,12 @@ test("a package", async (t) => {
   const examineAll = (...objects: VaultObject[]) =>
     inspectExhibits(deps, { ...request, exhibits: objects.map(({ id }) => id) }, { read: 0, size: 0 }, t.signal);
   /** Makes the package. The function gives the text of one of its papers, with a "|" for each run of tags. */
-  async function readPapers(objects: VaultObject[], by = deps): Promise<(path: string) => Promise<string>> {
-    const about = { ...request, exhibits: [], id: randomBytes(10).toString("hex"), by: "Ana" };
+  async function readPapers(
+    objects: VaultObject[],
+    by = deps,
+    language: "en" | "es" = "en",
+  ): Promise<(path: string) => Promise<string>> {
+    const about = { ...request, language, exhibits: [], id: randomBytes(10).toString("hex"), by: "Ana" };
     const archive = await assemblePackage(by, about, await examineAll(...objects), { isShown: () => true });
     return async (name) => {
       const { offset, size } = archive.files.find(({ path }) => path === name) ?? assert.fail(name);
@@ -123,6 +129,27 @@ test("a package", async (t) => {
       exhibit?.files.map(({ proof }) => parseProofFile(proof).later.length),
       [0, 1],
     );
+  });
+
+  await t.test("says of a file that was only stored that nobody has certified it", async (t) => {
+    const { entry } = notary;
+    t.mock.method(notary, "entry", async (index: number) => {
+      const found = await entry(index);
+      if (index !== report.entryIndex) return found;
+      return { ...found, statement: { ...found.statement, issuer: storedFileIssuer } };
+    });
+    const read = await readPapers([report, video], deps, "es");
+    const { exhibits }: ExhibitList = JSON.parse(await read("exhibits.json"));
+    assert.deepEqual(
+      exhibits.map(({ files: [file] }) => [file?.standing, file?.isOnlyStored]),
+      [
+        ["in_force", true],
+        ["in_force", undefined],
+      ],
+    );
+    const index = await read("index.html");
+    assert.equal(index.match(/Stored, not certified|Guardado, sin certificar/g)?.length, 2);
+    assert.ok(!index.includes(storedFileIssuer));
   });
 
   await t.test("shows an exhibit's title and officer, but neither its notes nor its file's name", async () => {

@@ -18,6 +18,7 @@ import { builtVerifyPageName, type ExhibitList, packageFileNames } from "@attest
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
 import { readTrustDraft } from "../../../../access/published-trust.ts";
+import { isOnlyStored } from "../../../../log/only-stored.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
 import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
@@ -206,6 +207,7 @@ async function describeExhibit(
       path,
       hash,
       standing: entryStatus,
+      isOnlyStored: isOnlyStored(statement) || undefined,
       registeredAt,
       signer: statement.issuer,
       isSignedByNotary: statement.issuer === access.notaryIssuer.name,
@@ -232,7 +234,13 @@ function toPackageList({ id, agency, madeAt, exhibits, unconfirmedBy }: PackageD
   const listedExhibits = exhibits.map(({ title, officer, files }) => ({
     title,
     officer,
-    files: files.map(({ path, object, hash, standing }) => ({ path, size: object.size, hash, standing })),
+    files: files.map(({ path, object, hash, standing, isOnlyStored }) => ({
+      path,
+      size: object.size,
+      hash,
+      standing,
+      isOnlyStored,
+    })),
   }));
   return { id, agency, madeAt, exhibits: listedExhibits, ...(unconfirmedBy.length > 0 && { unconfirmedBy }) };
 }

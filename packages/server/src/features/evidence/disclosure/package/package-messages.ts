@@ -8,7 +8,7 @@ type Label =
   | ("index" | "custody" | "custodyNote" | "withheld" | "withheldNote" | "certificate" | "verify" | "declaration")
   | ("agency" | "package" | "made" | "by" | "purpose" | "log" | "officer")
   | ("file" | "size" | "record" | "signer" | "registered" | "warning" | "redactedFrom" | "redactedBy")
-  | ("when" | "recipient" | "order" | "recordClass");
+  | ("note" | "onlyStored" | "when" | "recipient" | "order" | "recordClass");
 
 interface PackageMessages extends Readonly<Record<Label, string>> {
   exhibit(number: number): string;
@@ -54,6 +54,9 @@ const en: PackageMessages = {
     other: "File without a title",
   },
   registered: "Registered",
+  note: "Note",
+  onlyStored:
+    "Stored, not certified. Its proof shows only that it is unchanged since it was stored, not that it is genuine.",
   warning: "Warning",
   redactedFrom: "Redacted copy of",
   redactedBy: "Redacted by (the signer’s word)",
@@ -123,6 +126,8 @@ const es: PackageMessages = {
   size: "Bytes",
   record: "Número de documento",
   signer: "Firmado por",
+  note: "Nota",
+  onlyStored: "Guardado, sin certificar. Solo se acredita que no cambió desde que se guardó, no que sea auténtico.",
   ownKey: (agency) => `El sistema de registros de ${agency}`,
   untitled: {
     scan: "Documento escaneado",

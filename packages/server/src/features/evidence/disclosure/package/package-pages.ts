@@ -2,6 +2,7 @@
 import { encodeHex, sha256 } from "@attestry/core";
 import { formatTime } from "@attestry/core/internal/format";
 import { vaultActionOf } from "@attestry/core/internal/orders";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { type ExhibitFile, packageFileNames } from "@attestry/core/internal/package";
 import { officeLanguage } from "../../../../pdf/localization.ts";
 import { paperMessages } from "../../../../pdf/paper-messages.ts";
@@ -51,6 +52,7 @@ export function renderFileDetails(
   name: Html | string = renderLink(file.path),
 ): Html {
   const messages = packageMessages[description.language];
+  const isSignedByAgency = file.isSignedByNotary || file.signer === storedFileIssuer;
   return renderLabelTable(
     [messages.file, name],
     [messages.size, file.object.size.toLocaleString("en-US")],
@@ -58,7 +60,8 @@ export function renderFileDetails(
     [messages.record, isRecordNumber(file.object.subject) && file.object.subject],
     [messages.redactedFrom, file.redactedFrom],
     [messages.redactedBy, file.redactedBy],
-    [messages.signer, file.isSignedByNotary ? messages.ownKey(description.agency) : file.signer],
+    [messages.signer, isSignedByAgency ? messages.ownKey(description.agency) : file.signer],
+    [messages.note, file.isOnlyStored === true && messages.onlyStored],
     [messages.registered, `${formatTime(file.registeredAt, description)} (${messages.entry(file.object.entryIndex)})`],
     [
       messages.warning,
