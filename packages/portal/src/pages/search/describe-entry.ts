@@ -1,6 +1,7 @@
 /** An entry in a citizen's words: what it is about, what kind of document it is, and who signed it. */
 import { custodyContentType, decodeBase64, thumbprintUri } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { checkOperatorStatement } from "@attestry/core/internal/proofs";
 import { notary } from "../../notary-api.ts";
 import { officeRegisters } from "../../office.ts";
@@ -58,7 +59,8 @@ export function describeEntry(
   const [, register, record] = (isByNotary && /^register:([^/]+)\/(.+)$/s.exec(subject)) || [];
   const [kind] = kindsByMediaType.find(([, type]) => type.test(contentType)) ?? ["file" as const];
   const isUnnumbered = subject.startsWith("ni:///") || subject === "register:*"; // RFC 6920: it only repeats the hash
-  const issuerLabel = issuer.startsWith("urn:ietf:params:oauth:ckt:") ? words.unnamedSigner : issuer;
+  const issuerName = issuer === storedFileIssuer ? words.storedSigner : issuer;
+  const issuerLabel = issuer.startsWith("urn:ietf:params:oauth:ckt:") ? words.unnamedSigner : issuerName;
   const plainTitle = isUnnumbered ? undefined : subject;
   return {
     title: register && record ? words.record(operator.registerTitleOf(register), record) : plainTitle,

@@ -5,7 +5,7 @@ import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
 import type { Language } from "../../language.ts";
 import { Button } from "../../parts/button.tsx";
-import { Icon } from "../../parts/icons.tsx";
+import { Icon, type IconName } from "../../parts/icons.tsx";
 import { isOnlyStored } from "../../parts/verdict-headline.ts";
 import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
@@ -70,6 +70,12 @@ function isGood({ result }: DocumentResult): boolean {
   if (result?.outcome !== "verified") return false;
   const { standing } = result;
   return standing.state === "in_force" || (standing.state === "unknown" && standing.cause === "not_asked");
+}
+
+/** Nothing is wrong with a file that was only stored, but nobody vouches for it. */
+function iconOf(document: DocumentResult): IconName {
+  if (document.result !== undefined && isOnlyStored(document.result.standing)) return "info";
+  return isGood(document) ? "check" : "warning";
 }
 
 /** Whether a document is verified, but nobody could say whether it holds today. */
@@ -148,7 +154,7 @@ export function ContainerResults({
               data-outcome={outcomeOf(document)}
               data-standing={document.result?.standing.state}
             >
-              <Icon name={isGood(document) ? "check" : "warning"} />
+              <Icon name={iconOf(document)} />
               <p>
                 <strong>{titleOf(document)}</strong>
                 <bdi>{document.name}</bdi>

@@ -105,6 +105,9 @@ async function dropStoredPapers(page: Page, server: TestServer, home: string): P
   const rowOf = (name: string): Promise<string> => page.getByRole("listitem").filter({ hasText: name }).innerText();
   assert.match(await rowOf("a-listed.txt"), /Stored, not certified/);
   assert.match(await rowOf("loose.txt"), /revoked/i);
+  const iconOf = (name: string) => page.getByRole("listitem").filter({ hasText: name }).locator("svg").innerHTML();
+  assert.notEqual(await iconOf("a-listed.txt"), await iconOf("loose.txt"), "a sound stored file has no warning sign");
+  await screenshot(page, "verify-stored-in-package");
 }
 
 async function compareFolder(page: Page, server: TestServer, home: string): Promise<void> {

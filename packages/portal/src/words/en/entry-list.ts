@@ -19,6 +19,7 @@ export const words = {
   },
   record: (register: string, number: string): string => `${register}, record ${number}`,
   ownNotary: "this office",
+  storedSigner: "this office, which only stored it",
   unnamedSigner: "a signer without a name",
   entry: (index: number): string => `Registration ${index}`,
   noSubject: "No record number",

@@ -289,6 +289,7 @@ export const verdicts = {
     filedWith: "Filed with",
     registeredBy: "Registered by",
     notaryFor: (program: string): string => `the agency’s system for ${program}`,
+    storedSigner: "the agency’s system, which only stored it",
     ownNotary: (origin: string): string => `The office at ${origin}`,
     keeper: "The register’s keeper, as its history shows",
     unnamedSigner: "A signer known only by a key",

@@ -212,7 +212,6 @@ export const words = {
     `The same signer registered this content again, as registration ${index}, and revoked that: ${reason}. Ask whether this record is affected too.`,
   ownEntry: "Show the file’s own record",
   startOver: "Start over",
-  addFile: "Add the file",
   trust: {
     heading: "What this verdict rests on",
     idle: "What this page trusts",

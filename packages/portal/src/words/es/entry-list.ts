@@ -21,6 +21,7 @@ export const words: typeof en = {
   },
   record: (register, number) => `${register}, inscripción ${number}`,
   ownNotary: "esta oficina",
+  storedSigner: "esta oficina, que solo lo guardó",
   unnamedSigner: "un firmante sin nombre",
   entry: (index: number) => `Entrada ${index}`,
   noSubject: "Sin número",

@@ -289,6 +289,7 @@ export const verdicts: typeof en = {
     filedWith: "Presentado en",
     registeredBy: "Inscrito por",
     notaryFor: (program) => `el sistema de la agencia, en nombre de ${program}`,
+    storedSigner: "el sistema de la agencia, que solo lo guardó",
     ownNotary: (origin: string): string => `La oficina de ${origin}`,
     keeper: "Quien lleva el registro, según su historial",
     unnamedSigner: "Un firmante conocido solo por su clave",

@@ -214,7 +214,6 @@ export const words: typeof en = {
     `El mismo firmante registró este contenido otra vez, en la entrada ${index}, y la retiró: ${reason}. Pregunte si también se refería a esta entrada.`,
   ownEntry: "Ver la entrada propia del archivo",
   startOver: "Empezar de nuevo",
-  addFile: "Agregar el archivo",
   trust: {
     heading: "En qué se apoya este veredicto",
     idle: "En qué confía esta página",
