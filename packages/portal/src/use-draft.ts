@@ -5,7 +5,7 @@
  */
 import { type Dispatch, type StateUpdater, useLayoutEffect, useState } from "preact/hooks";
 import { deleteDraft, listLostFileNames, markDraft, readDraft, writeDraft } from "./drafts/draft-store.ts";
-import { type DraftValues, encodeValues } from "./drafts/encode-values.ts";
+import { type DraftValues, encodeValues, listFiles } from "./drafts/encode-values.ts";
 import { type RestoredForm, revealRestoredText, setRestored } from "./drafts/restored-forms.ts";
 import { useShell } from "./shell.ts";
 
@@ -26,6 +26,7 @@ export interface Draft {
 
 interface OpenDraft extends Draft, RestoredForm {
   name: string;
+  lostFileNames: readonly string[];
   /** The values at the last render. */
   seen?: DraftValues;
   /**
@@ -48,6 +49,7 @@ function openDraft(name: string): OpenDraft {
     quietSince: userActCount,
     discard() {
       deleteDraft(draft.name);
+      draft.lostFileNames = [];
       draft.quietSince = userActCount;
       setRestored(draft, false);
     },
@@ -61,11 +63,21 @@ function isChanged({ initial, value, isInput }: DraftField): boolean {
   return !isComplete || text !== encodeValues({ value: initial }).text;
 }
 
+/** A file that was just attached replaces the lost one of its name, or else the first. */
+function replaceLostFiles(draft: OpenDraft, before: DraftValues, after: DraftValues): void {
+  if (draft.lostFileNames.length === 0) return;
+  const earlierFiles = new Set(listFiles(before));
+  for (const { name } of new Set(listFiles(after).filter((file) => !earlierFiles.has(file)))) {
+    draft.lostFileNames = draft.lostFileNames.toSpliced(Math.max(draft.lostFileNames.indexOf(name), 0), 1);
+    setRestored(draft, true);
+  }
+}
+
 function keepValues(draft: OpenDraft, name: string): void {
   const movedValues = name === draft.name ? undefined : readDraft(draft.name);
   if (movedValues !== undefined) {
     deleteDraft(draft.name);
-    writeDraft(name, movedValues);
+    writeDraft(name, movedValues, draft.lostFileNames);
   }
   draft.name = name;
   const fields = [...draft.fields];
@@ -73,9 +85,11 @@ function keepValues(draft: OpenDraft, name: string): void {
   const { seen = values } = draft;
   draft.seen = values;
   if (draft.quietSince === userActCount || fields.every(([field, { value }]) => seen[field] === value)) return;
-  if (fields.some(([, field]) => isChanged(field))) writeDraft(name, values);
+  replaceLostFiles(draft, seen, values);
+  if (fields.some(([, field]) => isChanged(field))) writeDraft(name, values, draft.lostFileNames);
   else {
     deleteDraft(name);
+    draft.lostFileNames = [];
     setRestored(draft, false);
   }
 }

@@ -16,6 +16,8 @@ import {
 } from "./encode-values.ts";
 
 const storageKey = "attestry.drafts";
+/** Under this name, which no field has, `lostFileNames` is stored among a draft's values. */
+const lostField = "\u0000lost";
 /** A visitor never signs out, so the next person at a public computer could go back to their form. */
 const visitorDraftLifetimeMs = 30 * 60_000;
 
@@ -23,8 +25,8 @@ interface Entry {
   readonly values: DraftValues;
   /** When its form was closed, in milliseconds of Unix time; undefined while the form is open. */
   readonly closedAt?: number;
-  /** The attached files that could not be read again after a reload. */
-  readonly lostFileNames?: readonly string[] | undefined;
+  /** The attached files that could not be read again after a reload, and have not been replaced. */
+  readonly lostFileNames: readonly string[];
 }
 
 const entries = new Map<string, Entry>();
@@ -89,7 +91,10 @@ async function readFiles(references: readonly FileReference[]): Promise<Map<stri
 async function storeRevision(wanted: number): Promise<void> {
   if (wanted === revision && key !== undefined) await storeFiles();
   if (wanted !== revision || key === undefined) return;
-  const encoded = [...entries].map(([name, { values }]) => ({ name, ...encodeValues(values, storedFiles) }));
+  const encoded = [...entries].map(([name, { values, lostFileNames }]) => ({
+    name,
+    ...encodeValues(lostFileNames.length > 0 ? { ...values, [lostField]: lostFileNames } : values, storedFiles),
+  }));
   const plaintext = JSON.stringify(Object.fromEntries(encoded.map(({ name, text }) => [name, text])));
   const text = entries.size === 0 ? undefined : await encryptDrafts(key, plaintext);
   if (wanted !== revision) return;
@@ -108,8 +113,8 @@ export function readDraft(name: string): DraftValues | undefined {
 
 export const listLostFileNames = (name: string): readonly string[] => entries.get(name)?.lostFileNames ?? [];
 
-export function writeDraft(name: string, values: DraftValues): void {
-  entries.set(name, { values });
+export function writeDraft(name: string, values: DraftValues, lostFileNames: readonly string[] = []): void {
+  entries.set(name, { values, lostFileNames });
   noteChange();
 }
 
@@ -119,7 +124,7 @@ export function deleteDraft(name: string): void {
 
 /** Says whether a draft's form is on the screen. */
 export function markDraft(name: string, state: "open" | "closed"): void {
-  const { values, lostFileNames } = entries.get(name) ?? {};
+  const { values, lostFileNames = [] } = entries.get(name) ?? {};
   if (values !== undefined)
     entries.set(name, { values, lostFileNames, ...(state === "closed" && { closedAt: Date.now() }) });
 }
@@ -136,8 +141,9 @@ export function unlockDrafts(newKey: string): Promise<void> {
     if (key !== newKey) return;
     for (const [name, text] of texts) {
       if (entries.has(name) || text === "{}") continue;
-      const lostFileNames = listFileReferences(text).flatMap((file) => (filesById.has(file.id) ? [] : file.name));
-      entries.set(name, { values: decodeValues(text, filesById), lostFileNames });
+      const { [lostField]: lostEarlier = [], ...values } = decodeValues(text, filesById);
+      const lostNow = listFileReferences(text).flatMap((file) => (filesById.has(file.id) ? [] : file.name));
+      entries.set(name, { values, lostFileNames: [...(lostEarlier as string[]), ...lostNow] });
     }
     noteChange();
   });
