@@ -1,4 +1,4 @@
-// A program that only verifies: `compile-core.full.test.ts` installs the package beside this file and runs it in every environment.
+// A program that only verifies: `compile-core.release.test.ts` installs the package beside this file and runs it in every environment.
 import { parseTrustFile, type Report, verify } from "@attestry/core";
 import vectors from "../../vectors/proofs.json" with { type: "json" };
 

@@ -37,16 +37,21 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     assert.deepEqual(findUnlisted(root, join(folder, "node_modules/attestry")), []);
     checkTypes(folder);
     asksForAddOns(folder);
-    await t.test("the examples run after the tutorial, and obey the proxy variables", () => runExamples(folder));
-    await t.test("the example of a camera tells its story", (t) =>
+    // The gate follows the tutorial and runs the camera from the clone.
+    await t.test(
+      "the examples run after the tutorial, and obey the proxy variables",
+      { skip: skipUnlessRelease() },
+      () => runExamples(folder),
+    );
+    await t.test("the example of a camera tells its story", { skip: skipUnlessRelease() }, (t) =>
       checkCameraStory(t, folder, readCameraCommand("node "), environment(folder)),
     );
     await t.test("the demo fills its county, and opens each door", { skip: skipUnlessRelease() }, () =>
       openDemoDoors(folder),
     );
     await t.test("a bundle for browsers has none of the commands' code", () => checkBrowserBundle(folder));
-    const hasCaddy = spawnSync("caddy", ["version"]).status === 0;
-    await t.test("an office goes live, through Caddy", { skip: !hasCaddy && "needs caddy: .ci/tools" }, async (t) => {
+    const skipCaddy = skipUnlessRelease() || (spawnSync("caddy", ["version"]).status !== 0 && "needs caddy: .ci/tools");
+    await t.test("an office goes live, through Caddy", { skip: skipCaddy }, async (t) => {
       const [browser, home] = [await openBrowser(t), createEmptyProject(t)];
       if (browser)
         await goLive(browser, createLocalMachine(join(folder, "node_modules/.bin/attestry"), home, environment(home)));

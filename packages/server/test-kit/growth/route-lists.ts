@@ -1,4 +1,4 @@
-/** The exceptions of `growth.full.test.ts`. A name is that of a task, or a route with the query parameter that it concerns. */
+/** The exceptions of `growth.release.test.ts`. A name is that of a task, or a route with the query parameter that it concerns. */
 
 /** Their purpose is to list, count or check a whole collection. */
 export const listsEverything: readonly string[] = [

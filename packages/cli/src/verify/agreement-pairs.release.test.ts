@@ -2,7 +2,7 @@
  * Where features meet: every kind of content, in every state, inside another file, stamped, recorded, copied or
  * registered again. Every place must give the verdict that the laws in `test-kit/pairs.ts` say.
  *
- * The tier for releases runs a sample of each group of cases, and the gate that of four groups.
+ * The tier for releases runs a sample of each group of cases, and `npm test -- FILE` that of four groups.
  * ATTESTRY_TEST_PAIRS=all runs every case; any other value is the seed of another sample.
  */
 

@@ -34,7 +34,7 @@ const containers: Readonly<Record<string, string>> = {
   Matroska: "-f matroska",
 };
 const containersOfSound = ["QuickTime, two channels", "QuickTime, 96 kHz"];
-/** What cameras write. These are in the gate, and their frames must be signed in QuickTime. */
+/** What cameras write. These run at any depth, and their frames must be signed in QuickTime. */
 const commonEncoders = ["pcm_mulaw", "pcm_alaw", "aac", "libx264"];
 /** Options without which an encoder refuses the sample. */
 const encoderOptions: readonly (readonly [RegExp, string])[] = [

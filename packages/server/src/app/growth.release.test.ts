@@ -20,8 +20,8 @@ import { limitPagesForTest } from "../platform/system/page-limits.ts";
 const smallSize = 8;
 const largeSize = 80;
 const cacheSize = 48;
-/** Of the tasks that fill no collection, the gate measures this many. The tier for releases measures all. */
-const gateTaskCount = 15;
+/** Of the tasks that fill no collection, `npm test -- FILE` measures this many. The tier for releases measures all. */
+const sampledTaskCount = 15;
 
 interface Measurement {
   readonly name: string;
@@ -64,7 +64,7 @@ test("no route reads more when the office is ten times as large", async (t) => {
     const fill = ({ name, run }: Probe) => attempt(name, () => Array.fromAsync({ length: count }, () => run()));
     await Promise.all(toProbes(filling).map(fill));
   }
-  const sampledTasks = sampleCases(toProbes(others), gateTaskCount);
+  const sampledTasks = sampleCases(toProbes(others), sampledTaskCount);
   const measureTasks = ({ tasks }: Targets) => measureAll([...toProbes({ ...filling, ...tasks }), ...sampledTasks]);
 
   await addItems(smallSize);
