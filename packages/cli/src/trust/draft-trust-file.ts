@@ -8,7 +8,7 @@ import {
   thumbprintUri,
   trustFileLogs,
 } from "@attestry/core";
-import type { EnrolledIssuer, NotaryStatus } from "@attestry/core/client";
+import type { EnrolledIssuer, NotaryStatus, TrustSources } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import {
@@ -93,7 +93,7 @@ export async function draftWithOptions(connection: NotaryConnection, options: Dr
   const { witnesses, quorum } = previousFile;
   const keepsWitnesses = witnesses !== undefined && (options.policy ?? options.quorum) === undefined;
   const choices = {
-    witnessFields: keepsWitnesses ? { witnesses, quorum } : await buildWitnessFields(status, options),
+    witnessFields: keepsWitnesses ? { witnesses, quorum } : await buildWitnessFields(status, sources, options),
     ledgers,
     registers: previousFile["registers"] as unknown[] | undefined,
     predecessors: findPredecessors(trustFileLogs(status), previousFile),
@@ -118,7 +118,11 @@ function chooseAddress(ownUrl: string | undefined, reachedUrl: string): string {
   return isLoopback(ownUrl) && !isLoopback(reachedUrl) ? reachedUrl : ownUrl;
 }
 
-async function buildWitnessFields(status: NotaryStatus, { policy: path, quorum }: DraftOptions): Promise<TrustJson> {
+async function buildWitnessFields(
+  status: NotaryStatus,
+  { runBy }: TrustSources,
+  { policy: path, quorum }: DraftOptions,
+): Promise<TrustJson> {
   if (path !== undefined) {
     const policy = await readPolicy(path);
     if (!acceptsLog(policy, status.verifierKeys))
@@ -127,6 +131,7 @@ async function buildWitnessFields(status: NotaryStatus, { policy: path, quorum }
   }
   return witnessFieldsOf(
     status,
+    runBy,
     quorum === undefined ? undefined : (count) => parseWholeNumber(quorum, "--quorum", 0, count),
   );
 }

@@ -41,7 +41,7 @@ export async function draftTrustFile(
     predecessors = [],
     registers: contracts = [],
   }: TrustSources,
-  { witnessFields = witnessFieldsOf(status), ledgers: chosenLedgers = [], ...choices }: TrustChoices = {},
+  { witnessFields = witnessFieldsOf(status, runBy), ledgers: chosenLedgers = [], ...choices }: TrustChoices = {},
 ): Promise<TrustJson> {
   const { registers: earlierEntries, addresses: earlierAddresses } = splitAddresses(choices.registers);
   const earlier = splitRegisters(earlierEntries);
@@ -123,13 +123,25 @@ async function readOperator({ operator, receiptKey }: NotaryStatus): Promise<obj
  * but not counted, so they neither hold up a verdict nor stand in for a required witness.
  * @param quorumOf how many of that number of witnesses must have cosigned; default: more than half
  */
-export function witnessFieldsOf(status: NotaryStatus, quorumOf?: (count: number) => number): TrustJson {
+export function witnessFieldsOf(
+  status: NotaryStatus,
+  runBy: TrustSources["runBy"],
+  quorumOf?: (count: number) => number,
+): TrustJson {
   const { witnesses = [], formerWitnessKeys = [] } = status;
   const keys = [...witnesses.flatMap(({ verifierKeys }) => verifierKeys), ...formerWitnessKeys];
   if (keys.length === 0 && quorumOf === undefined) return {};
   const requiredNames = new Set(witnesses.filter(({ isOptional }) => !isOptional).map(({ name }) => name));
   const threshold = quorumOf?.(requiredNames.size) ?? (requiredNames.size && Math.floor(requiredNames.size / 2) + 1);
-  if (threshold === 0 || !witnesses.some(({ isOptional }) => isOptional)) return { witnesses: keys, quorum: threshold };
-  const members = [...new Set([...requiredNames, ...formerWitnessKeys.map((key) => parseVerifierKey(key).name)])];
+  const names = [...new Set([...requiredNames, ...formerWitnessKeys.map((key) => parseVerifierKey(key).name)])];
+  // A restored partner still has the keys of its former name, so that name shares its organization's first vote.
+  const votes = Map.groupBy(names, (name) => {
+    if (threshold < 2 || requiredNames.has(name)) return name;
+    const signers = runBy.find((other) => other.signers.includes(name))?.signers;
+    return names.find((other) => signers?.includes(other)) ?? name;
+  });
+  if (threshold === 0 || (votes.size === names.length && !witnesses.some(({ isOptional }) => isOptional)))
+    return { witnesses: keys, quorum: threshold };
+  const members = [...votes].map(([name, group]) => (group.length === 1 ? name : { threshold: 1, members: group }));
   return { witnesses: keys, quorum: { threshold, members } };
 }
