@@ -36,6 +36,7 @@ export const ended: PairingWithPartner = { ...active, state: "ended", endedBy: "
 export const stateOf = (pairings: readonly Pairing[], changes: Partial<PairingsState> = {}): PairingsState => ({
   pairings,
   confirmedIds: pairings.filter(({ wasConfirmed }) => wasConfirmed).map(({ id }) => id),
+  activatedIds: [],
   formerRecords: new Map(),
   isComplete: true,
   getKeys: () => stub<WitnessKeys>({ id: "keys", verifierKeys: [] }),

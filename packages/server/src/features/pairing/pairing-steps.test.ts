@@ -27,6 +27,7 @@ interface Case {
   /** The pairing that the step is about. */
   readonly pairing?: Pairing;
   readonly others?: readonly Pairing[];
+  readonly activatedIds?: readonly string[];
   readonly now?: number;
   readonly hasAddress?: boolean;
   readonly hasAlarm?: boolean;
@@ -42,11 +43,20 @@ const unasking: Offer = { ...birch, asksToCosign: false };
 const four = new Array<Pairing>(4).fill({ ...active, partner: cedar });
 const five = [...four, { ...active, partner: cedar }];
 
-function setUp({ pairing, others = [], now = 0, hasAddress = true, hasAlarm = false, difference, fetch }: Case) {
+function setUp({
+  pairing,
+  others = [],
+  now = 0,
+  hasAddress = true,
+  hasAlarm = false,
+  difference,
+  fetch,
+  activatedIds = [],
+}: Case) {
   const formerRecords = new Map(
     difference ? [[active.id, stub<FormerPartnerRecord>({ open: { condition: difference, missingEntries: 2 } })]] : [],
   );
-  const state = stateOf(pairing ? [...others, pairing] : others, { formerRecords });
+  const state = stateOf(pairing ? [...others, pairing] : others, { formerRecords, activatedIds });
   const writes: string[] = [];
   const deps = stub<PairingStepsDeps>({
     notary: { origin: "alder", verifierKeys: [] },
@@ -244,6 +254,7 @@ testCases(
 );
 
 const earlier: Pairing = { ...ended, id: "earlier", endedBy: "renewal" };
+const renamed: Pairing = { ...ended, partner: { ...birch, organization: "elm" } };
 const withdrawn = "withdrawn by us";
 testCases(
   "withdrawing",
@@ -258,6 +269,23 @@ testCases(
     ],
     "nor one that relied on no cosignature": [{ others: [{ ...earlier, asksToCosign: false }] }, withdrawn],
     "nor one in force": [{ others: [{ ...active, id: "later" }] }, withdrawn],
+    "covers the office's earlier name": [
+      { pairing: renamed, others: [earlier], activatedIds: [ended.id] },
+      `withdrawn by renewal, ${withdrawn}`,
+    ],
+    "not an office whose keys it has only copied": [{ pairing: renamed, others: [earlier] }, withdrawn],
+    "nor if it was never asked to use them": [
+      { pairing: { ...renamed, asksToCosign: false }, others: [earlier], activatedIds: [ended.id] },
+      withdrawn,
+    ],
+    "nor if it could cosign with a key of its own": [
+      {
+        pairing: { ...ended, partner: { ...cedar, witnessKeys: [...cedar.witnessKeys, ...birch.witnessKeys] } },
+        others: [earlier],
+        activatedIds: [ended.id],
+      },
+      withdrawn,
+    ],
   },
 );
 

@@ -53,6 +53,8 @@ export interface PairingsState {
   readonly pairings: readonly Pairing[];
   /** In the order in which this office confirmed them. */
   readonly confirmedIds: readonly string[];
+  /** The pairings that are or were `active`. */
+  readonly activatedIds: readonly string[];
   /** By the pairing's id. */
   readonly formerRecords: ReadonlyMap<string, FormerPartnerRecord>;
   /** False while the database lacks an action, which may have changed a pairing or the keys. */
@@ -112,9 +114,12 @@ export function createPairingStore(
       .flatMap(writesOf)
       .filter(({ table, row }) => table === pairingRows.table && row?.["was_confirmed"] === 1);
     const confirmedIds = [...new Set(confirmations.map(({ key }) => String(key["id"])))];
+    const activatedIds = confirmations
+      .filter(({ row }) => row?.["state"] === "active")
+      .map(({ key }) => String(key["id"]));
     cached = {
       version,
-      state: { pairings, confirmedIds, formerRecords, isComplete: lostEntries.length === 0, getKeys },
+      state: { pairings, confirmedIds, activatedIds, formerRecords, isComplete: lostEntries.length === 0, getKeys },
     };
     return cached.state;
   }
