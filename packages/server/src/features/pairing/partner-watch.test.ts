@@ -1,3 +1,5 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
 import type { ErrorCode } from "@attestry/core";
 import { AttestryError } from "@attestry/core";
 import { stub, testCases } from "../../../test-kit/cases.ts";
@@ -91,6 +93,20 @@ testCases(
     "a log is not read unless it is asked": [{ pairing: unasking, log: rewritten }, "working"],
   },
 );
+
+test("a successor whose status fails is not said to lack every entry", async () => {
+  const { deps, pairing } = setUp({});
+  const successor = serve({ origin: "elm", size: 4 });
+  const watch = createPartnerWatch({
+    ...deps,
+    fetch: (url, init) => (url.endsWith("/status") ? serve({ isSilent: true }) : successor)(url, init),
+  });
+  await watch.visitAll();
+  assert.deepEqual(await watch.checkHealth(pairing, stateOf([]).getKeys()), {
+    condition: "successor",
+    missingEntries: 1,
+  });
+});
 
 testCases(
   "a confirmed pairing",

@@ -115,7 +115,9 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
       const known = { url, keys: listKnownKeys(pairing.partner, log), cosigned: log.head.note, noted: undefined };
       const found = await visitFormerPartner(known, fetch, signal).catch(fallbackIf(isAttestryError, undefined));
       if (typeof found === "object" && found.condition !== "other-log") {
-        const { condition, missingEntries, served } = found;
+        const { condition, served } = found;
+        // If a successor's status has failed, all entries were counted as missing. Only one is certain.
+        const missingEntries = condition === "successor" ? 1 : found.missingEntries;
         visitById.set(pairing.id, condition === "rewritten" ? { condition } : { condition, missingEntries });
         return condition === "rewritten" ? served : undefined;
       }
