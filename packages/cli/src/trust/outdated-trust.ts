@@ -1,4 +1,5 @@
 /** Tells a verifier whose trust file differs from the notary's present one. The verdict stays as it is. */
+import { existsSync, realpathSync } from "node:fs";
 import { isAttestryError, type Trust } from "@attestry/core";
 import type { ConnectedNotary } from "@attestry/core/client/judge";
 import {
@@ -10,6 +11,7 @@ import {
   type PublishedTrust,
 } from "@attestry/core/internal/published-trust";
 import type { FileReport } from "@attestry/core/internal/report";
+import { defaultProofPath } from "../files/proof-location.ts";
 import { quotePath } from "../terminal/output.ts";
 
 const timeoutMs = 10_000;
@@ -51,15 +53,24 @@ export function formatOutdatedTrust({ outdatedTrust, asked }: FileReport, path: 
   if (outdatedTrust === undefined) return [];
   const { fingerprint, differences } = outdatedTrust;
   const server = asked === undefined || asked.source === "trust_file" ? "" : ` --server ${asked.url}`;
+  const isSealed = hasProof(path);
+  const remedy = isSealed
+    ? "copy this file to another folder, update the copy, and verify with that"
+    : "replace your file, and verify again";
   return [
     "",
     `The trust file that the notary publishes now differs from ${path}:`,
     ...formatDifferences(differences),
     `Its fingerprint is ${fingerprint}.`,
     "If you chose those differences yourself, keep your file: replacing it undoes them.",
-    "If the agency has announced that fingerprint elsewhere, replace your file, and verify again:",
-    `  attestry trust update ${quotePath(path)}${server} --fingerprint ANNOUNCED`,
+    `If the agency has announced that fingerprint elsewhere, ${remedy}:`,
+    `  attestry trust update ${isSealed ? "COPY" : quotePath(path)}${server} --fingerprint ANNOUNCED`,
   ];
+}
+
+/** A trust file with a proof, as in a court package, would count as altered after an update. */
+export function hasProof(path: string): boolean {
+  return existsSync(path) && existsSync(defaultProofPath({ path: realpathSync(path) }));
 }
 
 export function formatDifferences(differences: OutdatedTrust["differences"]): string[] {

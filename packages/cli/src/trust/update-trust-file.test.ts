@@ -32,6 +32,8 @@ test("the verdict names the dropped witness, and only the announced fingerprint 
   assert.equal((await update(fingerprint.slice(0, 8))).error.code, "USAGE");
   writeFileSync(`${path}.proof`, "as in a court package");
   assert.equal((await update(fingerprint)).error?.code, "CONFLICT_EXISTS");
+  const { stdout } = await run(["verify", "deed.txt", "--trust", path, "--server", office.url], { home });
+  assert.match(stdout, /attestry trust update COPY /);
   rmSync(`${path}.proof`);
   assert.equal(readFileSync(path, "utf8"), JSON.stringify(own));
 

@@ -1,5 +1,5 @@
 /** `attestry trust update`: replaces a verifier's trust file with the one that the agency has announced. */
-import { existsSync, realpathSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { AttestryError, decodeTrustFile, encodeUtf8, type Trust } from "@attestry/core";
 import {
   compareTrust,
@@ -8,11 +8,10 @@ import {
   updateTrustFile,
 } from "@attestry/core/internal/published-trust";
 import type { ExitCode } from "../command.ts";
-import { defaultProofPath } from "../files/proof-location.ts";
 import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
 import { readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { formatDifferences } from "./outdated-trust.ts";
+import { formatDifferences, hasProof } from "./outdated-trust.ts";
 import { readTrust } from "./read-trust.ts";
 
 export interface UpdateOptions {
@@ -25,7 +24,7 @@ export interface UpdateOptions {
 
 export async function replaceTrustFile(file: string, options: UpdateOptions, output: Output): Promise<ExitCode> {
   const trust = readTrust(file, file);
-  if (existsSync(defaultProofPath({ path: realpathSync(file) }))) {
+  if (hasProof(file)) {
     const message = `${file} has a proof beside it, as in a court package, and would then count as altered. Copy it to another folder, and update that copy.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
