@@ -9,7 +9,7 @@ import { parseProofFile } from "@attestry/core";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { awaitCosigned, createOffices, recordDeed, restoreOffice } from "../../../server/test-kit/confirmed-offices.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
-import { pairOffices } from "../../../server/test-kit/pairing.ts";
+import { pairOffices, startOffice } from "../../../server/test-kit/pairing.ts";
 import { serve } from "../../../server/test-kit/tsa.ts";
 import { environment, run } from "../../test-kit/program.ts";
 import { installVerifier } from "../../test-kit/released-verifier.ts";
@@ -50,4 +50,34 @@ test("released programs accept a proof with inherited evidence, and a mirror kee
   const report = JSON.parse((await run(asked, { home })).stdout);
   assert.equal(report.verdict, "verified", report.summary);
   assert.equal(report.lateConfirmation, undefined);
+});
+
+test("released programs accept a trust file in which a restored partner's two names share one vote", {
+  skip: releases.skip,
+}, async (t) => {
+  const home = temporaryFolder(t);
+  const { alder, birch } = await createOffices(t);
+  const cedar = await startOffice(t, "Cedar County", {
+    witnessWait: 1,
+    clockIsRight: true,
+    origin: "cedar.example/log",
+  });
+  await pairOffices(alder, cedar);
+  async function saveDeed(name: string): Promise<void> {
+    const { index } = await recordDeed(alder, name);
+    await awaitCosigned(alder);
+    await writeFile(join(home, name), name);
+    await writeFile(join(home, `${name}.proof`), await alder.notary.proofFile(index));
+  }
+  await saveDeed("before.txt");
+  await pairOffices(alder, await restoreOffice(t, birch));
+  await saveDeed("after.txt");
+
+  const trust = await (await alder.fetch("/trust.json")).text();
+  const { threshold, members } = JSON.parse(trust).quorum;
+  assert.deepEqual({ threshold, votes: members.length }, { threshold: 2, votes: 2 });
+  await writeFile(join(home, "trust.json"), trust);
+  const expected = { "before.txt": "verified", "after.txt": "verified" };
+  for (const archive of releases.list())
+    assert.deepEqual(await installVerifier(archive, home)(Object.keys(expected), "--offline"), expected);
 });
