@@ -175,7 +175,7 @@ export const words = {
   elsewhere: {
     heading: "File a copy that was redacted elsewhere",
     introduction:
-      "Store the redacted file first, and put it in the case. It is then filed under a neutral name, on your word. Nothing checks what it hides, so remove its comments and hidden text beforehand.",
+      "Store the redacted file first, and put it in the case. It is then filed under a neutral name, on your word. Nothing checks what it hides, so remove its comments and hidden text beforehand. Unless both files are certified, the copy reads “Stored, not certified”.",
     search: "Words of its name",
     file: "The redacted file",
     choose: "Choose among the newest files",

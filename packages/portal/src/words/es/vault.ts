@@ -179,7 +179,7 @@ export const words: typeof en = {
   elsewhere: {
     heading: "Archivar una copia con partes ocultas hecha con otro programa",
     introduction:
-      "Primero guarde el archivo con partes ocultas y póngalo en el caso. Después se archiva con un nombre neutro, bajo su palabra. Nada comprueba lo que oculta, así que quite antes sus comentarios y su texto oculto.",
+      "Primero guarde el archivo con partes ocultas y póngalo en el caso. Después se archiva con un nombre neutro, bajo su palabra. Nada comprueba lo que oculta, así que quite antes sus comentarios y su texto oculto. Si alguno de los dos archivos no está certificado, la copia figura como “Guardado, sin certificar”.",
     search: "Palabras de su nombre",
     file: "El archivo con partes ocultas",
     choose: "Elija entre los archivos más recientes",

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { encodeHex, sha256 } from "@attestry/core";
+import { encodeHex, parseProofFile, sha256 } from "@attestry/core";
 import { createNotaryClient, createVaultClient, type VaultClient, type VaultObject } from "@attestry/core/client";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { storedFileIssuer } from "@attestry/core/internal/owners";
@@ -10,6 +10,7 @@ import { contentOf } from "../../../../../core/src/client/judge/read-content.ts"
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
 import type { Role } from "../../../access/roles.ts";
+import { isOnlyStored } from "../../../log/only-stored.ts";
 
 async function startOffice(t: TestContext) {
   const server = await startVaultServer(t);
@@ -170,6 +171,21 @@ test("a file that was only stored is not certified by filing it as a signed file
     assert.deepEqual(standing, { state: "unknown", cause: "stored" });
     assert.equal((await judgeContent(exhibit, context)).verdict, "not_found");
   }
+});
+
+test("a copy that was filed too early is filed anew once its file is certified", async (t) => {
+  const { server, custodian } = await startOffice(t);
+  const original = await server.store(randomContent(100));
+  const edited = randomContent(90);
+  const fileCopy = ({ id: file }: { id: string }) =>
+    custodian.fileRedactedCopy(original.id, { file, reason: "victim", purpose: "a test" });
+  const stored = await store(custodian, "edited.txt", edited);
+  const early = await fileCopy(stored);
+  const certified = await server.store(edited);
+  const copy = await fileCopy(certified);
+  const proof = await server.notary.proofFile((await custodian.object(copy)).entryIndex);
+  assert.equal(isOnlyStored(parseProofFile(proof).statement), false);
+  assert.deepEqual([await fileCopy(stored), await fileCopy(certified)], [early, copy]);
 });
 
 test("a redacted copy claims no more than its stored original", async (t) => {

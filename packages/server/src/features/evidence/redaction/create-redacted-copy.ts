@@ -104,17 +104,20 @@ export async function createEditedCopy(
   const proof = await readOriginalProof(deps, request);
   const recipe = { ...request.recipe, by: request.actor.who };
   const digest = file?.contentHash;
+  // The notary's signature must not certify bytes that nobody has signed, and that it has not compared with the original.
+  const hasStoredBytes = file !== undefined && isOnlyStored((await notary.entry(file.entryIndex)).statement);
+  const isCopyOfStored = hasStoredBytes || isOnlyStored(proof.statement);
   for (const id of digest === undefined ? [] : (await vault.readExhibit(request.source.id)).redactedCopyIds) {
     const { object, parts } = await vault.readExhibit(id);
     const isComplete = object.state === "whole" && parts.length > 0;
     const { statement } = await notary.entry(object.entryIndex);
     const isSameOrder =
-      isDeepStrictEqual(statement.recipe, recipe) && statement.redaction?.subject === proof.statement.subject;
+      isDeepStrictEqual(statement.recipe, recipe) &&
+      statement.redaction?.subject === proof.statement.subject &&
+      isOnlyStored(statement) === isCopyOfStored;
     if (isComplete && isSameOrder && digest && equalBytes(statement.digest, digest)) return { release: id };
   }
   const copy = { ...(await produce(request)), recipe, source: encodeUnprovenSource(proof) };
-  // The notary's signature must not certify bytes that nobody has signed, and that it has not compared with the original.
-  const hasStoredBytes = file !== undefined && isOnlyStored((await notary.entry(file.entryIndex)).statement);
   return { release: await fileCopy(deps, request, proof, { ...copy, hasStoredBytes }) };
 }
 
