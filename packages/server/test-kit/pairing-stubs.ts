@@ -1,9 +1,12 @@
 /** What the pairing's functions know of the office Birch, without a notary or a network. */
-import { encodeCheckpoint, encodeNote, parseCheckpoint, signNote } from "@attestry/core";
-import { naiveLeaves, naiveTree } from "../../core/test-kit/naive-tree.ts";
+import { encodeCheckpoint, encodeNote, leafHash, parseCheckpoint, signNote, signStatement } from "@attestry/core";
+import { encodeEntryBundle } from "../../core/src/merkle/tile.ts";
+import { testSigner } from "../../core/test-kit/log.ts";
+import { naiveTree } from "../../core/test-kit/naive-tree.ts";
 import { logSigner, witnessSigner } from "../../core/test-kit/note.ts";
 import type { Pairing, PairingsState, PairingWithPartner, WitnessKeys } from "../src/features/pairing/pairing-store.ts";
 import type { WitnessMemory } from "../src/features/pairing/witness-memory.ts";
+import { successionKind } from "../src/log/log-succession.ts";
 import { hashText, type Offer, witnessNameOf } from "../src/notary/witness/pairing/pairing-protocol.ts";
 import type { WitnessFetch } from "../src/notary/witness/witness-requests.ts";
 import type { WitnessedHead } from "../src/notary/witness/witness-state.ts";
@@ -43,20 +46,34 @@ export const stateOf = (pairings: readonly Pairing[], changes: Partial<PairingsS
   ...changes,
 });
 
-/** By default, the five entries that this office has cosigned. */
+/** By default, the five entries that this office has cosigned. A log of another name has the entry of a successor after them. */
 export interface ServedLog {
   readonly origin?: string;
   readonly size?: number;
   readonly isRewritten?: boolean;
   readonly isSilent?: boolean;
+  /** What its status says that it took over, if not `size`. */
+  readonly claimedSize?: number;
+  /** The entries that follow those. */
+  readonly laterCount?: number;
 }
 
-const leavesOf = ({ size = 5, isRewritten }: ServedLog): Uint8Array[] =>
-  isRewritten ? naiveLeaves(size + 1).slice(1) : naiveLeaves(size);
+let successionEntry: Promise<Uint8Array> | undefined;
+
+async function entriesOf({ origin = birch.origin, size = 5, isRewritten, laterCount = 0 }: ServedLog) {
+  const fill = (length: number, mark: number) => Array.from({ length }, (_, index) => Uint8Array.of(mark, index));
+  const digest = new Uint8Array(32);
+  const after = { origin: birch.origin, size: 5, rootHash: digest };
+  successionEntry ??= signStatement({ ...successionKind, issuer: "notary", issuedAt: 1, digest, after }, testSigner());
+  const succession = origin === birch.origin ? [] : [await successionEntry];
+  return [...fill(size, isRewritten ? 1 : 0), ...succession, ...fill(laterCount, 2)];
+}
 
 export async function signHead(log: ServedLog = {}): Promise<WitnessedHead> {
-  const { origin = birch.origin, size = 5 } = log;
-  const text = encodeCheckpoint({ origin, size, rootHash: naiveTree(leavesOf(log)).root(0, size), extensions: [] });
+  const { origin = birch.origin } = log;
+  const leaves = (await entriesOf(log)).map((entry) => leafHash(entry));
+  const size = leaves.length;
+  const text = encodeCheckpoint({ origin, size, rootHash: naiveTree(leaves).root(0, size), extensions: [] });
   return { ...parseCheckpoint(text), note: encodeNote(await signNote(text, [logSigner(origin, 1)])) };
 }
 
@@ -65,8 +82,11 @@ export const serve =
   async (url) => {
     if (log.isSilent) return new Response(null, { status: 503 });
     if (url.endsWith("/checkpoint")) return new Response((await signHead(log)).note);
-    if (url.endsWith("/status")) return Response.json({ gaps: [{ index: log.size ?? 5, predecessor: birch.origin }] });
-    return new Response(Buffer.concat(leavesOf(log)));
+    if (url.endsWith("/status"))
+      return Response.json({ gaps: [{ index: log.claimedSize ?? log.size ?? 5, predecessor: birch.origin }] });
+    const entries = await entriesOf(log);
+    if (url.includes("/entries/")) return new Response(Buffer.from(encodeEntryBundle(entries)));
+    return new Response(Buffer.concat(entries.map((entry) => leafHash(entry))));
   };
 
 let cosigned: Promise<WitnessedHead> | undefined;

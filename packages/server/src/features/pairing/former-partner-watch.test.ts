@@ -65,6 +65,11 @@ testCases("a former partner's log", visit, {
   "has no checkpoint to be compared with": [{ memory: lostMemory, endDetails: {} }, "unknown 0"],
   "is rewritten while this copy is closed": [{ isClosed: true }, "differs 0"],
   "is rewritten, and put back": [{ visits: [rewritten, {}] }, "rewritten 1"],
+  "is rewritten under another name": [{ visits: [{ ...rewritten, origin: "elm" }] }, "rewritten 1"],
+  "has lost entries, and a false status denies it": [
+    { visits: [{ origin: "elm", size: 3, laterCount: 4, claimedSize: 6 }] },
+    "successor 1",
+  ],
   "keeps shrinking": [{ visits: [shorter, { size: 3 }] }, "shorter 1"],
   "shrinks, and is then rewritten": [{ visits: [shorter, rewritten] }, "rewritten 2"],
   "stays as short as was noted": [{ visits: [shorter, "noted"] }, "differs 1"],

@@ -74,6 +74,10 @@ testCases(
     "a successor": [{ log: { origin: "elm" } }, "successor"],
     "a rewrite": [{ log: rewritten }, "rewritten, alarm, logged"],
     "a rewrite under another name": [{ log: { ...rewritten, origin: "elm" } }, "rewritten, alarm, logged"],
+    "a false status makes no rewrite of a loss": [
+      { log: { origin: "elm", size: 3, laterCount: 4, claimedSize: 6 } },
+      "successor",
+    ],
     "a theft of the log's keys": [{ memory: afterTheft }, "silent"],
     "it hides no rewrite": [{ memory: afterTheft, log: rewritten }, "rewritten, alarm, logged"],
     "nor missing entries": [{ memory: afterTheft, log: { size: 4 } }, "shorter, alarm"],

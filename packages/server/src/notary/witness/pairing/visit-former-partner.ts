@@ -22,7 +22,7 @@ import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { loadTileTree } from "@attestry/core/internal/tile-tree";
 import { isSignedByOneOf } from "../log-keys.ts";
 import type { WitnessFetch } from "../witness-requests.ts";
-import { createPartnerReader, parseInheritedSize } from "./visit-partner.ts";
+import { createPartnerReader, hasSuccessionEntry, parseInheritedSize } from "./visit-partner.ts";
 
 /** From the least to the most serious. */
 export const differenceConditions = ["shorter", "other-log", "successor", "rewritten"] as const;
@@ -75,8 +75,9 @@ export async function visitFormerPartner(
   const keys = await followKeyChanges(knownKeys, status).catch(fallbackIf(isAttestryError, knownKeys));
   const isSigned = await checkNote(parseNote(served), keys).then(() => true, fallbackIf(isAttestryError, false));
   if (!isSigned) return { ...difference, condition: "other-log" };
-  if (claimedSize >= size) return { ...difference, condition: "rewritten" };
-  return { ...difference, condition: head.origin === origin ? "shorter" : "successor" };
+  if (head.origin === origin) return { ...difference, condition: claimedSize >= size ? "rewritten" : "shorter" };
+  const isRewritten = claimedSize >= size && (await hasSuccessionEntry(read, head, { index: claimedSize, origin }));
+  return { ...difference, condition: isRewritten ? "rewritten" : "successor" };
 }
 
 const statusSchema = v.object({ keyChanges: v.array(v.string()) });

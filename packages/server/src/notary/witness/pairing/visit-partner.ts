@@ -11,8 +11,11 @@ import {
   parseNote,
   type VerifierKey,
 } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { tryParseJson, v, wholeNumber } from "@attestry/core/internal/schema";
 import { loadTileTree } from "@attestry/core/internal/tile-tree";
+import { parseIfStatement } from "@attestry/core/map";
+import { successionKind } from "../../../log/log-succession.ts";
 import type { WitnessFetch } from "../witness-requests.ts";
 import type { WitnessedHead } from "../witness-state.ts";
 
@@ -24,7 +27,7 @@ export type VisitResult =
       readonly code: "successor";
       readonly origin: string;
       readonly missingEntries: number;
-      /** It claims to have taken over all the cosigned entries, and has others in their place. */
+      /** Its own log claims to have taken over all the cosigned entries, and has others in their place. */
       readonly isRewritten: boolean;
       readonly head: WitnessedHead;
     }
@@ -43,12 +46,10 @@ export interface VisitedLog {
 
 const createError = (message: string): AttestryError => new AttestryError("UNAVAILABLE_SERVER", message);
 
+type PartnerReader = (resource: { readonly path: string }) => Promise<Uint8Array>;
+
 /** The reader throws UNAVAILABLE_SERVER, and as `fetch`. */
-export function createPartnerReader(
-  url: string,
-  fetch: WitnessFetch,
-  signal: AbortSignal,
-): (resource: { readonly path: string }) => Promise<Uint8Array> {
+export function createPartnerReader(url: string, fetch: WitnessFetch, signal: AbortSignal): PartnerReader {
   return async ({ path }) => {
     const response = await fetch(url + path, { signal });
     if (response.status !== 200) throw createError(`It answered with status ${response.status}.`);
@@ -77,11 +78,12 @@ export async function visitPartner(log: VisitedLog, fetch: WitnessFetch, signal:
         ? cosigned.size
         : parseInheritedSize(await read({ path: "/v1/status" }), origin);
       const missingEntries = hasCosigned ? 0 : Math.max(1, cosigned.size - Math.min(inheritedSize, head.size));
+      const claimsAll = !hasCosigned && Math.min(inheritedSize, head.size) >= cosigned.size;
       return {
         code: "successor",
         origin: head.origin,
         missingEntries,
-        isRewritten: !hasCosigned && Math.min(inheritedSize, head.size) >= cosigned.size,
+        isRewritten: claimsAll && (await hasSuccessionEntry(read, head, { index: inheritedSize, origin })),
         head: { ...head, note: new TextDecoder().decode(noteBytes) },
       };
     }
@@ -101,4 +103,21 @@ const statusSchema = v.object({
 /** How many entries the partner says that it has taken over from that log; 0 if it does not name it. */
 export function parseInheritedSize(status: Uint8Array, origin: string): number {
   return tryParseJson(status, statusSchema)?.gaps.find(({ predecessor }) => predecessor === origin)?.index ?? 0;
+}
+
+/**
+ * Whether the signed tree names that predecessor at that index. The status is not signed, so whoever controls the
+ * address could otherwise make an honest restore look like a rewrite.
+ */
+export async function hasSuccessionEntry(
+  read: PartnerReader,
+  head: Pick<WitnessedHead, "size" | "rootHash">,
+  { index, origin }: { readonly index: number; readonly origin: string },
+): Promise<boolean> {
+  if (index >= head.size) return false;
+  const [entry] = await loadTileTree(read, head, createError)
+    .then((tree) => tree.entriesFrom(index))
+    .catch(fallbackIf(isAttestryError, []));
+  const statement = entry && parseIfStatement(entry);
+  return statement?.contentType === successionKind.contentType && statement.after?.origin === origin;
 }
