@@ -1,7 +1,7 @@
 /** `attestry register follow`: reports applications while they can still be stopped. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { RegisterClient, RegisterNews } from "@attestry/core/client";
+import type { RegisterNews } from "@attestry/core/client";
 import { repeatUntilDone } from "@attestry/core/internal/every";
 import type { Command } from "commander";
 import { type CommandContext, createInterruptSignal, type ExitCode, setAction } from "../command.ts";
@@ -9,6 +9,7 @@ import { addExamplesHelp } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { createNewsReader } from "./news-reader.ts";
 import { addReaderKeyOptions, connectReader, type ReadingOptions } from "./party-session.ts";
 import { addRegisterOptions } from "./register-client.ts";
 
@@ -75,36 +76,31 @@ async function runFollow(
   // Fetch the record to catch a mistyped number. This is skipped with --key: a party may follow an application whose
   // record does not exist yet.
   if (record !== undefined && options.key === undefined) await client.record(register, record);
-  let lastId = printNews(await client.news(register, filter), output);
+  const readNews = createNewsReader((query) => client.news(register, { ...filter, ...query }));
+  printNews(await readNews(), output);
   if (options.once === true) return 0;
   const feedUrl = `${serverUrl(options.server)}/v1/registers/${encodeURIComponent(register)}${record === undefined ? "" : `/records/${encodeURIComponent(record)}`}/feed.atom`;
   // A feed reader cannot present a pass, so the feed would lack what only this key may see.
   output.note(`Waiting for more; Ctrl-C stops.${options.key === undefined ? ` As a feed: ${feedUrl}` : ""}`);
   await repeatUntilDone(async () => {
-    lastId = Math.max(lastId, await pollNews(client, register, { ...filter, after: lastId }, output));
+    await pollNews(readNews, output);
     return intervalSeconds * 1000;
   }, createInterruptSignal(context));
   return 0;
 }
 
 /** Polls once and prints the news. A temporary error is only reported, so that polling continues. */
-async function pollNews(
-  client: RegisterClient,
-  register: string,
-  query: { readonly record?: string; readonly after: number },
-  output: Output,
-): Promise<number> {
+async function pollNews(readNews: () => Promise<readonly RegisterNews[]>, output: Output): Promise<void> {
   try {
-    return printNews(await client.news(register, query), output);
+    printNews(await readNews(), output);
   } catch (error) {
     if (!isAttestryError(error) || !error.facts.retry) throw error;
     output.note(sanitize(error.message));
-    return query.after;
   }
 }
 
-/** Prints the oldest first. Returns the id of the newest. */
-function printNews(news: readonly RegisterNews[], output: Output): number {
+/** Prints the oldest first. */
+function printNews(news: readonly RegisterNews[], output: Output): void {
   for (const item of news.toReversed()) {
     const { type, record, application, step, reason, time } = item;
     output.printJson(item);
@@ -113,5 +109,4 @@ function printNews(news: readonly RegisterNews[], output: Output): number {
     const summary = `${time.slice(0, 16).replace("T", " ")}  ${sanitize(record)}: ${sanitize(step)} ${output.style(colour, type)}`;
     output.line(`${summary}, application ${application}${reason === undefined ? "" : `: ${sanitize(reason)}`}`);
   }
-  return news[0]?.id ?? 0;
 }

@@ -48,6 +48,18 @@ test("a webhook", async (t) => {
     assert.ok([1, 2].includes(seal.mock.callCount()), `${seal.mock.callCount()} writes`);
   });
 
+  await it("gets another id for another entry in the same place of the log, as after a restore", async (f) => {
+    const program = await f.subscribe();
+    program.answer = () => 500;
+    await program.register();
+    await program.received(1);
+    const { notary } = f.deps;
+    const entry = async (index: number) => ({ ...(await notary.entry(index)), leafHash: new Uint8Array(32) });
+    await f.restart({ notary: override(notary, { entry }) });
+    await program.received(2);
+    assert.notEqual(program.events[0].headers["webhook-id"], program.events[1].headers["webhook-id"]);
+  });
+
   for (const status of [200, 299])
     await it(`takes ${status} as delivered`, async (f) => {
       const program = await f.subscribe();

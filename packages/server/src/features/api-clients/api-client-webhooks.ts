@@ -2,7 +2,7 @@
  * A program's webhook: its subscription, and the delivery of its events, at least once and in the log's order. On a
  * shared database the leading notary delivers.
  */
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { startOutbox } from "@attestry/core/internal/outbox";
 import type { Logger } from "pino";
@@ -126,10 +126,12 @@ export function createApiClientWebhooks({
       return { nextIndex: Math.max(from, to) };
     const { indexes, nextIndex } = await readApiClientEntries(notary, hook.program, { from, to });
     for (const index of indexes.slice(0, eventBatchSize)) {
-      const event = await feed.eventOf(await notary.entry(index));
+      const entry = await notary.entry(index);
+      const event = await feed.eventOf(entry);
       if (event === undefined || !subscribedTypes.includes(event.type)) continue;
       if (!isLeader()) return { nextIndex: index };
-      const delivery = postEvent(hook, `${feed.name}_${index}`, event);
+      // The index alone would not do: after a restore, other entries take the places of the lost ones.
+      const delivery = postEvent(hook, `${feed.name}_${index}_${encodeHex(entry.leafHash.subarray(0, 8))}`, event);
       const status = await delivery.catch(fallbackIf(hasCode("POLICY_FORBIDDEN"), 0));
       if (status < 200 || status > 299) return { nextIndex: index, failedStatus: status };
     }

@@ -81,6 +81,7 @@ test("a follower is notified when an application is lodged and when it is signed
   const key = Buffer.from(secret.replace("whsec_", ""), "base64");
   const signed = createHmac("sha256", key).update(`${message}.${time}.${first.body}`).digest("base64");
   assert.equal(signature, `v1,${signed}`);
+  assert.equal(message, `${id}.${application}.lodged`, "a restore repeats events' ids, but no application's number");
 
   const feed = await (await server.fetch("/v1/registers/land/records/1/feed.atom")).text();
   assert.match(feed, /<title>Land register: 1<\/title>/);

@@ -140,8 +140,10 @@ export function createWebhookAlerts({
   async function notify({ id, url }: Subscription, item: NewsItem): Promise<number> {
     // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
     const publicNews = await createRegisterView(context, item.register, anonymousViewer).showNews(item, baseUrl());
+    if (publicNews === undefined) return 204;
     try {
-      return publicNews === undefined ? 204 : (await postMessage(url, id, `${id}.${item.id}`, publicNews)).status;
+      // After a restore, the ids of lost events are given out again, but the numbers of applications are not.
+      return (await postMessage(url, id, `${id}.${item.application}.${publicNews.type}`, publicNews)).status;
     } catch (error) {
       if (!abortController.signal.aborted)
         logger.info({ err: error, follow: id }, "a register webhook could not be delivered");
