@@ -20,7 +20,8 @@ test("commands and links for a rehearsal's folder never lead to the office's add
   const settings = { publicUrl, tlsCert: join(home, "cert.pem"), tlsKey: join(home, "key.pem") };
   writeFileSync(join(office, "settings.yaml"), JSON.stringify(settings));
   await backUp({ data: office, location });
-  await restore({ location, data, isRehearsal: true });
+  const restored = await run(["restore", "--from", location, "--data", data, "--rehearsal"], { home });
+  assert.match(restored.stdout, /This copy is a rehearsal/);
 
   const copy = await startNotary(t, home, ["--no-ledger"]);
   const link = await run(["token", "link", "--data", data], { home, ownProcess: true });

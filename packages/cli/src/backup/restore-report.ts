@@ -1,5 +1,6 @@
 /** The report of a restore: what was restored, what is missing, and what to do next. */
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
+import { isRehearsalFolder } from "@attestry/server/internal/own-notary";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { describeSnapshot, formatEntryCount, toSnapshotJson } from "./backup-options.ts";
 
@@ -28,6 +29,7 @@ export function printRestoreResult(result: RestoreResult, options: RestoreOption
     `${options.prepare ? "Prepared" : "Restored"} ${describeSnapshot(result.snapshot)}.`,
     ...result.problems.map((problem) => `✗ ${problem}`),
     ...(options.prepare ? [] : [...describeMissing(result), ...describeRecords(result), ...describeState(result)]),
+    ...describeRehearsal(options.data),
   ];
   for (const line of lines) output.line(sanitize(line));
 }
@@ -70,6 +72,11 @@ function* describeRecords({
 
 export const closedText =
   "The copy is closed until you reopen it. Once it runs, it says how. It has a new admin.token.";
+
+export function* describeRehearsal(data: string): Generator<string> {
+  if (isRehearsalFolder(data))
+    yield "This copy is a rehearsal, and leaves the office alone. On the office's machine, start it with another --port.";
+}
 
 function* describeState({ successor, registers, needsConfirmation }: RestoreResult): Generator<string> {
   if (successor !== undefined) {

@@ -18,7 +18,13 @@ import {
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { findProofs, readProofs } from "../backup/client-proofs.ts";
 import { replaceDeadKey } from "../backup/replace-dead-key.ts";
-import { closedText, describeNextStep, printRestoreResult, toRestoreJson } from "../backup/restore-report.ts";
+import {
+  closedText,
+  describeNextStep,
+  describeRehearsal,
+  printRestoreResult,
+  toRestoreJson,
+} from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { type AnchoringOptions, configureLedgers } from "../serve/configure-ledgers.ts";
@@ -208,6 +214,7 @@ async function closeCopy(output: Output, options: Options, passphrase: string | 
   for (const line of [
     `The copy has what was done until ${backupTime}.`,
     closedText,
+    ...describeRehearsal(data),
     describeNextStep({ data, database }),
   ])
     output.line(sanitize(line));

@@ -264,8 +264,10 @@ async function assembleNotary(
     getWitnessClient: () => witnesses.client,
     witnessTimeoutMs,
   });
+  const getAgency = (): Notary["agency"] =>
+    isolation.getCode() === "rehearsal" ? { name: signer.origin, ...agency, isRehearsal: true } : agency;
   const pdfDocuments = createNotaryPdfs(
-    { prover, entries, listIssuers: listers.listIssuers, getTrust, now },
+    { prover, entries, listIssuers: listers.listIssuers, getTrust, getAgency, now },
     options,
     resources,
   );
@@ -275,6 +277,9 @@ async function assembleNotary(
   return {
     ...prover,
     ...pdfDocuments,
+    get agency(): Notary["agency"] {
+      return getAgency();
+    },
     ...createStatusProofs({ roots, entries, logState, reader, freshness, signer, issuers }),
     nameRegisters(list) {
       listRegisters = list;

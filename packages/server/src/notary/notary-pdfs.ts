@@ -10,20 +10,21 @@ export interface NotaryPdfDeps {
   readonly entries: Pick<ProvedEntries, "read">;
   readonly listIssuers: MapRootsOptions["listIssuers"];
   readonly getTrust: () => Promise<Trust>;
+  /** A copy can become a rehearsal while it runs, and cease to be one. */
+  readonly getAgency: () => Notary["agency"];
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
 /** @param resources gets whatever must be closed */
 export function createNotaryPdfs(
-  { prover, entries, listIssuers, getTrust, now }: NotaryPdfDeps,
-  { agency, timeZone, signPdf = async (pdf) => pdf }: NotaryOptions,
+  { prover, entries, listIssuers, getTrust, getAgency, now }: NotaryPdfDeps,
+  { timeZone, signPdf = async (pdf) => pdf }: NotaryOptions,
   resources: AsyncDisposableStack,
-): Pick<Notary, "agency" | "timeZone" | "signPdf" | "certificate" | "extract" | "printPaper"> {
+): Pick<Notary, "timeZone" | "signPdf" | "certificate" | "extract" | "printPaper"> {
   const printer = resources.adopt(createPrinter(), (resource) => resource.close());
-  const letterhead = { agency, timeZone };
   return {
-    ...letterhead,
+    timeZone,
     signPdf,
     printPaper: (paper) => printer.print(paper),
     async certificate(index, request, anonymousNetwork) {
@@ -32,9 +33,11 @@ export function createNotaryPdfs(
         revoked ? { thumbprint: id, revokedAt: new Date(revoked.at * 1000).toISOString(), reason: revoked.reason } : [],
       );
       const certificateData = { proof, revokedIssuers, registeredAt, trust: await getTrust(), now: now() };
-      return printer.print({ ...request, ...certificateData, ...letterhead }, anonymousNetwork);
+      return printer.print({ ...request, ...certificateData, agency: getAgency(), timeZone }, anonymousNetwork);
     },
     extract: (request) =>
-      printer.print({ ...request, ...letterhead }).then((pdf) => ("isSpecimen" in request ? pdf : signPdf(pdf))),
+      printer
+        .print({ ...request, agency: getAgency(), timeZone })
+        .then((pdf) => ("isSpecimen" in request ? pdf : signPdf(pdf))),
   };
 }

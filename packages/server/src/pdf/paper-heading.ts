@@ -15,6 +15,8 @@ import { standardCharacters } from "./type/typesetter.ts";
 export interface Letterhead {
   readonly name: string;
   readonly seal?: { readonly type: string; readonly bytes: Uint8Array } | undefined;
+  /** A rehearsal signs with the office's keys, so its papers must say that they are for practice. */
+  readonly isRehearsal?: boolean;
 }
 
 export interface PaperHeading {

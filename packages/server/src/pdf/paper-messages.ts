@@ -14,6 +14,7 @@ export interface PaperMessages {
   readonly qrAlt: (url: string) => string;
   readonly parcel: { readonly alt: (width: string, height: string) => string } & Record<"feet" | "note", string>;
   readonly technical: { readonly heading: string; readonly remark: string };
+  readonly rehearsal: Record<"heading" | "text", string>;
   /** Below the title of a paper's second part, which repeats the first in the reader's language. */
   readonly translation: string;
   readonly page: (number: number, count: number) => string;
@@ -39,6 +40,10 @@ const en: PaperMessages = {
     heading: "Technical details",
     remark: "For an expert who checks this paper without relying on the office. Nobody else needs them.",
   },
+  rehearsal: {
+    heading: "REHEARSAL: NOT VALID",
+    text: "This paper comes from a practice copy of the office’s system. Do not rely on it.",
+  },
   translation: "Translation. The preceding text is the official one.",
   page: (number, count) => `Page ${number} of ${count}`,
 };
@@ -62,6 +67,10 @@ const es: PaperMessages = {
   technical: {
     heading: "Detalles técnicos",
     remark: "Para un perito que compruebe este documento sin depender de la oficina. Nadie más los necesita.",
+  },
+  rehearsal: {
+    heading: "SIMULACRO: NO ES VÁLIDO",
+    text: "Este documento procede de una copia de práctica del sistema de la oficina. No confíe en él.",
   },
   translation: "Traducción. El texto oficial es el anterior, en inglés.",
   page: (number, count) => `Página ${number} de ${count}`,

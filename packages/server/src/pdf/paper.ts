@@ -89,6 +89,7 @@ function drawPaper(writer: TaggedPdfWriter, root: StructureElement, paper: Paper
   doc.page.margins.bottom += certification.height + 4;
 
   drawHeading(writer, root, paper);
+  if (paper.agency?.isRehearsal) drawNotice(writer, root, { tone: "bad", ...paperMessages[language].rehearsal });
   for (const notice of notices) drawNotice(writer, root, notice);
   if (lead !== undefined) drawLead(writer, root, lead);
   for (const section of sections) drawSection(writer, root, section, language);

@@ -9,6 +9,7 @@ import { startMailServer } from "../../../../test-kit/mail.ts";
 import { type TestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
 import { waitUntil } from "../../../../test-kit/postgres/until.ts";
+import { noPdfText, textOf } from "../../../../test-kit/registers/counter.ts";
 import { checkPaper, handOutPaper, startOnFolder, startRestored } from "../../../../test-kit/reopening.ts";
 import { startMockS3 } from "../../../../test-kit/s3/mock.ts";
 import type { LedgerConfig } from "../../../notary/anchoring/ledger-config.ts";
@@ -112,6 +113,20 @@ test("a rehearsal writes nothing outside its folder, until a person says that th
   await waitUntil(() => uses.size === 4);
   await backUp({ data: folder, location });
   assert.equal((await restore({ location, data: temporaryFolder(t) })).snapshot.origin, (await statusOf(copy)).origin);
+});
+
+test("a rehearsal's papers say that they are not valid", { skip: noPdfText }, async (t) => {
+  const { office, location, settings } = await startOffice(t);
+  const copy = await startRestored(t, location, settings);
+  const readPaper = async () => textOf(await (await copy.fetch("/v1/entries/0/certificate.pdf")).bytes());
+  await awaitCode(copy, "rehearsal");
+  assert.equal(copy.notary.agency?.isRehearsal, true, "the counter's papers ask this");
+  await copy.client.decide();
+  await copy.client.confirm("all");
+  assert.match(await readPaper(), /REHEARSAL: NOT VALID/);
+  await office.close();
+  await copy.client.takeOver();
+  assert.doesNotMatch(await readPaper(), /REHEARSAL/);
 });
 
 test("after a crash, a reopened copy takes over by itself, unless it sees only a copy of the backup", async (t) => {

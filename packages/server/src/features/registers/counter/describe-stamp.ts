@@ -9,6 +9,7 @@ import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
 import { officeLanguage } from "../../../pdf/localization.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
+import { paperMessages } from "../../../pdf/paper-messages.ts";
 import { billOf, formatRecorded, type PaperInput, timeStyleOf } from "./paper-input.ts";
 
 /**
@@ -80,6 +81,7 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
       language,
     ),
     ...extraLines,
+    ...(notary.agency?.isRehearsal ? [paperMessages[language].rehearsal.heading] : []),
   ];
   return {
     ...frame,

@@ -156,6 +156,16 @@ test("papers", async (t) => {
     assert.deepEqual(printed.stamp?.pages[0], ["Deed", "2"]);
   });
 
+  await t.test("a rehearsal's stamp says on each page that it is one", async () => {
+    const agency = { name: "Kent County", isRehearsal: true };
+    const rehearsal = { agency, origin: "notary.example", proofFile: notary.proofFile, signPdf: async () => signed };
+    const { stamp } = await print("stamped", instrument, { notary: rehearsal });
+    assert.deepEqual(
+      stamp?.pages.map((lines) => lines.at(-1)),
+      ["REHEARSAL: NOT VALID", "REHEARSAL: NOT VALID"],
+    );
+  });
+
   await t.test("a copy is read under its requester's name, signed, and logged under its record", async () => {
     const { pdf, readers } = await print("certified", instrument);
     const { original, proof } = openSealedPdf(pdf) ?? assert.fail();
