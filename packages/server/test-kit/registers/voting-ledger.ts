@@ -15,6 +15,8 @@ export interface VotingLedger {
   readonly votes: { lastVersion: number };
   /** For each step that was sent, the number of its approvals. */
   readonly sentApprovals: number[];
+  /** While it is down, the ledger takes no steps. */
+  readonly node: { isDown: boolean };
 }
 
 export async function startOnLedger(t: TestContext, data?: string): Promise<VotingLedger> {
@@ -22,13 +24,15 @@ export async function startOnLedger(t: TestContext, data?: string): Promise<Voti
   const votes = { lastVersion: Number.POSITIVE_INFINITY };
   const unapproved = new AttestryError("POLICY_LEDGER", "Members must vote.", { data: { reason: "rules-unapproved" } });
   const sentApprovals: number[] = [];
+  const node = { isDown: false };
   const ledger: RegisterLedger = {
     ...memory,
     async follow(rules) {
       if (rules.version > votes.lastVersion) throw unapproved;
       return memory.follow(rules);
     },
-    send(rules, steps, signer) {
+    async send(rules, steps, signer) {
+      if (node.isDown) throw new AttestryError("UNAVAILABLE_LEDGER", "The node is down.");
       sentApprovals.push(...steps.map(({ approvals }) => approvals.length));
       return memory.send(rules, steps, signer);
     },
@@ -44,5 +48,5 @@ export async function startOnLedger(t: TestContext, data?: string): Promise<Voti
   const options = { anchoring: [config], ledgerRegisters: ["land"], publicUrl: "https://titles.example.gov" };
   const server = await startTestServer(t, { ...options, ...(data && { data }) });
   await awaitLedger(server.url);
-  return { server, options, votes, sentApprovals };
+  return { server, options, votes, sentApprovals, node };
 }

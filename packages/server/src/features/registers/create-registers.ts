@@ -22,7 +22,12 @@ import {
   withdrawAsParty,
 } from "./applications/application-responses.ts";
 import { signersOf } from "./applications/approvals.ts";
-import { acceptCourtOrder, endOrder, orderNotFoundError } from "./applications/orders/court-orders.ts";
+import {
+  acceptCourtOrder,
+  endOrder,
+  listUnregisteredApplications,
+  orderNotFoundError,
+} from "./applications/orders/court-orders.ts";
 import { findKnownParty } from "./applications/stranger-applications.ts";
 import { createCasework } from "./casework.ts";
 import { changeCounterTerms } from "./counter/counter-terms.ts";
@@ -272,8 +277,14 @@ export function createRegisters(
       const [order, outcomes] = await acceptCourtOrder(context, register, newOrder);
       return showOrder(register, withParties(anonymousViewer, signersOf(newOrder.approvals)), order, outcomes);
     },
-    readOrder: async (register, number, viewer) =>
-      showOrder(register, viewer, await viewOf(register, viewer).readOrder(number)),
+    async readOrder(register, number, viewer) {
+      const view = viewOf(register, viewer);
+      const order = await showOrder(register, viewer, await view.readOrder(number));
+      if (order.state !== "in force") return order;
+      const unregistered = await listUnregisteredApplications(context, register, number);
+      const applications = await Promise.all(unregistered.map((application) => view.showApplication(application)));
+      return { ...order, applications: applications.filter((application) => application !== undefined) };
+    },
     async endOrder(register, number, withdrawal) {
       const { reason, signed } = withdrawal;
       // Malformed input is refused before the order is looked up.

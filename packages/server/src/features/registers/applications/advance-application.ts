@@ -143,13 +143,17 @@ export async function advanceInIsolation(tx: WriteLock, application: RegisterApp
   const approved = { ...application, approvals: await withoutRemovedSigners(tx, step, approvals) };
   if (step.ledger === undefined)
     return registerStep(tx, rules, approved, { decision, approvals: approved.approvals.map(readApproval), enteredAt });
-  const submitted = await tx.putApplication(approved, {
-    state: "submitted",
-    code: "ALLOWED",
-    message: "The ledger has not taken the step yet.",
-  });
+  const message = describeSubmission(await createEvaluator(tx, rules).findSubmitted(step));
+  const submitted = await tx.putApplication(approved, { state: "submitted", code: "ALLOWED", message });
   tx.ledgers.wake(register, number); // nothing is sent before the approvals are stored
   return { application: submitted };
+}
+
+/** @param earlierNumber an application that an urgent step has not waited for */
+function describeSubmission(earlierNumber: number | undefined): string {
+  const message = "The ledger has not taken the step yet.";
+  if (earlierNumber === undefined) return message;
+  return `${message} Application ${earlierNumber} on the same record was sent first. If that changes a right, this application is refused, and must be made again.`;
 }
 
 function statusOf(decision: Exclude<Decision, { decision: "register" }>): ApplicationStatus {

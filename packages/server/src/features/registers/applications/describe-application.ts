@@ -87,8 +87,9 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
       return { ...state, reason: awaitingClockStatus.code, message: awaitingClockStatus.message };
     const isHeldBack = application.state === "received" && decision.decision === "wait";
     const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, application.number);
-    const decisionFields =
-      problem === undefined ? describeDecision(decision) : { ...describeDecision(decision), message: problem };
+    // A submitted step is decided: it lacks no approval, even if its officer was removed since.
+    const ruling = application.state === "submitted" ? {} : describeDecision(decision);
+    const decisionFields = problem === undefined ? ruling : { ...ruling, message: problem };
     const description = {
       ...state,
       ...decisionFields,

@@ -55,6 +55,8 @@ export interface Evaluator {
   evaluate(step: Step, signed: readonly RegisterParty[] | ApprovalInput): Promise<Decision>;
   /** Always compares the step with its records; later decisions build on the result. */
   decide(step: Step, approvals: readonly RegisterParty[]): Promise<Decision>;
+  /** The number of another application on the step's records that is on its way to the ledger. */
+  findSubmitted(step: Step): Promise<number | undefined>;
 }
 
 /** @param currentRules the register's rules */
@@ -157,14 +159,26 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
           objections: await listObjectors(step),
         };
   };
+
+  async function findSubmitted(step: Step): Promise<number | undefined> {
+    const recordNumbers = recordsOf(step);
+    await loadWaiting(recordNumbers);
+    return recordNumbers
+      .flatMap((number) => waitingByRecord.get(number) ?? [])
+      .find(({ state, number }) => state === "submitted" && number !== step.at.number)?.number;
+  }
+
   /**
-   * Finds another application that is being sent to the ledger and opens a title for the same land. Until the ledger
-   * answers, it is unknown whether that application takes the land.
+   * Finds another application that is being sent to the ledger, and changes the same record or opens a title for the same
+   * land. Without a ledger it would be registered by now. So it goes first even if it arrived later, as a freeze does.
+   * An urgent step does not wait for it, since the ledger may never take it.
    */
-  async function findCompetingApplication({ change, at }: Step): Promise<number | undefined> {
-    const parcels = parcelsOpenedBy({ change });
-    if (currentRules.ledger === undefined || parcels.length === 0) return undefined;
-    return (await reader.listClaims(register, parcels)).find((number) => number !== at.number);
+  async function findCompetingApplication(step: Step): Promise<number | undefined> {
+    if (currentRules.ledger === undefined) return undefined;
+    const submittedNumber = rulesOf(step).steps[step.name]?.urgent ? undefined : await findSubmitted(step);
+    const parcels = parcelsOpenedBy(step);
+    if (submittedNumber !== undefined || parcels.length === 0) return submittedNumber;
+    return (await reader.listClaims(register, parcels)).find((number) => number !== step.at.number);
   }
 
   const evaluate: Evaluator["evaluate"] = async (step, signed) => {
@@ -181,7 +195,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     const decision = decide(input);
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
     if (competingNumber !== undefined) {
-      const message = `Application ${competingNumber} on the same land is on its way to the ledger, and goes first.`;
+      const message = `Application ${competingNumber} on the same record or land is on its way to the ledger, and goes first.`;
       return { decision: "wait", reason: "EARLIER", message, missing: [], until: undefined };
     }
     if (decision.decision === "register" && (await dependsOnOneOfficial({ reader, ruleBook }, input)))
@@ -199,6 +213,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     },
     buildDecisionInput: buildInput,
     evaluate,
+    findSubmitted,
     async decide(step, approvals) {
       newestNumber = step.at.number;
       const decision = await decideInput(await buildInput(step, approvals));

@@ -20,6 +20,7 @@ import {
 import { findStorageFault } from "../../fields/field-faults.ts";
 import type { StoredApproval, StoredOrder } from "../../store/register-store.ts";
 import { withoutRemovedOfficials } from "../../store/state/agreed-rules.ts";
+import type { RegisterApplication } from "../../store/state/application-state.ts";
 import { type ReadContext, type RegisterContext, recordNotFoundError } from "../../store/state/register-context.ts";
 import { type ApplicationOutcome, reevaluatePending } from "../advance-application.ts";
 import { applyAsNotary } from "../application-actions.ts";
@@ -103,6 +104,26 @@ async function findEarlierApplication(
 /** @throws NOT_FOUND */
 export async function readOrder(context: ReadContext, register: string, number: string): Promise<CourtOrder> {
   return describeOrder(context, await requireOrder(context, register, number));
+}
+
+/**
+ * What the order has asked for and is not registered: for each change, its newest application. On a ledger, that may be
+ * refused long after the court has had its answer.
+ * @throws NOT_FOUND
+ */
+export async function listUnregisteredApplications(
+  context: ReadContext,
+  register: string,
+  number: string,
+): Promise<RegisterApplication[]> {
+  const { applications: numbers } = await requireOrder(context, register, number);
+  const applications = await Promise.all(numbers.map((one) => context.reader.readApplication(register, one)));
+  const newestByChange = new Map(
+    applications
+      .filter((application) => application !== undefined)
+      .map((application) => [`${changeHash(application.step.change)} ${application.record}`, application]),
+  );
+  return [...newestByChange.values()].filter(({ state }) => state !== "registered");
 }
 
 /**

@@ -1,0 +1,83 @@
+// Steps on one record while the ledger is down, and a restart that sends them again.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
+import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
+import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
+import { clientOf, createPerson, fillOffices } from "../../../../test-kit/register.ts";
+import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
+
+test("of a sale and a freeze, the one that was complete first takes effect", async (t) => {
+  const data = temporaryFolder(t);
+  const { server, options, node, votes } = await startOnLedger(t, data);
+  const { administrator, anybody, officer, senior, judge, apply, approve, ownTitle } = await fillOffices(server);
+  const [owner, buyer] = [createPerson(), createPerson()];
+  await eventually(
+    () => anybody.proposals("land"),
+    ({ length }) => length === 0,
+  );
+  for (const record of ["1", "2"]) await ownTitle(record, owner);
+  const move: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
+  const sell = (record: string) => apply({ record, name: "transfer", change: move }, owner, buyer);
+  async function freeze(record: string) {
+    const change: Change[] = [{ verb: "add", kind: "freeze" }];
+    const order = { number: record, register: "land", records: [record], changes: [changeHash(change)], lifts: [] };
+    const { hash: rules } = await anybody.rules("land");
+    const about = {
+      register: "land",
+      rules,
+      record,
+      version: 0,
+      instruments: ["1".repeat(64)],
+      applicant: judge.party,
+    };
+    const steps = [{ step: encodeStep({ ...about, name: "freeze", change, at: { number: 0, time: 0 } }) }];
+    const made = await anybody.order("land", { order, approvals: [await judge.sign(orderHash(order))], steps });
+    return approve(made.applications[0] ?? assert.fail(), judge);
+  }
+  const [lateSale, earlySale] = [await sell("1"), await sell("2")];
+
+  node.isDown = true;
+  await freeze("1");
+  const heldSale = await approve(lateSale, officer);
+  await approve(earlySale, officer);
+  const lateFreeze = await freeze("2");
+  const { proposal } = await administrator.proposeOfficials("land", { officer: [createPerson().party] });
+  const id = proposal?.id ?? assert.fail();
+  votes.lastVersion = (await anybody.rules("land")).version;
+  for (const { sign } of [officer, senior]) await anybody.approveRules("land", id, await sign(id));
+  await t.test("a step that was sent lacks no approval once its officer is removed", async () => {
+    assert.equal((await anybody.application("land", earlySale.application)).missing, undefined);
+  });
+  await server.close();
+  node.isDown = false;
+  const restarted = await startTestServer(t, { ...options, data });
+  const client = createRegisterClient({ url: restarted.url });
+  const awaitStep = (record: string) =>
+    eventually(
+      () => client.record("land", record),
+      ({ version }) => version === 3,
+    );
+
+  await t.test("a sale that is approved after the freeze waits for it", async () => {
+    const { holders, entries } = await awaitStep("1");
+    assert.deepEqual([holders[0]?.party, entries.map(({ kind }) => kind)], [owner.party, ["freeze"]]);
+    assert.equal(heldSale.reason, "EARLIER");
+    assert.deepEqual((await clientOf(restarted, judge).readOrder("land", "1")).applications, []);
+  });
+
+  await t.test("the court learns that its freeze came too late", async () => {
+    assert.equal((await awaitStep("2")).holders[0]?.party, buyer.party);
+    await eventually(
+      () => client.application("land", lateFreeze.application),
+      ({ state }) => state === "refused",
+    );
+    const { applications } = await clientOf(restarted, judge).readOrder("land", "2");
+    assert.deepEqual(
+      applications.map(({ application, state }) => [application, state]),
+      [[lateFreeze.application, "refused"]],
+    );
+    assert.match(lateFreeze.message, new RegExp(`Application ${earlySale.application} on the same record`));
+  });
+});
