@@ -34,7 +34,7 @@ const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
   signed:
     "Somebody has signed a change of this record, so the feed no longer changes it. Use the register's own steps.",
   erased:
-    "Values of this record were erased or shielded, so the feed no longer changes it. Use the register's own steps.",
+    "Values or papers of this record were erased or shielded, so the feed no longer changes it. Use the register's own steps.",
   pending: "An application on this record is pending. Decide that first.",
   rules: "The register cannot take this change. Correct the office's own system, and reject the alarm.",
   outdated: "The feed has changed this record since. Reject the alarm, or wait for the next export.",

@@ -6,7 +6,7 @@ import { tidyText } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, partyField } from "@attestry/core/register";
-import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
+import { browardExport, browardMapping, tiffOf, writeExport } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { mappingWith, type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
 import { clerk as clerkRequest, openCounter } from "../../../test-kit/registers/open-counter.ts";
@@ -127,4 +127,60 @@ test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image unt
   assert.equal(await isScanPublic(context, await readRecord()), false);
   await counter.releaseImage(clerkRequest, "1", { version: 3 });
   assert.equal(await isScanPublic(context, await readRecord()), true);
+
+  await correctGrantor("CEDARS,IDA");
+  await correctGrantor("CONFIDENTIAL");
+  const rewritten = browardExport([{ number: "1", grantor: "CONFIDENTIAL", image: "written anew" }]);
+  writeExport(join(feedsFolder, "a", "2"), rewritten);
+  await feeds.takeNow(register);
+  const [alarm = assert.fail()] = await feeds.listAlarms(localPrincipal, register, { state: "open" });
+  await feeds.decide(localPrincipal, register, alarm.id, { state: "accepted", reason: "The vendor's upgrade" });
+  assert.equal(await isScanPublic(context, await readRecord()), false, "a new image is no release");
+});
+
+test("a clerk's new scan does not release an image that awaits its release", async (t) => {
+  const { clerk, send, listPublicImages } = await startRecorder(t);
+  await send({ 1: { code: "DD" }, 2: {} });
+  for (const number of ["1", "2"]) {
+    const { scan } = await clerk.storeScan(tiffOf(`straight ${number}`));
+    await clerk.rescan(number, { version: 1, scan, note: "It was skewed" });
+  }
+  assert.deepEqual(await listPublicImages(), ["2"]);
+});
+
+test("an imported record's first image is not published if the office has taken something back", async (t) => {
+  const { staff, clerk, send, decideAll, listPublicImages } = await startRecorder(t);
+  const fields = { kind: "lien", "old-kind": usual.code, recorded: "2026-01-05" };
+  const entries = [
+    { kind: "grantor", name: usual.name },
+    { kind: "parcel", name: usual.parcel },
+  ];
+  const records = ["1", "2", "3", "4"].map((number) => ({ number, holders: [], fields, entries }));
+  await staff.importRecords(register, { records });
+  const imageless = { image: "" };
+  const masked = { name: "CONFIDENTIAL", image: "" };
+  await send({ 1: imageless, 2: imageless, 3: imageless, 4: imageless });
+  const withoutThird = { 1: imageless, 2: masked, 4: masked };
+  for (const rows of [withoutThird, { ...withoutThird, 3: imageless }]) {
+    await send(rows);
+    await decideAll("accepted");
+  }
+  const { scan } = await clerk.storeScan(tiffOf("from the book"));
+  await clerk.rescan("4", { version: 2, scan, note: "Its first image" });
+  await send({ 1: {}, 2: { name: "CONFIDENTIAL" }, 3: {}, 4: masked });
+  assert.deepEqual(await listPublicImages(), ["1"]);
+  await decideAll("accepted");
+  assert.deepEqual(await listPublicImages(), ["1", "3"]);
+});
+
+test("a marked row does not undo a clerk's correction of the index", async (t) => {
+  const { staff, clerk, send, find } = await startRecorder(t);
+  await send({ 1: { name: "CEDARS, IDA" }, 2: { name: "DOGWOOD, EVE" } });
+  const { entries } = await staff.record(register, "1");
+  const ended = entries.filter(({ kind }) => kind === "grantor").map(({ id }) => id);
+  await clerk.correct("1", { version: 1, ended, note: "A minor" });
+  await clerk.correct("2", { version: 1, values: { book: "7/12" }, note: "Left out" });
+  const counts = await send({ 1: { name: "CEDARS, IDAH", mark: "C" }, 2: { name: "DOGWOOD, EVA", mark: "C" } });
+  assert.deepEqual(await find("Cedars"), []);
+  assert.deepEqual(counts, { alarming: 1, corrected: 1 });
 });

@@ -68,6 +68,7 @@ async function review({ register = births, before = { mother: "Ines" }, after = 
     profiles: { readParsed: async () => profile },
     loadSecrets: async () => ({
       decryptAll: async () => (value) => (value === given.erasedValue ? undefined : { value }),
+      messageIdOf: (text) => text,
     }),
     reader: {
       readRecords: async () => [record],

@@ -25,6 +25,7 @@ import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import type { Comparison, FeedItem } from "../model/feed-target.ts";
 import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
+import { mayUndoCorrection } from "./clerk-corrections.ts";
 import {
   compareRecord,
   type RecordDelta,
@@ -34,6 +35,7 @@ import {
   withMappedParts,
 } from "./compare-record.ts";
 import { endsOrderEarly } from "./early-ending.ts";
+import { mayRestoreErasedPaper } from "./erased-papers.ts";
 import { allowsFeedStep, defaultStateOf } from "./feed-rules.ts";
 import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
@@ -179,6 +181,8 @@ async function reviewOwn(
   const sealedSteps = history.slice(0, seal ?? 0);
   const hasSealedFile = hasOtherFiles && hashes.some(isNamedIn(sealedSteps));
   if (hasSealedFile || (await repeatsOriginal(context, sealedSteps, differences))) obstacle ??= "erased";
+  if (hasOtherFiles && (await mayRestoreErasedPaper(context, rules, stored.record, history, hashes)))
+    obstacle ??= "erased";
   const isWithdrawing = await mayWithdraw(context, rules, stored, differences);
   // Which parts differ could tell what was erased or sealed.
   if (obstacle !== undefined && differences.length > 0) differences.splice(0, differences.length, { part: "record" });
@@ -186,9 +190,9 @@ async function reviewOwn(
   const lacksFiles = hasOtherFiles && awaitsFiles && !hasOwnPaper(rules, history);
   // After an adoption, the file may show the original.
   const isFirstFile =
-    lacksFiles && seal === undefined && (isImported || (obstacle === undefined && !hasWithdrawn(stored, history)));
+    lacksFiles && seal === undefined && (obstacle === undefined ? !hasWithdrawn(stored, history) : isImported);
   const isSameRow = differences.length === 0;
-  const isUnwatched = lacksFiles && isImported && !isFirstFile;
+  const isUnwatched = lacksFiles && isImported && seal !== undefined;
   if (isFirstFile ? isSameRow : hasOtherFiles && !isUnwatched) differences.push({ part: "file" });
   if (isImageWithheld) differences.push({ part: "file", name: "withheld" });
   if (differences.length === 0) return same;
@@ -205,6 +209,7 @@ async function reviewOwn(
   const version = String(lastStep.entry);
   const mayDisclose =
     endsOrderEarly(context, rules, stored, differences) ||
+    mayUndoCorrection(history, differences) ||
     (await mayShowMore(context, rules, stored.record, differences));
   return {
     comparison: {

@@ -42,6 +42,17 @@ export function claimsOf(register: string, item: ItemToWrite): NewClaim[] {
   return papers.map((paper) => ({ paper, register, number: item.record.number }));
 }
 
+/** The id of the message around a fed document, and its subject in the vault. */
+export async function readDocumentIds(
+  context: ReadContext,
+  register: string,
+  number: string,
+  hash: Hash,
+): Promise<{ messageId: string; subject: string }> {
+  const id = (await context.loadSecrets()).messageIdOf(`feed ${register} ${number} ${hash}`);
+  return { messageId: id.slice(0, 32), subject: `document ${id.slice(32)}` };
+}
+
 /** A step names 256 documents at most, and the first is its row. */
 const maxNamedFiles = 255;
 /** An application has 64 notes at most. */
@@ -149,12 +160,12 @@ export function createFileStore({ context, recordChanges }: Registers["keeper"],
     { sha256: hash, size, path }: ExportFile,
     content: Uint8Array,
   ) {
-    const id = (await context.loadSecrets()).messageIdOf(`feed ${register} ${number} ${hash}`);
-    const head = `Message-ID: <${id.slice(0, 32)}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`;
+    const { messageId, subject } = await readDocumentIds(context, register, number, hash);
+    const head = `Message-ID: <${messageId}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`;
     const object = await storeMimeWrapped(context, vault, {
       message: concatBytes(encodeUtf8(head), content),
       name: path.replace(/^.*\//, ""),
-      claims: { contentType: paperContentTypes.document, subject: `document ${id.slice(32)}` },
+      claims: { contentType: paperContentTypes.document, subject },
       actor: { who: feedPrincipal.name, purpose: `the feed of the register ${register}` },
     });
     // A document that waits for an officer's decision obeys its record too.

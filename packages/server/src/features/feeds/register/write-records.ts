@@ -23,6 +23,7 @@ import {
 } from "../../registers/import/import-step.ts";
 import { registerImportedSteps } from "../../registers/import/register-imported-steps.ts";
 import { toTableRecord } from "../../registers/import/table-record.ts";
+import { hasMaskedValue } from "../../registers/records/audience/withdrawals.ts";
 import type { ApplicationNote } from "../../registers/store/register-store.ts";
 import type { RegisterContext, WriteLock } from "../../registers/store/state/register-context.ts";
 import type { ItemToWrite, TargetChange } from "../model/feed-target.ts";
@@ -188,7 +189,8 @@ export function changeRecord(
       return { code: "rules", detail: "The record has just changed." };
     const { stored, delta } = basis;
     const { record, values } = stored;
-    const history = keepsEarlierFiles ? await tx.reader.readSteps(register, record.number) : [];
+    const bringsFiles = item.storedFiles !== undefined;
+    const history = bringsFiles ? await tx.reader.readSteps(register, record.number) : [];
     if (keepsEarlierFiles && !mayBeRewrite(item, values, history, comparison.sealEntry))
       return { code: "rules", detail: "The new file needs a decision of its own." };
     const plain = delta?.additions ?? { fields: {}, entries: [], refers: [] };
@@ -196,11 +198,15 @@ export function changeRecord(
       policy === undefined ? plain : withCounterValues(policy, plain, parseStoredFiles(item).scan, values);
     // The record may have been imported before one of its names was protected.
     const showsProtected =
-      comparison.isFirstFile && item.record.entries?.some(({ name = "" }) => policy?.isProtected(name));
+      bringsFiles &&
+      !("counter-scan" in values) &&
+      item.record.entries?.some(({ name = "" }) => policy?.isProtected(name));
     // Only an image that replaces another is known to have been changed together with the row.
-    const isImageReplaced = item.storedFiles !== undefined && !comparison.isFirstFile;
+    const isImageReplaced = bringsFiles && !comparison.isFirstFile;
+    // The step sets `copy`, which would count as a release.
+    const wasMasked = bringsFiles && policy !== undefined && (await hasMaskedValue(tx, record, history));
     const isImageHidden =
-      showsProtected || item.isImageWithheld || (!isImageReplaced && masksValue(comparison.differences));
+      showsProtected || wasMasked || item.isImageWithheld || (!isImageReplaced && masksValue(comparison.differences));
     const copyField = isImageHidden &&
       ("counter-scan" in values || "counter-scan" in additions.fields) && { copy: "withheld" };
     const wrongBefore = parseWrongReferences(values["counter-wrong"]);

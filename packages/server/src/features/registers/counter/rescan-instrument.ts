@@ -5,6 +5,7 @@ import type { Rescan } from "@attestry/core/client";
 import { rescanStepName } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
+import { needsRelease } from "../records/audience/withdrawals.ts";
 import { findRecordedScan } from "../records/record-scans.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -28,6 +29,7 @@ async function hasHiddenParts(context: ReadContext, record: RecordState): Promis
     (Object.hasOwn(values, "counter-scan") && values["copy"] !== "whole") ||
     Object.hasOwn(values, "protected") ||
     (await readAccess(context, record)) !== "public" ||
+    (await needsRelease(context, record)) ||
     (await context.reader.listErasures(record.register, record.number)).length > 0
   );
 }

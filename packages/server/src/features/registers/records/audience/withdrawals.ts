@@ -99,8 +99,11 @@ const placeholderPattern = /\b(confiden[tc]ial|redacted|withheld|protected|restr
 /** Whether the text is a word such as CONFIDENTIAL, which stands for a value that the office hides. */
 export const isPlaceholder = (text: string): boolean => placeholderPattern.test(text);
 
-/** Whether a feed has replaced a value by a placeholder and left `copy` as it was, as version 0.5.0 did. */
-async function hasMaskedValue(
+/**
+ * Whether a feed has replaced a value by a placeholder and left `copy` as it was. Version 0.5.0 did that, and so does a
+ * step for a record without an image.
+ */
+export async function hasMaskedValue(
   context: ReadContext,
   record: RecordState,
   history: readonly HistoryStep[],
@@ -145,14 +148,19 @@ async function hasUntakenChange(
   return !history.some((step) => step.entry >= logSize && fieldsSetBy([step]).some(({ name }) => name === "copy"));
 }
 
-/** Whether a fed image is withheld until a clerk releases it, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
-export async function awaitsRelease(context: ReadContext, record: RecordState): Promise<boolean> {
-  const { register, number, fields } = record;
-  if (!fields.some(({ name }) => name === "counter-scan") || !wasEverFed(context, register)) return false;
+/** Whether any image of the record, also one that it gets later, needs a clerk's release. @throws UNAVAILABLE_MISMATCH */
+export async function needsRelease(context: ReadContext, record: RecordState): Promise<boolean> {
+  const { register, number } = record;
+  if (!wasEverFed(context, register)) return false;
   const history = await context.reader.readSteps(register, number);
   for (const isWithheld of [hasGuessedKind, hasMaskedValue, hasUntakenChange])
     if (await isWithheld(context, record, history)) return true;
   return false;
+}
+
+/** Whether a fed image is withheld until a clerk releases it, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
+export async function awaitsRelease(context: ReadContext, record: RecordState): Promise<boolean> {
+  return record.fields.some(({ name }) => name === "counter-scan") && needsRelease(context, record);
 }
 
 /** Whether the public gets no image, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */

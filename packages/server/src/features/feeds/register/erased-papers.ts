@@ -1,0 +1,59 @@
+/** An office's own system keeps a paper that was erased here, and may export it again with other bytes. */
+import { feedStepKindOf, hasCounterSteps, paperHashesOf } from "@attestry/core/internal/register";
+import type { Hash, RecordState, Rules } from "@attestry/core/register";
+import { readValueSetBy } from "../../registers/records/earlier-fields.ts";
+import { findRecordedScan } from "../../registers/records/record-scans.ts";
+import { scanSubjectOf, setsScan } from "../../registers/records/scan-hashes.ts";
+import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
+import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { readDocumentIds } from "./stored-files.ts";
+
+async function mayRestoreScan(
+  context: ReadContext,
+  record: RecordState,
+  history: readonly HistoryStep[],
+  hashes: readonly Hash[],
+): Promise<boolean> {
+  const steps = history.filter(({ parsedStep }) => setsScan(parsedStep));
+  for (const step of steps) {
+    if (step !== steps.at(-1) && !hashes.some((hash) => step.parsedStep.instruments.includes(hash))) continue;
+    const id = await readValueSetBy(context, record, [step], "counter-scan");
+    const scan =
+      id === undefined ? undefined : await findRecordedScan(context, record, scanSubjectOf(record.register, id));
+    if (scan?.state === "erased") return true;
+  }
+  return false;
+}
+
+async function mayRestoreDocument(
+  context: ReadContext,
+  { register, number }: RecordState,
+  history: readonly HistoryStep[],
+  hashes: readonly Hash[],
+): Promise<boolean> {
+  const fileLists = history
+    .filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined)
+    .map(({ parsedStep }) => paperHashesOf(parsedStep))
+    .filter(({ length }) => length > 0);
+  const known = hashes.filter((hash) => fileLists.some((files) => files.includes(hash)));
+  const replaced = known.length < hashes.length ? (fileLists.at(-1) ?? []) : [];
+  for (const hash of new Set([...known, ...replaced])) {
+    const { subject } = await readDocumentIds(context, register, number, hash);
+    if ((await context.vaultPapers?.find(subject))?.state === "erased") return true;
+  }
+  return false;
+}
+
+/**
+ * Whether one of these files is an erased paper of the record, or would take the place of one.
+ * @param hashes as `listFileHashes` gives them
+ */
+export function mayRestoreErasedPaper(
+  context: ReadContext,
+  rules: Rules,
+  record: RecordState,
+  history: readonly HistoryStep[],
+  hashes: readonly Hash[],
+): Promise<boolean> {
+  return (hasCounterSteps(rules) ? mayRestoreScan : mayRestoreDocument)(context, record, history, hashes);
+}
