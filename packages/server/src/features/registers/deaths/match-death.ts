@@ -1,9 +1,10 @@
 /** Decides which proposals a death calls for in a register of births. It reads only, and follows from the records alone. */
 import { deceasedKind, legalForceOf } from "@attestry/core/internal/register";
-import { type Change, type RecordState, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import { type Change, type RecordState, type Rules, recordsOf, type Step, valuesIn } from "@attestry/core/register";
 import { areAlike, type ComparedValue, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 export const dateOfDeathField = "date-of-death";
@@ -67,7 +68,7 @@ export async function findSamePerson(
   return { records, isComplete };
 }
 
-/** The births whose mark was made because of this death, each with that entry's id. */
+/** The births whose mark was made because of this death, each with that entry's id and its step's place in the log. */
 async function findMarks(context: ReadContext, register: string, target: string) {
   const { searchIndex, reader } = context;
   const entries = searchIndex.find([[exactRange(linkKey(target))]], { maxCount: maxItems });
@@ -77,10 +78,18 @@ async function findMarks(context: ReadContext, register: string, target: string)
     steps.flatMap(({ parsedStep }) => recordsOf(parsedStep)),
   );
   return births.flatMap((birth) =>
-    birth.entries
-      .filter(({ kind, id }) => kind === deceasedKind && steps.some(({ number }) => id.startsWith(`${number}.`)))
-      .map(({ id }) => ({ birth, id })),
+    birth.entries.flatMap(({ kind, id }) => {
+      const step = kind === deceasedKind ? steps.find(({ number }) => id.startsWith(`${number}.`)) : undefined;
+      return step === undefined ? [] : { birth, id, entry: step.entry };
+    }),
   );
+}
+
+/** Where the log has the last step that set the death's name or date of birth. */
+async function findIdentityEntry({ reader }: ReadContext, { register, number }: RecordState): Promise<number> {
+  const setsIdentity = ({ parsedStep }: HistoryStep): boolean =>
+    valuesIn(parsedStep.change).some(({ name }) => isPersonalField(name));
+  return (await reader.readSteps(register, number)).findLast(setsIdentity)?.entry ?? 0;
 }
 
 /**
@@ -100,27 +109,42 @@ export async function planProposals(
   const target = linkTargetOf(death);
   const isInForce = legalForceOf(ruleBook.current(death.register).rules, death.state) === "full";
   const marks = await findMarks(context, register, target);
+  const identityEntry = marks.length + matches.length === 0 ? 0 : await findIdentityEntry(context, death);
+  // A mark that never matched was made by hand, as after a change of name. Only a later correction puts it in doubt.
+  const doubtfulMarks = marks.filter(
+    ({ birth, entry }) =>
+      !isInForce || (entry < identityEntry && !matches.some(({ number }) => number === birth.number)),
+  );
   const unmarkedBirths = matches.filter(({ entries }) => !entries.some(({ kind }) => kind === deceasedKind));
-  const changes: Omit<Proposal, "name">[] = isInForce
-    ? (marks.length > 0 ? [] : unmarkedBirths).map((birth) => ({ birth, change: { verb: "add", kind: deceasedKind } }))
-    : marks.map(({ birth, id }) => ({ birth, change: { verb: "end", entry: id } }));
-  const name = findStep(rules, `${isInForce ? "add" : "end"} ${deceasedKind}`) ?? "";
-  const wanted = changes.filter(({ birth }) => rules.steps[name]?.from.includes(birth.state));
+  const [markStep = "", unmarkStep = ""] = ["add", "end"].map((verb) => findStep(rules, `${verb} ${deceasedKind}`));
+  const wanted = [
+    ...(isInForce && doubtfulMarks.length === marks.length ? unmarkedBirths : []).map(
+      (birth): Proposal => ({ birth, name: markStep, change: { verb: "add", kind: deceasedKind } }),
+    ),
+    ...doubtfulMarks.map(
+      ({ birth, id }): Proposal => ({ birth, name: unmarkStep, change: { verb: "end", entry: id } }),
+    ),
+  ].filter(({ birth, name }) => rules.steps[name]?.from.includes(birth.state));
   const notaryKeys = ruleBook.history(register).flatMap((file) => file.rules.officials["keeper"] ?? []);
   const isProposal = ({ step }: RegisterApplication): boolean =>
     notaryKeys.includes(step.applicant) && linksTo(step, target);
   const missing: Proposal[] = [];
   let isOpen = false;
   for (const proposal of wanted) {
-    const { knownItems } = await reader.listApplications(register, { record: proposal.birth.number }, maxItems);
+    const { birth, name } = proposal;
+    const { knownItems } = await reader.listApplications(register, { record: birth.number }, maxItems);
     const earlier = knownItems.filter((application) => isProposal(application) && application.step.name === name);
-    // A proposal that has lapsed, or that a change of rules has ended, is made again. A registrar's decision stands.
-    if (earlier.some(({ state, code }) => state === "registered" || code.startsWith("REFUSED_BY_"))) continue;
+    // A proposal that has lapsed, or that a change of rules has ended, is made again. A registrar's refusal stands, and
+    // so does an approval until the death's name or date of birth is corrected.
+    if (earlier.some(({ code }) => code.startsWith("REFUSED_BY_"))) continue;
+    const approved = earlier.flatMap(({ state, number }) => (state === "registered" ? number : []));
+    const steps = approved.length === 0 ? [] : await reader.readSteps(register, birth.number);
+    if (steps.some(({ number, entry }) => approved.includes(number) && entry > identityEntry)) continue;
     isOpen = true;
-    if (!earlier.some(isPending)) missing.push({ ...proposal, name });
+    if (!earlier.some(isPending)) missing.push(proposal);
   }
   const isWanted = ({ step }: RegisterApplication): boolean =>
-    step.name === name && wanted.some(({ birth }) => birth.number === step.record);
+    wanted.some(({ birth, name }) => step.name === name && birth.number === step.record);
   const obsolete = pending.filter((item) => item.state === "waiting" && isProposal(item) && !isWanted(item));
   return { missing, obsolete, isOpen };
 }

@@ -100,6 +100,31 @@ test("deaths propose marks, which a registrar confirms or dismisses", async (t) 
     await office.awaitProposals("mark-deceased B8");
   });
 
+  await t.test("a death that is corrected to another person moves the mark, and so does undoing that", async () => {
+    const twins = [oldRecord("T1", identityOf("John Miller")), oldRecord("T2", identityOf("Joan Miller"))];
+    await office.admin.refuse("births", await office.awaitProposals("mark-deceased B8"), "Somebody else");
+    await office.admin.importRecords("births", { records: twins });
+    await office.registerDeath("D10", identityOf("John Miller"));
+    await office.approve("births", await office.awaitProposals("mark-deceased T1"), officer);
+    for (const [name, living, dead] of [
+      ["Joan Miller", "T1", "T2"],
+      ["John Miller", "T2", "T1"],
+    ] as const) {
+      await office.take({ about: ["deaths", "D10", "correct"], set: { name } }, officer);
+      const [unmark, mark] = [`unmark-deceased ${living}`, `mark-deceased ${dead}`];
+      await office.approve("births", await office.awaitProposals(mark, unmark), officer);
+      await office.approve("births", await office.awaitProposals(unmark), officer);
+      assert.deepEqual([await office.isMarked(living), await office.isMarked(dead)], [false, true]);
+    }
+  });
+
+  await t.test("a mark stays if only the birth's name is corrected", async () => {
+    await office.take({ about: ["births", "T1", "correct"], set: { name: "Jack Miller" } }, clerk, officer);
+    await office.take({ about: ["deaths", "D10", "correct"], set: { "place-of-death": "Kent" } }, officer);
+    await office.registerDeath("D11", identityOf("Di Ross"));
+    await office.awaitProposals("mark-deceased B6");
+  });
+
   await office.server.close();
   assert.deepEqual(await findingsOf({ data: office.server.data }), []);
 });

@@ -1,7 +1,8 @@
 /**
- * Proposes the mark "deceased" on the birth that a registered death matches, and its removal if the death is revoked. A
- * proposal is an application by the notary, which a registrar approves or refuses. Nothing else is stored: each start
- * goes through all deaths once, so none is missed that was imported, or registered just before a crash.
+ * Proposes the mark "deceased" on the birth that a registered death matches, and its removal if the death is revoked or
+ * corrected to another person. A proposal is an application by the notary, which a registrar approves or refuses.
+ * Nothing else is stored: each start goes through all deaths once, so none is missed that was imported, or registered
+ * just before a crash.
  */
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import type { RecordState } from "@attestry/core/register";
