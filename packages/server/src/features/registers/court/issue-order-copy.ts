@@ -57,7 +57,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   await checkNotWithdrawn(context, record, true); // only those who see whole records get here
   const { paper, hash, content } = await readOrderDocument(deps, record, request);
   const scan = await pdfWorker.run("read", content);
-  const code = { hash, key: await computeOrderKey(context, register, hash) };
+  const code = { hash, key: await computeOrderKey(context, register, hash, number) };
   const page = `${baseUrl}/registers/${encodeURIComponent(register)}/copies/${encodeURIComponent(number)}`;
   const facts = {
     profile: await context.profiles.readParsed(register),

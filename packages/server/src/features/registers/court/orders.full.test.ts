@@ -203,6 +203,52 @@ test("a court's orders", async (t) => {
     await assert.rejects(court.issueCopy("PO-6"), { code: "POLICY_ERASED" });
   });
 
+  await t.test("a copy answers for its own order, although its document is filed in another too", async () => {
+    const document = await paper("Two orders in one document");
+    const enter = (number: string, petitioner: string, ...change: Change[]) =>
+      court.take(number, "enter", { change: [opening, ...change], set: { ...caption, petitioner }, document });
+    await enter("PO-8", "Ida Sealed", ...add("seal").change);
+    await enter("PO-9", "Ola Open");
+    const [sealedCopy, copy] = [await court.issueCopy("PO-8"), await court.issueCopy("PO-9")];
+    const { behindSteps } = await judgeAsOfficer(server, codeAddressOf(copy));
+    assert.doesNotMatch(JSON.stringify(behindSteps), /Ida Sealed|PO-8/);
+    await court.take("PO-9", "set-aside");
+    for (const exhibit of [copy, codeAddressOf(copy)])
+      assert.equal(wordOf((await judgeAsOfficer(server, exhibit)).standing), "vacated");
+    assert.equal(wordOf(await standingOf(server, document, sealedCopy)), "in_force");
+  });
+
+  await t.test("the freeze of a title does not answer for the document of a hidden order", async () => {
+    const landJudge = createPerson();
+    await admin.proposeOfficials("land", { court: [landJudge.party] });
+    await admin.importRecords("land", { records: [{ number: "1", holders: [{ name: "Ida", share: [1, 1] }] }] });
+    async function approveInLand(): Promise<void> {
+      const [{ application } = assert.fail()] = (await admin.applications("land", { state: "waiting" })).applications;
+      const approval = await landJudge.sign(hashOf(await admin.application("land", application)));
+      assert.equal((await anybody.approve("land", application, approval)).state, "registered");
+    }
+    const change = [opening, { verb: "link", kind: "freeze", record: "land/1" } as const];
+    const document = await court.take("CV-1", "enter", { change, set: caption });
+    await approveInLand();
+    const wordFor = async (file: Uint8Array) => wordOf((await judgeAsOfficer(server, file)).standing);
+    await court.take("CV-1", "stay", add("stay"));
+    assert.equal(await wordFor(document), "suspended");
+    await court.take("CV-1", "seal-record", add("seal"));
+    assert.equal(await wordFor(document), "unknown");
+    const vacating = await court.take("CV-1", "set-aside");
+    await approveInLand();
+    await court.take("CV-1", "reinstate", await end("CV-1", "stay"));
+    assert.equal(await wordFor(document), "unknown", "the title is released, and the order holds");
+    await court.take("CV-1", "set-aside");
+    await court.take("CV-1", "expunge", add("expungement"), court.judge, court.clerk);
+    const { steps } = await admin.record(register, "CV-1");
+    await eventually(
+      () => admin.documents(register, steps[0]?.application ?? 0),
+      (documents) => documents[0]?.state === "erased",
+    );
+    assert.deepEqual([await wordFor(document), await wordFor(vacating)], ["unknown", "unknown"]);
+  });
+
   await t.test("an order whose last day was erased is not called expired, nor in force", async () => {
     const original = await court.enter("PO-7", { "last-day": "2030-01-01" });
     const erasure = { order: "5".repeat(64), reason: "in error", fields: ["last-day"] };

@@ -1,22 +1,51 @@
 /** Decides whether a request shows that its sender has an order's paper. */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { AttestryError, decodeHex, encodeUtf8 } from "@attestry/core";
-import { type Hash, isPublicRegister } from "@attestry/core/register";
+import { type Hash, isPublicRegister, type Rules } from "@attestry/core/register";
 import { findNewestEntry } from "../../../log/find-entries.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { isAncillary } from "./order-status.ts";
 
-/** The key in a certified copy's code. Its secret is never replaced, so a printed code outlasts the notary's keys. */
-export async function computeOrderKey(context: ReadContext, register: string, hash: Hash): Promise<string> {
+/**
+ * The key in a certified copy's code. Its secret is never replaced, so a printed code outlasts the notary's keys.
+ * @param number the order's, since one document may be filed in several. The codes of version 0.5.0 have none
+ */
+export async function computeOrderKey(
+  context: ReadContext,
+  register: string,
+  hash: Hash,
+  number: string | undefined,
+): Promise<string> {
   const secret = await context.readBlindingSecret();
   if (secret === undefined) throw new AttestryError("FATAL_CORRUPT", "The registers have steps, but no secret.");
-  return createHmac("sha256", secret).update(`order copy ${register} ${hash}`).digest("hex").slice(0, 32);
+  const text = ["order copy", register, hash, ...(number === undefined ? [] : [number])].join(" ");
+  return createHmac("sha256", secret).update(text).digest("hex").slice(0, 32);
 }
 
-export async function isOrderKey(context: ReadContext, register: string, hash: Hash, key: string): Promise<boolean> {
-  const expected = encodeUtf8(await computeOrderKey(context, register, hash));
+/**
+ * The numbers of the orders whose certified copy may have this key. Only a key of version 0.5.0 can fit several.
+ * @param steps those of one register that have the document
+ */
+export async function findOrdersOfKey(
+  context: ReadContext,
+  rules: Rules,
+  steps: readonly HistoryStep[],
+  hash: Hash,
+  key: string,
+): Promise<string[]> {
   const given = encodeUtf8(key);
-  return given.length === expected.length && timingSafeEqual(given, expected);
+  async function isKeyOf(number: string | undefined): Promise<boolean> {
+    const expected = encodeUtf8(await computeOrderKey(context, rules.register, hash, number));
+    return given.length === expected.length && timingSafeEqual(given, expected);
+  }
+  const numbersOf = (some: readonly HistoryStep[]) => [...new Set(some.map(({ parsedStep }) => parsedStep.record))];
+  for (const number of numbersOf(steps)) if (await isKeyOf(number)) return [number];
+  if (steps.length === 0 || !(await isKeyOf(undefined))) return [];
+  // As for the judge's file, an order that was also attached to a step of another order keeps its own standing.
+  const ownSteps = steps.filter((step) => !isAncillary(rules, step));
+  return numbersOf(ownSteps.length > 0 ? ownSteps : steps);
 }
 
 /** Whether anybody can read the document's hash in the log or in a public register, without having the document. */

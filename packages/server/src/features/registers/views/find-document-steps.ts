@@ -1,6 +1,6 @@
 /** Finds the registered steps that a document supports. A hidden step is treated as if it did not exist. */
 
-import { encodeBase64Url } from "@attestry/core";
+import { encodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
 import {
   confirmsFiles,
@@ -28,6 +28,7 @@ import { fieldsSetBy } from "../records/earlier-fields.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { findReplacement } from "../records/find-replacement.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
+import { findOrdersOfKey } from "../records/order-holder.ts";
 import { computeScanHashes, maySeeScanHash, type ScanHashes, setsScan } from "../records/scan-hashes.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
@@ -35,7 +36,7 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { asFileHolder, confirmsFilesOf, precedesNewParent } from "./file-holder.ts";
 import { describeFate, findInstrumentFate } from "./instrument-fate.ts";
-import { showOrderPaper } from "./order-paper-view.ts";
+import { showOrderPaper, withoutOtherOrders } from "./order-paper-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
 
 /** One deed may be for several titles, and the file of an import supports thousands of steps. */
@@ -67,6 +68,8 @@ export async function findStepsByDocument(
   let isComplete = await searchIndex.catchUp();
   let hasNoMismatch = true;
   const steps: Shown<PaperStep>[] = [];
+  const allOrderSteps: HistoryStep[] = [];
+  const instrumentsByEntry = new Map<number, readonly Hash[]>();
   for (const register of ruleBook.registers) {
     const view = createRegisterView(context, register, await viewerIn(register));
     if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0 && !confirmsFiles(view.rules))
@@ -77,16 +80,23 @@ export async function findStepsByDocument(
       exactRange(documentKey(register, documentHash)),
     );
     const entries = searchIndex.find([keys], { maxCount: maxCandidates });
-    for (const candidate of await searchIndex.readLoggedStepsAt(entries)) {
+    const candidates = await searchIndex.readLoggedStepsAt(entries);
+    const orderSteps = keepsOrders(view.rules)
+      ? candidates.filter(({ parsedStep }) => paperHashesOf(parsedStep).includes(hash))
+      : [];
+    allOrderSteps.push(...orderSteps);
+    const copiedOrders = key === undefined ? [] : await findOrdersOfKey(context, view.rules, orderSteps, hash, key);
+    for (const candidate of candidates) {
       if (steps.length >= maxSteps) break;
+      const hasCopy = copiedOrders.includes(candidate.parsedStep.record);
+      if (copiedOrders.length > 0 && !hasCopy) continue;
       const stepContext = confirmsFilesOf(view.rules, candidate.parsedStep.name)
         ? asFileHolder(context, register)
         : context;
       const stepView = createRegisterView(stepContext, register, view.viewer);
-      const pendingStep =
-        keepsOrders(view.rules) && paperHashesOf(candidate.parsedStep).includes(hash)
-          ? showOrderPaper(stepContext, stepView, candidate, hash, key)
-          : describeStep(stepContext, stepView, candidate, hash, scan);
+      const pendingStep = orderSteps.includes(candidate)
+        ? showOrderPaper(stepContext, stepView, candidate, hash, hasCopy)
+        : describeStep(stepContext, stepView, candidate, hash, scan);
       // Damage is an error only for those who may know of every step.
       const step = await (view.seesInAllRecords(["record", "step"])
         ? pendingStep
@@ -96,13 +106,29 @@ export async function findStepsByDocument(
       if (isUnpublished && (await precedesNewParent(context, candidate).catch(skipMismatch(true)))) continue;
       // A file's holder learns nothing of the other records of such a register.
       const { laterInstruments: _, isUnclear: __, ...withoutOthers } = step;
+      instrumentsByEntry.set(step.entryIndex, candidate.parsedStep.instruments);
       steps.push(isUnpublished ? { ...withoutOthers, unpublished: true } : step);
     }
     if (requiredItemKinds.some((kind) => mismatches.has({ register, kind }))) hasNoMismatch = false;
   }
   if (steps.length === 0)
     isComplete &&= hasNoMismatch && (await searchIndex.checkComplete().catch(skipMismatch(false)));
-  return { steps, ...(!isComplete && { incomplete: true }) };
+  const shownSteps = steps.some(({ order }) => order !== undefined)
+    ? withoutOtherOrders(steps)
+    : steps.map((step) =>
+        carriesOutAny(instrumentsByEntry.get(step.entryIndex) ?? [], allOrderSteps) ? withoutStanding(step) : step,
+      );
+  return { steps: shownSteps, ...(!isComplete && { incomplete: true }) };
+}
+
+/** A freeze or release that follows from a step of the court's register names that step first, and then its documents. */
+function carriesOutAny([first]: readonly Hash[], orderSteps: readonly HistoryStep[]): boolean {
+  return orderSteps.some(({ registeredStep }) => encodeHex(sha256(registeredStep.step)) === first);
+}
+
+/** A freeze does not say whether its order holds: it outlasts a stay, and a reinstatement does not bring it back. */
+function withoutStanding({ ended: _, ...step }: Shown<PaperStep>): Shown<PaperStep> {
+  return { ...step, incomplete: true };
 }
 
 async function describeStep(

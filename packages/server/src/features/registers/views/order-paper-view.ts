@@ -2,6 +2,7 @@
  * What the holder of a court order's paper learns. A sealed protective order is still in force, so its paper answers as
  * any other does, and does not say that it is sealed. An expunged order answers nobody.
  */
+import { isDeepStrictEqual } from "node:util";
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
 import { isExpunged, isSealed } from "@attestry/core/internal/register";
@@ -11,19 +12,19 @@ import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
 import { isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
-import { isHashPublished, isOrderKey } from "../records/order-holder.ts";
+import { isHashPublished } from "../records/order-holder.ts";
 import { isAncillary, type OrderOutcome, readCaption, readOrderOutcome } from "../records/order-status.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
 
-/** @param key from a certified copy's code. Only with it does the answer have names. */
+/** @param hasCopy whether the caller has the code of this order's certified copy. Only then does the answer have names. */
 export async function showOrderPaper(
   context: ReadContext,
   view: RegisterView,
   candidate: HistoryStep,
   hash: Hash,
-  key: string | undefined,
+  hasCopy: boolean,
 ): Promise<Shown<PaperStep> | undefined> {
   const { rules } = view;
   const { register } = rules;
@@ -33,7 +34,6 @@ export async function showOrderPaper(
   const index = history.findIndex(({ entry }) => entry === candidate.entry);
   const step = history[index];
   if (step === undefined || !step.parsedStep.instruments.includes(hash)) return undefined;
-  const hasCopy = key !== undefined && (await isOrderKey(context, register, hash, key));
   return view.describeRecords([record], async ([grants = []]) => {
     // An order that is only confidential was promised to tell nobody, and a published hash proves nothing.
     const isHidden = !hasCopy && !isGranted(grants, "state", record.state);
@@ -59,6 +59,24 @@ export async function showOrderPaper(
       ...((!isConfirmed || outcome.isLastDayErased) && { incomplete: true }),
     };
   });
+}
+
+/**
+ * A code of version 0.5.0 does not say of which order its copy is. If it fits several, its holder learns only the facts
+ * on which they agree, and that the standing is unknown if it differs.
+ */
+export function withoutOtherOrders(steps: readonly Shown<PaperStep>[]): readonly Shown<PaperStep>[] {
+  const copies = steps.filter(({ caption }) => caption !== undefined);
+  if (new Set(copies.map(({ record }) => record)).size < 2) return steps;
+  const isShared = (line: object): boolean =>
+    copies.every(({ caption = [] }) => caption.some((other) => isDeepStrictEqual(line, other)));
+  const standings = copies.map(({ order, ended }) => ({ order, reason: ended?.reason }));
+  const differ = standings.some((standing) => !isDeepStrictEqual(standing, standings[0]));
+  return steps.map((step) =>
+    step.caption === undefined
+      ? step
+      : { ...step, caption: step.caption.filter(isShared), ...(differ && { incomplete: true }) },
+  );
 }
 
 /** The step's bytes name the records that it links to, and one of those may be hidden. */
