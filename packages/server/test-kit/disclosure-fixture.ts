@@ -30,8 +30,9 @@ export interface DisclosureFixture {
   addRow(members?: Partial<Disclosure>): Promise<Disclosure>;
 }
 
+/** A user of single sign-on, who may act without being on the list of staff. */
 export function custodian(name: string): Principal {
-  return { name, kind: "person", id: name, roles: new Set(["custodian"]) };
+  return { name, kind: "sso", id: name, roles: new Set(["custodian"]) };
 }
 
 /** An archive with one small file. */

@@ -6,7 +6,8 @@ import { AttestryError } from "@attestry/core";
 import { eventually, override, withPeers } from "../../../../test-kit/bare-features.ts";
 import { custodian, openDisclosureFixture, sampleArchive } from "../../../../test-kit/disclosure-fixture.ts";
 import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import type { Principal } from "../../../access/roles.ts";
+import { principalOfPerson } from "../../../access/people/person.ts";
+import { localPrincipal, type Principal } from "../../../access/roles.ts";
 import type { DisclosureDeps } from "./disclosure-deps.ts";
 import { createDisclosureService, type DisclosureRequest } from "./disclosure-service.ts";
 import type { PackingProgress } from "./package/inspect-exhibits.ts";
@@ -157,6 +158,24 @@ test("handing evidence over", async (t) => {
     const [made] = await disclosures.listByExhibits([id]);
     assert.deepEqual([made?.ending, mailsTo(address)], ["interrupted", []]);
   });
+
+  const { people } = deps.access;
+  const losses: [string, (id: string) => Promise<unknown>, string][] = [
+    ["leaves", (id) => people.offboard(localPrincipal, id, async () => {}), "POLICY_UNAUTHORISED"],
+    ["loses the role", (id) => people.setRoles(localPrincipal, id, ["reader"]), "POLICY_FORBIDDEN"],
+    ["loses the passkey", (id) => people.resetPasskey(localPrincipal, id), "POLICY_FORBIDDEN"],
+  ];
+  for (const [name, lose, code] of losses)
+    await t.test(`no link is sent if its sender ${name} while the package is made`, async (t) => {
+      const [{ id }, address, sessionParty] = [await store(), "late@defense.example", `key of one who ${name}`];
+      const { secret } = await people.invite(localPrincipal, `One who ${name}`, ["custodian"]);
+      const person = await people.accept(secret, sessionParty, "");
+      t.mock.method(archiveStore, "put", () => lose(person.id));
+      const sender = { ...principalOfPerson(person), sessionParty };
+      await assert.rejects(discloseAs(sender, requestFor([id], { address })), { code });
+      const [made] = await disclosures.listByExhibits([id]);
+      assert.deepEqual([made?.ending, mailsTo(address)], ["interrupted", []]);
+    });
 
   await t.test("a package that was not kept is an error", async (t) => {
     t.mock.method(archiveStore, "put", async () => {});

@@ -10,6 +10,7 @@ import { hashSecret } from "../../../access/secrets.ts";
 import { leaderDuty } from "../../../notary/peers/peers.ts";
 import { checkWereShown } from "../../vault/check-were-shown.ts";
 import { repeatedRequestSeconds } from "../../vault/custody-actions.ts";
+import { createExportCheck } from "../check-may-export.ts";
 import { createDisclosedPapers, type DisclosedPapers } from "./disclosed-papers.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { type DisclosureDeps, deriveDisclosureSecret, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
@@ -82,10 +83,12 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       if (archive !== undefined) return archive;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
         if ((await archiveStore.get("export", id)) !== undefined) return; // another notary has just finished it
+        const checkSender = createExportCheck(deps, principal, request.exhibits);
         const decision = await papers.decide(principal, request.exhibits);
         await readVerifierPage(deps);
         await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
+        await checkSender();
         const objectIds = objectIdsOf(exhibits);
         const scope = await requirePackageScope(vault, principal, request, objectIds);
         const actor = { who: labelOf(principal), purpose: request.purpose, caseId: scope.caseFile?.id, requestId: id };
@@ -111,10 +114,12 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       if (existingDisclosure !== undefined) return existingDisclosure;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
         if ((await disclosures.read(id)) !== undefined) return; // another notary has just made it
+        const checkSender = createExportCheck(deps, principal, request.exhibits);
         const decision = await papers.decide(principal, request.exhibits);
         await readVerifierPage(deps);
         await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
+        await checkSender();
         const objectIds = objectIdsOf(exhibits);
         const scope = await requirePackageScope(vault, principal, request, objectIds);
         const row: Disclosure = {
@@ -141,7 +146,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
             { ...(await assemblePackage(deps, { ...request, id, by: labelOf(principal) }, exhibits, scope)), decision },
             row.expires_at,
           );
-        await disclosures.create(principal, row, pack, scope.caseFile?.id);
+        await disclosures.create(principal, row, pack, { caseId: scope.caseFile?.id, checkSender });
       });
       if (progress !== undefined) return progress;
       // Another notary that was asked at the same moment may be the one that packs and mails it.

@@ -28,12 +28,23 @@ export interface Disclosures {
   /** How many changes this process has made, so that a download can notice one at once. */
   changeCount(): number;
   /** Holds the objects, lets `pack` store the package, and delivers. A mail that fails is sent again later. */
-  create(principal: Principal, disclosure: Disclosure, pack: () => Promise<void>, caseId?: string): Promise<void>;
+  create(
+    principal: Principal,
+    disclosure: Disclosure,
+    pack: () => Promise<void>,
+    options?: CreateOptions,
+  ): Promise<void>;
   /** Both are safe to repeat. */
   confirm(id: string): Promise<void>;
   withdraw(principal: Principal, id: string): Promise<void>;
   /** Ends what has expired, and completes what was interrupted. @param isPacking whether a notary is at work on it */
   sweep(isPacking: (id: string) => Promise<boolean>): Promise<void>;
+}
+
+interface CreateOptions {
+  readonly caseId?: string | undefined;
+  /** Rejects if the sender may no longer disclose. The disclosure then ends, undelivered. */
+  readonly checkSender?: () => Promise<void>;
 }
 
 type CustodyAction = Extract<CustodyAct, { recipient: string }>["action"];
@@ -163,7 +174,7 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
       const matches = (await listLogged()).filter((row) => row.exhibits.split(" ").some((id) => exhibitIds.has(id)));
       return (await Array.fromAsync(matches.reverse(), ({ id }) => read(id))).filter((row) => row !== undefined);
     },
-    create: (principal, row, pack, caseId) =>
+    create: (principal, row, pack, { caseId, checkSender } = {}) =>
       disclosureLock.run([row.id], async () => {
         if (!(await updateRow(principal, row.id, (before) => before === undefined && row))) return;
         try {
@@ -171,6 +182,8 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
           await pack();
           if (!(await transition(row.id, ["packing"], { state: "packed" }, principal)))
             throw new AttestryError("CONFLICT_EXISTS", "The disclosure was withdrawn while it was being made.");
+          // From now on a change of staff finds the link. An earlier change could not.
+          await checkSender?.();
         } catch (error) {
           // If this fails too, the sweep does it.
           await endDisclosure(row.id, "interrupted").catch((err: unknown) =>

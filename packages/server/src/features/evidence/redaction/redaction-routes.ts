@@ -8,7 +8,6 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
-import { principalOfPerson } from "../../../access/people/person.ts";
 import { ownerKeyOf } from "../../../access/principal.ts";
 import { hashSecret } from "../../../access/secrets.ts";
 import { normalizeRecipe } from "../../../media/render.ts";
@@ -17,6 +16,7 @@ import { defineResource } from "../../../platform/http/resource.ts";
 import { authorizeRefs } from "../../vault/routes/case-scope.ts";
 import { actorOf } from "../../vault/routes/object-routes.ts";
 import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
+import { createExportCheck } from "../check-may-export.ts";
 import { createEditedCopy, createRedactedCopy, type FiledCopy } from "./create-redacted-copy.ts";
 import { planCopyFromFile, planPaperCopy } from "./edited-copies.ts";
 import { addPaperRoutes } from "./paper-routes.ts";
@@ -65,7 +65,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   forbidCaching(app);
   authorizeRefs(app, vault);
   const deps = { vault, notary, issuer: access.notaryIssuer, scratchFolder };
-  const { principals, people } = access;
+  const exportCheckDeps = { access, vault };
   const queue = createWorkQueue(isStopping, app.log);
   const jobs = createRedactionJobs(vault, app.log);
   // Papers take seconds, and must not wait for a video that takes hours.
@@ -91,14 +91,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
         "POLICY_FORBIDDEN",
         "That file belongs to a register, so it cannot be another file's copy.",
       );
-    // The work outlasts the maker's session, so it counts as a session of its own.
-    const sessionStart = Math.floor(Date.now() / 1000);
-    async function checkMayRedact(): Promise<void> {
-      await principals.checkMayAct({ ...maker, sessionStart });
-      const person = maker.kind === "person" ? await people.read(maker.id) : undefined;
-      await deps.vault.authorize(person ? principalOfPerson(person) : maker, config.permission, source.id);
-    }
-    const order = { source, actor, checkMayRedact };
+    const order = { source, actor, checkMayRedact: createExportCheck(exportCheckDeps, maker, [source.id]) };
     const hasOneKind = [recipe, pages, elsewhere].filter((kind) => kind !== undefined).length === 1;
     if (hasOneKind && recipe !== undefined) {
       const rendering = { ...order, recipe: normalizeRecipe(recipe, "MALFORMED_REQUEST") };

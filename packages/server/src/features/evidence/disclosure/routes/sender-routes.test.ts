@@ -16,7 +16,7 @@ const withRole = (role: Role): Principal => ({ ...ana, roles: new Set([role]) })
 /** A custodian of case 1, who may read case 2. */
 const limited: Principal = {
   name: "Vance",
-  kind: "person",
+  kind: "sso",
   id: "limited",
   roles: new Set(),
   caseRoles: [
