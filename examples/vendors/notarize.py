@@ -10,6 +10,7 @@ import os
 import sys
 from pathlib import Path
 from urllib.error import HTTPError
+from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 
@@ -25,7 +26,8 @@ def post(path: str, body: dict, headers: dict) -> dict:
 
 file, record = sys.argv[1:]
 sha256 = hashlib.sha256(Path(file).read_bytes()).hexdigest()
-headers = {"Authorization": f"Bearer {os.environ['ATTESTRY_TOKEN']}", "Idempotency-Key": f"{sha256}-{record}"}
+key = f"{sha256}-{quote(record)}"  # a header cannot hold every character
+headers = {"Authorization": f"Bearer {os.environ['ATTESTRY_TOKEN']}", "Idempotency-Key": key}
 notarized = post("/v1/notarize", {"sha256": sha256, "subject": record}, headers)
 Path(f"{file}.proof").write_bytes(base64.b64decode(notarized["proof"]))
 print(f"entry {notarized['entry']}")
