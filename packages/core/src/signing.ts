@@ -3,6 +3,7 @@
  * Each thread of `notarize` loads it in place of the whole package.
  */
 export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "./bytes.ts";
+export { keyThumbprint } from "./cose/cose-key.ts";
 export { type Algorithm, type PublicKey, publicKey, rsaPublicKey, type Signer } from "./crypto/index.ts";
 export {
   fromBagProofPath,
@@ -13,7 +14,7 @@ export {
 export { decodeSavedProof } from "./document/saved-proof.ts";
 export { AttestryError, type ErrorCode } from "./errors.ts";
 export type { QuotedCheckpoint } from "./note/quoted-checkpoint.ts";
-export { parseProofFile } from "./statement/proof-file.ts";
+export { type ProofFile, parseProofFile } from "./statement/proof-file.ts";
 export { defaultSubject, type Statement, signStatement } from "./statement/statement.ts";
 export type { Relation, StatementClaims } from "./statement/statement-claims.ts";
 export { decodeSavedText } from "./text/saved-text.ts";

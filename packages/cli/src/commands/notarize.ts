@@ -20,6 +20,7 @@ import { registerStatement } from "../notarize/register-statements.ts";
 import { createRunSummary } from "../notarize/run-summary.ts";
 import { signDigest } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
+import { withCopiesOf } from "../notarize/supersede-copies.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
@@ -119,9 +120,10 @@ async function notarize(context: CommandContext, options: Options, paths: readon
   const connection = connectIssuer({ server, data: dataDir, tokenOptions }, options, relation, (notary) =>
     loadIdentity(options, { dataDir, server, notary }, output),
   ).then((connected) => {
-    if (supersededProof !== undefined) checkMayRevoke(connected.identity, supersededProof.statement, options.trust);
     origin = connected.origin;
-    return connected;
+    if (supersededProof === undefined) return connected;
+    checkMayRevoke(connected.identity, supersededProof.statement, options.trust);
+    return withCopiesOf(connected, supersededProof.statement, reason);
   });
   const notarizeOptions = toNotarizeOptions(options, connection, relation);
   if (paths[0] === standardInput) return notarizeStandardInput(context, options, notarizeOptions);
@@ -216,6 +218,7 @@ async function notarizeStandardInput(
     notary,
     await signDigest(digest, connection, notarizeOptions),
   );
+  await connection.supersedeCopies?.(digest, notarizeOptions);
   if (options.out === undefined) writeStdout(proof);
   else {
     const path = join(options.out, stdinProofName);

@@ -16,6 +16,7 @@ import { fileIdentity } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createPdfAdditions } from "../notarize/pdf-additions.ts";
+import { listLogOrigins } from "../notarize/proof-status.ts";
 import { isFatalForRun } from "../notarize/register-statements.ts";
 import { replacesInputError, type SealResult, sealedPathOf, sealFile } from "../notarize/seal-file.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
@@ -102,7 +103,8 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
   const connect = (): Promise<IssuerConnection> => (connection ??= openConnection(options, output));
   const isIssuerExplicit = (options.key ?? options.issuer ?? options.chain) !== undefined;
   const additions = await createPdfAdditions(await loadPdfCertificate(options), options);
-  const sealOptions = { ...options, connect, isIssuerExplicit, additions };
+  const fetchLogOrigins = isIssuerExplicit ? async () => (await connect()).logOrigins : undefined;
+  const sealOptions = { ...options, connect, fetchLogOrigins, isIssuerExplicit, additions };
   for (const file of files) {
     try {
       const out = outputPathOf(file);
@@ -141,11 +143,11 @@ function createOutputNamer(out: string | undefined, isOneFile: boolean): (file: 
 async function openConnection(options: Options, output: Output): Promise<IssuerConnection> {
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
-  const { notary } = await contactNotary(server, dataDir);
+  const { notary, status } = await contactNotary(server, dataDir);
   await checkClock({ url: server });
   const identity = await loadIdentity(options, { dataDir, server, notary }, output);
   const checkpoint = await notary.newestCheckpoint();
-  return { notary, identity, ...(checkpoint && { quotedCheckpoint: checkpoint }) };
+  return { notary, identity, logOrigins: listLogOrigins(status), ...(checkpoint && { quotedCheckpoint: checkpoint }) };
 }
 
 function printResult(

@@ -7,6 +7,13 @@ import { anyObject, type Schema, v } from "@attestry/core/internal/schema";
 export function checkString(value: unknown, name: string): void {
   if (typeof value !== "string" || value === "")
     throw new AttestryError("USAGE", `${name} must be a non-empty string.`);
+  checkNoPrivateKey(value, name);
+}
+
+/** A later error would repeat the value as a path that does not exist, and programs log their errors. @throws USAGE */
+export function checkNoPrivateKey(value: unknown, name: string): void {
+  if (typeof value === "string" && value.includes("PRIVATE KEY-----"))
+    throw new AttestryError("USAGE", `${name} is the text of a private key. Give a key as the path of its file.`);
 }
 
 /** @throws USAGE */
@@ -16,6 +23,7 @@ export function checkPathOrBytes(value: unknown, name: string): void {
       "USAGE",
       `${name} must be a non-empty string with its path, or a Uint8Array with its bytes.`,
     );
+  checkNoPrivateKey(value, name);
 }
 
 /** Refuses the options that are only about files on a disk. @throws USAGE */
@@ -43,6 +51,7 @@ export function omitUndefined<T extends object>(options: T): { [Name in keyof T]
 export function checkOptions<T extends object>(options: T, optionKinds: Readonly<Record<keyof T, OptionKind>>): void {
   if (typeof options !== "object" || options === null)
     throw new AttestryError("USAGE", "The options must be an object.");
+  checkHasMembers(options, "The options");
   for (const [name, value] of Object.entries(omitUndefined(options))) {
     if (!Object.hasOwn(optionKinds, name))
       throw new AttestryError(
@@ -52,7 +61,18 @@ export function checkOptions<T extends object>(options: T, optionKinds: Readonly
     const kind = optionKinds[name as keyof T];
     if (!v.is(schemaByKind[kind], value))
       throw new AttestryError("USAGE", `The option ${name} must be of type ${kind}.`);
+    checkHasMembers(value, `The option ${name}`);
+    if (name !== "passphrase") checkNoPrivateKey(value, `The option ${name}`);
+    // The runtime's error for such a header has the token in it.
+    if (name === "token" && /[\0\r\n]/.test(String(value).trimEnd()))
+      throw new AttestryError("USAGE", "The option token has several lines. Give only the token itself.");
   }
+}
+
+/** A promise and a Map have no members of their own, so they would pass for an empty object. @throws USAGE */
+function checkHasMembers(value: unknown, name: string): void {
+  if (value instanceof Promise) throw new AttestryError("USAGE", `${name} must not be a promise. Add await.`);
+  if (value instanceof Map) throw new AttestryError("USAGE", `${name} must not be a Map. Use Object.fromEntries.`);
 }
 
 type OptionKind = "string" | "boolean" | "number" | "object" | "string[]" | "string or object" | "string or Uint8Array";

@@ -8,6 +8,7 @@
 import { AttestryError, type Signer } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { asAttestryError } from "../file-errors.ts";
+import { copyOptions } from "./copy-options.ts";
 import type {
   Application,
   ApproveOptions,
@@ -39,13 +40,13 @@ export type * from "./types.ts";
 
 /**
  * Registers a file's hash, with a key or a token. For a path it writes `FILE.proof`, and is safe to repeat: a file that
- * has its proof is not registered again, and one that changed since is refused with `VERIFY_DIGEST`. For bytes it returns
- * the proof, and each call makes a new entry.
+ * has its proof is not registered again, and one that changed since is refused with `VERIFY_DIGEST`. One with another
+ * notary's proof is refused with `CONFLICT_EXISTS`. For bytes it returns the proof, and each call makes a new entry.
  */
 export function notarize(path: string, options: NotarizeOptions): Promise<Notarized>;
 export function notarize(bytes: Uint8Array, options: NotarizeOptions): Promise<NotarizedBytes>;
 export function notarize(file: string | Uint8Array, options: NotarizeOptions): Promise<Notarized | NotarizedBytes> {
-  return runLibraryCall(async () => (await import("./notarize.ts")).notarize(file, options));
+  return runLibraryCall(options, async (copy) => (await import("./notarize.ts")).notarize(file, copy));
 }
 
 /**
@@ -55,7 +56,7 @@ export function notarize(file: string | Uint8Array, options: NotarizeOptions): P
 export function seal(path: string, options: SealOptions): Promise<Sealed>;
 export function seal(bytes: Uint8Array, options: SealOptions): Promise<SealedBytes>;
 export function seal(file: string | Uint8Array, options: SealOptions): Promise<Sealed | SealedBytes> {
-  return runLibraryCall(async () => (await import("./seal.ts")).seal(file, options));
+  return runLibraryCall(options, async (copy) => (await import("./seal.ts")).seal(file, copy));
 }
 
 /**
@@ -63,7 +64,7 @@ export function seal(file: string | Uint8Array, options: SealOptions): Promise<S
  * verdict is a result, not an error.
  */
 export function verifyFile(file: string | Uint8Array, options: VerifyFileOptions = {}): Promise<FileVerification> {
-  return runLibraryCall(async () => (await import("./verify.ts")).verifyFile(file, options));
+  return runLibraryCall(options, async (copy) => (await import("./verify.ts")).verifyFile(file, copy));
 }
 
 /**
@@ -71,7 +72,7 @@ export function verifyFile(file: string | Uint8Array, options: VerifyFileOptions
  * sealed PDF. Your other entries of that content and record number end too.
  */
 export function revoke(proof: string | Uint8Array, options: RevokeOptions): Promise<Revoked> {
-  return runLibraryCall(async () => (await import("./revoke.ts")).revoke(proof, options));
+  return runLibraryCall(options, async (copy) => (await import("./revoke.ts")).revoke(proof, copy));
 }
 
 /**
@@ -79,7 +80,7 @@ export function revoke(proof: string | Uint8Array, options: RevokeOptions): Prom
  * `pkcs11:` address opens a key on a token, and an `https:` address one in Azure Key Vault. It never asks for a passphrase.
  */
 export function loadKey(path?: string, options: KeyOptions = {}): Promise<Signer> {
-  return runLibraryCall(async () => (await import("./load-key.ts")).loadKey(path, options));
+  return runLibraryCall(options, async (copy) => (await import("./load-key.ts")).loadKey(path, copy));
 }
 
 /**
@@ -87,17 +88,19 @@ export function loadKey(path?: string, options: KeyOptions = {}): Promise<Signer
  * the others keep their proofs, no manifest is written, and the call rejects with that file's error.
  */
 export function notarizeFolder(folder: string, options: NotarizeFolderOptions): Promise<NotarizedFolder> {
-  return runLibraryCall(async () => (await import("./notarize-folder.ts")).notarizeFolder(folder, options));
+  return runLibraryCall(options, async (copy) => (await import("./notarize-folder.ts")).notarizeFolder(folder, copy));
 }
 
 /** Verifies each file of a folder, and compares the folder with its manifest. Without one, the verdict is `not_found`. */
 export function verifyFolder(folder: string, options: VerifyFolderOptions = {}): Promise<FolderVerification> {
-  return runLibraryCall(async () => (await import("./verify-folder.ts")).verifyFolder(folder, options));
+  return runLibraryCall(options, async (copy) => (await import("./verify-folder.ts")).verifyFolder(folder, copy));
 }
 
 /** Reads a record with its holders, entries and history, as far as the register's rules show them to you. */
 export function readRecord(register: string, record: string, options: ReadOptions = {}): Promise<RegisterRecord> {
-  return runLibraryCall(async () => (await import("./register-calls.ts")).readRecord(register, record, options));
+  return runLibraryCall(options, async (copy) =>
+    (await import("./register-calls.ts")).readRecord(register, record, copy),
+  );
 }
 
 /**
@@ -110,14 +113,16 @@ export function applyForStep(
   step: string,
   options: StepOptions,
 ): Promise<Application> {
-  return runLibraryCall(async () =>
-    (await import("./register-calls.ts")).applyForStep([register, record, step], options),
+  return runLibraryCall(options, async (copy) =>
+    (await import("./register-calls.ts")).applyForStep([register, record, step], copy),
   );
 }
 
 /** Reads an application by its number, to show its `changes` to an approver. */
 export function readApplication(register: string, number: number, options: ReadOptions = {}): Promise<Application> {
-  return runLibraryCall(async () => (await import("./register-calls.ts")).readApplication(register, number, options));
+  return runLibraryCall(options, async (copy) =>
+    (await import("./register-calls.ts")).readApplication(register, number, copy),
+  );
 }
 
 /**
@@ -125,7 +130,7 @@ export function readApplication(register: string, number: number, options: ReadO
  * state.
  */
 export function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
-  return runLibraryCall(async () => (await import("./register-calls.ts")).approveStep(application, options));
+  return runLibraryCall(options, async (copy) => (await import("./register-calls.ts")).approveStep(application, copy));
 }
 
 /**
@@ -136,7 +141,9 @@ export function readContractProof(
   proof: string | Uint8Array,
   options: ContractProofOptions = {},
 ): Promise<ContractProof> {
-  return runLibraryCall(async () => (await import("./read-contract-proof.ts")).readContractProof(proof, options));
+  return runLibraryCall(options, async (copy) =>
+    (await import("./read-contract-proof.ts")).readContractProof(proof, copy),
+  );
 }
 
 /**
@@ -144,15 +151,15 @@ export function readContractProof(
  * that nobody vouched for raises an alarm.
  */
 export function vouch(changes: readonly VouchedChange[], options: VouchOptions): Promise<void> {
-  return runLibraryCall(async () => (await import("./vouch.ts")).vouch(changes, options));
+  return runLibraryCall(options, async (copy) => (await import("./vouch.ts")).vouch(changes, copy));
 }
 
 /** Whatever goes wrong, the promise is rejected with an `AttestryError`. */
-async function runLibraryCall<T>(run: () => Promise<T>): Promise<T> {
+async function runLibraryCall<Options, T>(options: Options, run: (copy: Options) => Promise<T>): Promise<T> {
   if (Number.parseInt(process.versions.node, 10) < 24)
     throw new AttestryError("USAGE", `The library needs Node 24 or later, and this is ${process.versions.node}.`);
   try {
-    return await run();
+    return await run(copyOptions(options));
   } catch (error) {
     throw asAttestryError(error);
   }

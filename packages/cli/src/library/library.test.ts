@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { inspect } from "node:util";
 import * as core from "@attestry/core";
 import { createKeyFile } from "@attestry/server/keys";
 import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
@@ -125,7 +126,28 @@ test("each mistake is an error that says how to fix it", async () => {
     [() => applyForStep("land", "1", "transfer", { ...user, key, instrument: paper as never }), "USAGE", /string\[\]/],
     [() => applyForStep("land", "1", "correct", { ...user, key, set: { "a=b": "c" } }), "USAGE", /without "="/],
     [() => approveStep(17 as never, { ...user, key }), "USAGE", /readApplication/],
+    [() => verifyFile(paper, Promise.resolve(user) as never), "USAGE", /await/],
+    [() => applyForStep("land", "1", "correct", { ...user, key, set: new Map() as never }), "USAGE", /Map/],
   ];
   for (const [call, code, message] of mistakes) await assert.rejects(call, { code, message }, String(call));
   assert.ok(await loadKey(locked, { passphrase: "correct horse" }));
+});
+
+test("a secret that is given in the wrong form is not repeated in the error", async () => {
+  const pem = readFileSync(join(notary.data, "keys", "issuer.pem"), "utf8");
+  const secret = pem.split("PRIVATE KEY-----\n")[1]?.slice(0, 64) ?? "";
+  const step = { ...user, key: clerk };
+  const calls = [
+    () => loadKey(pem),
+    () => notarize(file("secret.txt"), { ...step, chain: pem }),
+    () => notarize(file("secret.txt"), { ...user, token: `Your token:\n  ${secret}\n` }),
+    () => applyForStep("births", "B2", "declare", { ...step, add: "entitled", to: pem }),
+    () => applyForStep("land", "1", "split", { ...step, holds: { "1a": pem } }),
+  ];
+  for (const call of calls)
+    await assert.rejects(
+      call,
+      (error: core.AttestryError) => error.code === "USAGE" && !inspect(error).includes(secret),
+      String(call),
+    );
 });

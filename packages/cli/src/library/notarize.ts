@@ -1,5 +1,5 @@
 /** The library's `notarize`. */
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { AttestryError, encodeHex, type Signer, sha256, tidyText } from "@attestry/core";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
@@ -20,6 +20,7 @@ import {
 import { existingProofError, readProofStatus } from "../notarize/proof-status.ts";
 import { newProofPathFor, proofPathFor } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
+import { withCopiesOf } from "../notarize/supersede-copies.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
@@ -33,7 +34,7 @@ import {
   omitUndefined,
   signingOptionKinds,
 } from "./arguments.ts";
-import { chooseKey, loadProof, registerDigest } from "./registrar.ts";
+import { chooseKey, fetchLogOrigins, loadProof, registerDigest } from "./registrar.ts";
 import type { Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 
 export async function notarize(
@@ -54,8 +55,10 @@ async function notarizeWithToken(path: string, options: NotarizeOptions): Promis
   const file = { path, relativePath: basename(path) };
   const { digest } = await hashFile(path);
   const proofPath = proofPathFor(file, out);
-  const requestedClaims = omitUndefined({ subject, contentType: type });
-  const status = force || supersedes ? "open" : readProofStatus(proofPath, digest, requestedClaims);
+  const mayReuseProof = !force && !supersedes && existsSync(proofPath);
+  const logOrigins = mayReuseProof ? await fetchLogOrigins(options) : undefined;
+  const requestedClaims = omitUndefined({ subject, contentType: type, logOrigins });
+  const status = mayReuseProof ? readProofStatus(proofPath, digest, requestedClaims) : "open";
   if (status === "proven") return toNotarized({ status: "already", proofPath, digest });
   if (status !== "open") throw existingProofError(status, file, proofPath, requestedClaims);
   const problem = findProofPathProblem(newProofPathFor(file, out));
@@ -84,7 +87,9 @@ async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptio
   if (supersededProof !== undefined) checkMayRevoke(connection.identity, supersededProof.statement, supersedes?.trust);
   const notarizeOptions = {
     ...omitUndefined({ subject, contentType: type, out, force, relation, recordClass }),
-    connection: Promise.resolve(connection),
+    connection: Promise.resolve(
+      supersededProof ? await withCopiesOf(connection, supersededProof.statement, supersedes.reason) : connection,
+    ),
     isIssuerNamed: true,
   };
   const { promise: outcomePromise, resolve } = Promise.withResolvers<FileOutcome>();

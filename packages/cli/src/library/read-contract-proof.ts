@@ -6,7 +6,6 @@ import {
   encodeUtf8,
   equalBytes,
   leafHash,
-  openSealedPdf,
   type ProofFile,
   parseEvmAnchor,
   parseProofFile,
@@ -24,7 +23,7 @@ const toHex = (bytes: Uint8Array): Hex => `0x${encodeHex(bytes)}`;
 export function readContractProof(input: string | Uint8Array, options: ContractProofOptions): ContractProof {
   checkPathOrBytes(input, "The proof");
   checkOptions(options, { chainId: "number", anchors: "string", revocation: "boolean" });
-  const proof = loadProof(typeof input === "string" ? input : (openSealedPdf(input)?.proof ?? input));
+  const proof = loadProof(input);
   const { statement, receipts } = options.revocation ? findRevocation(proof) : proof;
   const isWanted = ({ chainId, contract }: EvmAnchor): boolean =>
     chainId === (options.chainId ?? chainId) && toHex(contract) === (options.anchors?.toLowerCase() ?? toHex(contract));

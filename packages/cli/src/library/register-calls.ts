@@ -27,7 +27,14 @@ import { optionalTokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
-import { checkOptions, checkString, notaryOptionKinds, omitUndefined, requireKey } from "./arguments.ts";
+import {
+  checkNoPrivateKey,
+  checkOptions,
+  checkString,
+  notaryOptionKinds,
+  omitUndefined,
+  requireKey,
+} from "./arguments.ts";
 import type { Application, ApproveOptions, PartyKey, ReadOptions, StepOptions } from "./types.ts";
 
 const readOptionKinds = { ...notaryOptionKinds, key: "object", token: "string" } as const;
@@ -176,6 +183,7 @@ async function connect(register: string, options: ReadOptions): Promise<Register
 
 /** Converts a party to the text that the command line accepts for it. */
 function formatParty(party: PartyKey, option: string): string {
+  checkNoPrivateKey(party, `The option ${option}`);
   if (typeof party === "string") return party;
   if (party?.publicKey !== undefined) return partyOf(party.publicKey);
   throw new AttestryError("USAGE", `The option ${option} takes a loaded key, or the path of a public key.`);

@@ -7,6 +7,7 @@ import {
   equalBytes,
   isAttestryError,
   leafHash,
+  openSealedPdf,
   type ProofFile,
   parseProofFile,
   type Signer,
@@ -16,12 +17,14 @@ import { collectEntries, createNotaryClient, maxLookedUp } from "@attestry/core/
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { retry } from "@attestry/core/retry";
-import { parseProofAt, readProof, relationTo } from "../files/read-proof.ts";
+import { readProof, relationTo } from "../files/read-proof.ts";
 import { checkMayRevoke } from "../notarize/check-may-revoke.ts";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
 import { createOtherContentFinder } from "../notarize/other-content.ts";
+import { listLogOrigins } from "../notarize/proof-status.ts";
 import { computeRetryDelayMs, registerStatement } from "../notarize/register-statements.ts";
 import { signDigest } from "../notarize/sign-file.ts";
+import { withCopiesOf } from "../notarize/supersede-copies.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
@@ -54,9 +57,16 @@ export function chooseKey(options: SignerOptions | undefined): Signer | undefine
   return undefined;
 }
 
-/** @param proof a path, or a proof file's bytes @throws USAGE_FILE, MALFORMED_* */
+/** @param proof a path, or the bytes of a proof file or a sealed PDF @throws USAGE_FILE, MALFORMED_* */
 export function loadProof(proof: string | Uint8Array): ProofFile {
-  return typeof proof === "string" ? readProof(proof) : parseProofAt("The given proof", proof);
+  if (typeof proof === "string") return readProof(proof);
+  try {
+    return parseProofFile(openSealedPdf(proof)?.proof ?? proof);
+  } catch (cause) {
+    if (!isAttestryError(cause)) throw cause;
+    const message = "What was given is not a proof or a sealed PDF. Give the proof that notarize returned.";
+    throw new AttestryError(cause.code, message, { data: { reason: cause.message }, cause });
+  }
 }
 
 export async function registerDigest(
@@ -93,8 +103,18 @@ async function registerWithKey(
     resolveIdentity(key, { issuer: options.issuer && tidyText(options.issuer), chain: options.chain }, notary),
   );
   if (earlier !== undefined) checkMayRevoke(connection.identity, earlier.statement, supersedes?.trust);
-  const statement = await signDigest(digest, connection, omitUndefined({ subject, contentType, relation }));
-  return registerStatement(connection.identity, connection.notary, statement);
+  const { supersedeCopies } =
+    earlier && supersedes ? await withCopiesOf(connection, earlier.statement, supersedes.reason) : connection;
+  const claims = omitUndefined({ subject, contentType, relation });
+  const statement = await signDigest(digest, connection, claims);
+  const registration = await registerStatement(connection.identity, connection.notary, statement);
+  await supersedeCopies?.(digest, claims);
+  return registration;
+}
+
+/** As `listLogOrigins`, for a caller with a token, who has no other connection to the notary. */
+export async function fetchLogOrigins({ server, data }: SignerOptions): Promise<readonly string[] | undefined> {
+  return listLogOrigins(await createNotaryClient({ url: chooseServer({ server, data }) }).status());
 }
 
 async function registerWithToken(

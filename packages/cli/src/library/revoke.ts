@@ -1,5 +1,5 @@
 /** The library's `revoke`. */
-import { AttestryError, openSealedPdf, tidyText } from "@attestry/core";
+import { AttestryError, tidyText } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
 import { revokeEntries } from "../notarize/revoke-entries.ts";
 import { chooseServer } from "../settings/choose-server.ts";
@@ -14,7 +14,7 @@ export async function revoke(input: string | Uint8Array, options: RevokeOptions)
   const key = chooseKey(options);
   checkArguments(input, options);
   const { reason, all, only, trust, chain } = options;
-  const proof = loadProof(typeof input === "string" ? input : (openSealedPdf(input)?.proof ?? input));
+  const proof = loadProof(input);
   if (key === undefined) {
     const entry = await findEntryIndex(proof, options);
     return { index: (await postWithToken("/v1/revoke", { entry, reason }, options)).index };

@@ -16,7 +16,7 @@ import {
   requireKey,
   signingOptionKinds,
 } from "./arguments.ts";
-import { chooseKey, registerDigest } from "./registrar.ts";
+import { chooseKey, fetchLogOrigins, registerDigest } from "./registrar.ts";
 import type { OtherContent, Sealed, SealedBytes, SealOptions } from "./types.ts";
 
 const contentType = "application/pdf";
@@ -46,6 +46,7 @@ export async function seal(file: string | Uint8Array, options: SealOptions): Pro
   const sealOptions = {
     connect,
     register,
+    fetchLogOrigins: () => fetchLogOrigins(options),
     subject,
     isIssuerExplicit: key !== undefined,
     force: options.force,

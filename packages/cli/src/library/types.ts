@@ -38,8 +38,8 @@ export interface NotarizeOptions extends NotaryOptions {
   /** The folder for the proof. Default: beside the file. */
   readonly out?: string | undefined;
   /**
-   * The path or the bytes of an earlier file's proof, which this file replaces, and the public reason. For another issuer's file,
-   * `trust` is the path of a trust file that names you as a revoker.
+   * The path or the bytes of an earlier file's proof, which this file replaces, and the public reason. That file's other
+   * entries under its record number end too. For another issuer's file, `trust` is the path of a trust file that names you as a revoker.
    */
   readonly supersedes?:
     | { readonly proof: string | Uint8Array; readonly reason: string; readonly trust?: string }

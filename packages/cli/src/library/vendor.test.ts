@@ -4,8 +4,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { parseProofFile } from "@attestry/core";
 import { paper } from "../../../server/test-kit/registers/counter.ts";
-import { runJson, startSuite } from "../../test-kit/program.ts";
+import { run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 import { loadKey, notarize, revoke, seal, verifyFile } from "./index.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -33,6 +34,30 @@ for (const [name, options] of Object.entries(signers)) {
     assert.equal((await verifyFile(second, { ...user, proof: replacement.proof })).verdict, "revoked");
   });
 
+  test(`with a ${name}, a replacement ends each entry of the file under its record number`, async () => {
+    const bytes = Buffer.from(`${name}, sent twice`);
+    const claims = { ...options, subject: `${name}-twice` };
+    const [first, second] = [await notarize(bytes, claims), await notarize(bytes, claims)];
+    const unrelated = await notarize(bytes, { ...options, subject: `${name}-other` });
+    const supersedes = { proof: second.proof, reason };
+    assert.equal((await notarize(Buffer.from(`${name}, new`), { ...claims, supersedes })).otherContent, undefined);
+    const results = [first, second, unrelated].map(({ proof }) => verifyFile(bytes, { ...user, proof }));
+    assert.deepEqual(
+      (await Promise.all(results)).map(({ verdict }) => verdict),
+      ["superseded", "superseded", "verified"],
+    );
+  });
+
+  test(`with a ${name}, a call signs the options as they were when it was made`, async () => {
+    const reused = { ...options, subject: "" };
+    const subjects = [`${name}-a`, `${name}-b`];
+    const calls = subjects.map((subject) => notarize(Buffer.from(subject), Object.assign(reused, { subject })));
+    assert.deepEqual(
+      (await Promise.all(calls)).map(({ proof }) => parseProofFile(proof).statement.subject),
+      subjects,
+    );
+  });
+
   test(`with a ${name}, a PDF's bytes are sealed, and revoked by the sealed copy`, async () => {
     const { pdf } = await seal(await paper(name), options);
     assert.equal((await verifyFile(pdf, user)).verdict, "verified");
@@ -42,6 +67,43 @@ for (const [name, options] of Object.entries(signers)) {
     assert.equal((await verifyFile(pdf, user)).verdict, "revoked");
   });
 }
+
+test("replacing or storing a file by its path also ends the earlier file's other entries", async () => {
+  const replacers = {
+    library: (path: string, proof: string) =>
+      notarize(path, { ...signers.key, data: notary.data, store: true, supersedes: { proof, reason } }),
+    command: (path: string, proof: string) =>
+      run(["notarize", path, "--supersedes", proof, "--reason", reason, ...notaryArgs], { home }),
+  };
+  for (const [name, replace] of Object.entries(replacers)) {
+    const [earlier, later] = [join(home, `${name}-1.txt`), join(home, `${name}-2.txt`)];
+    for (const path of [earlier, later]) writeFileSync(path, path);
+    const copy = await notarize(readFileSync(earlier), { ...signers.key, type: "text/csv" });
+    await replace(later, (await notarize(earlier, signers.key)).proof);
+    assert.equal((await verifyFile(earlier, { ...user, proof: copy.proof })).verdict, "superseded", name);
+  }
+});
+
+test("a proof from a trial's notary does not count as registered at another one", async (t) => {
+  const trial = await startNotary(t, temporaryHome(t), ["--no-ledger"]);
+  const publicKey = join(notary.data, "keys", "issuer.pem");
+  const issuer = parseProofFile((await notarize(Buffer.from("name"), signers.key)).proof).statement.issuer;
+  await run(["issuer", "add", "--key", publicKey, "--name", issuer, "--server", trial.url, "--data", trial.data], {
+    home,
+  });
+  const path = join(home, "tried.pdf");
+  writeFileSync(path, await paper("tried"));
+  await notarize(path, { ...signers.key, server: trial.url });
+  await seal(path, { ...signers.key, server: trial.url });
+
+  for (const options of Object.values(signers)) {
+    await assert.rejects(notarize(path, options), { code: "CONFLICT_EXISTS", message: /another notary/ });
+    await assert.rejects(seal(path, options), { code: "CONFLICT_EXISTS" });
+  }
+  assert.match((await run(["notarize", path, ...notaryArgs], { home })).stderr, /another notary/);
+  const { out } = await seal(path, { ...signers.key, force: true });
+  assert.equal((await verifyFile(out, { ...user, data: notary.data })).standing.state, "in_force");
+});
 
 test("with a token, a file is notarized and sealed only once, and a changed one is refused", async () => {
   const path = join(home, "permit.pdf");
@@ -65,7 +127,7 @@ test("a token revokes nobody else's entry, and options that would be ignored are
   await assert.rejects(notarize(bytes, { ...user, token: "wrong" }), { code: "POLICY_UNAUTHORISED" });
   for (const wrong of [{ store: true }, { out: home }, { issuer: "Other" }])
     await assert.rejects(notarize(bytes, { ...signers.token, ...wrong }), { code: "USAGE" });
-  await assert.rejects(revoke(bytes, { ...signers.token, reason }), /is not a proof/);
+  await assert.rejects(revoke(bytes, { ...signers.token, reason }), /is not a proof or a sealed PDF/);
 });
 
 test("the manual's example runs unchanged", async (t) => {

@@ -13,6 +13,7 @@ import { checkFormat, checkText } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import type { Identity } from "../settings/identity.ts";
 import { createOtherContentFinder } from "./other-content.ts";
+import { listLogOrigins } from "./proof-status.ts";
 import type { VaultConnection } from "./store-files.ts";
 
 /** The user's claims about the files. */
@@ -56,6 +57,7 @@ export async function connectIssuer(
     vault,
     readLog: async () => log,
     findOtherContent,
+    logOrigins: listLogOrigins(status),
     origin: status.origin,
   };
 }

@@ -18,6 +18,7 @@ export interface SigningContext {
   readonly issuer: string;
   readonly chain?: readonly Uint8Array[];
   readonly after?: QuotedCheckpoint;
+  readonly logOrigins: readonly string[] | undefined;
   readonly options: StatementOptions;
 }
 
@@ -67,13 +68,14 @@ async function createSignFile({
   issuer,
   chain,
   after: quotedCheckpoint,
+  logOrigins,
   options,
 }: SigningContext): Promise<SignFile | undefined> {
   if (modules === undefined) return undefined;
   const [{ createThreadSigner }, { signFileIfNeeded }] = await modules;
   const identity = { signer: createThreadSigner(key), issuer, ...(chain && { chain }) };
   return (file, digest) =>
-    signFileIfNeeded(file, digest, { identity, ...(quotedCheckpoint && { quotedCheckpoint }) }, options);
+    signFileIfNeeded(file, digest, { identity, logOrigins, ...(quotedCheckpoint && { quotedCheckpoint }) }, options);
 }
 
 async function handleGroup(files: readonly FoundFile[], { transfer, reportProgress }: TaskReply): Promise<GroupResult> {

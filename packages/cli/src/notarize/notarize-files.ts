@@ -31,6 +31,11 @@ export interface IssuerConnection extends StatementContext {
   readonly notary: NotaryClient;
   /** Absent where files have no record numbers of the user's. */
   readonly findOtherContent?: OtherContentFinder;
+  /** Only for a replacement. Called once the new file is registered, it ends the earlier file's other entries. */
+  readonly supersedeCopies?: (
+    digest: Uint8Array,
+    claims: Pick<StatementOptions, "subject" | "contentType">,
+  ) => Promise<void>;
 }
 
 export interface NotarizeFilesOptions extends StatementOptions {
@@ -163,12 +168,7 @@ async function signHashedFile(
   else
     reportOutcome(
       file,
-      toRefusedOutcome(
-        statement,
-        file,
-        proofPath,
-        requestedClaimsOf(withFileSubject(file, options), connection.identity),
-      ),
+      toRefusedOutcome(statement, file, proofPath, requestedClaimsOf(withFileSubject(file, options), connection)),
     );
   return undefined;
 }
@@ -185,7 +185,7 @@ export function toRefusedOutcome(
 
 /** The data that the hashing threads need to sign statements; undefined when the key cannot be used in a thread. */
 async function loadSigningContext(options: NotarizeFilesOptions): Promise<SigningContext | undefined> {
-  const { identity, quotedCheckpoint } = await options.connection;
+  const { identity, quotedCheckpoint, logOrigins } = await options.connection;
   const { signer, issuer, chain } = identity;
   const key = (await importKeysModule()).threadKey(signer);
   if (key === undefined) return undefined;
@@ -195,6 +195,7 @@ async function loadSigningContext(options: NotarizeFilesOptions): Promise<Signin
     issuer,
     ...(chain && { chain }),
     ...(quotedCheckpoint && { after: quotedCheckpoint }),
+    logOrigins,
     options: statementOptions,
   };
 }
@@ -214,8 +215,12 @@ function createBatcher(options: NotarizeFilesOptions, reportOutcome: ReportOutco
   const register = async (batch: readonly SignedFile[]): Promise<void> => {
     try {
       const statements = batch.map(({ statement }) => statement);
-      const { notary, identity, findOtherContent } = await options.connection;
+      const { notary, identity, findOtherContent, supersedeCopies } = await options.connection;
       const results = await registerWithIdentity(identity, notary, statements);
+      if (supersedeCopies !== undefined)
+        for (const [position, { file, digest }] of batch.entries())
+          if (results[position] && !("error" in results[position]))
+            await supersedeCopies(digest, withFileSubject(file, options));
       const otherContents = await findOtherContent?.(
         batch.map(({ file, digest }) => ({ subject: file.subject ?? options.subject, digest })),
       );

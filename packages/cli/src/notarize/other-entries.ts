@@ -17,11 +17,16 @@ export interface OtherEntry {
 
 /**
  * The same issuer's other entries of this content that were neither revoked nor superseded.
+ * @param filter narrows the search
  * @throws USAGE when there are too many, and as `NotaryClient.find`
  */
-export async function findOtherEntries(notary: NotaryClient, statement: Statement): Promise<OtherEntry[]> {
+export async function findOtherEntries(
+  notary: NotaryClient,
+  statement: Statement,
+  filter: { readonly subject?: string } = {},
+): Promise<OtherEntry[]> {
   const { digest, issuer, entry } = statement;
-  const { entries, more: hasMore } = await collectEntries(notary, { digest, issuer }, maxLookedUp);
+  const { entries, more: hasMore } = await collectEntries(notary, { digest, issuer, ...filter }, maxLookedUp);
   if (hasMore)
     throw new AttestryError("USAGE", `The notary has more than ${maxLookedUp} entries of this content. Add --only.`);
   const withdrawnHashes = new Set(entries.flatMap(({ relation }) => (relation === undefined ? [] : [relation.target])));

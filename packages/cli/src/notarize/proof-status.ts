@@ -3,11 +3,15 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import type { NotaryStatus } from "@attestry/core/client";
 import {
   AttestryError,
   decodeSavedProof,
   defaultSubject,
   equalBytes,
+  keyThumbprint,
+  type ProofFile,
+  type PublicKey,
   parseProofFile,
   type Statement,
 } from "@attestry/core/signing";
@@ -19,6 +23,27 @@ export interface RequestedClaims {
   readonly contentType?: string;
   /** Set when the user chose the issuer. */
   readonly issuer?: string;
+  /** From `listLogOrigins`. A proof of none of these logs is another notary's, such as that of a trial. */
+  readonly logOrigins?: readonly string[];
+  /** If set, `logOrigins` applies only to proofs that this key signed, since a folder may hold other offices' papers. */
+  readonly ownKey?: PublicKey;
+}
+
+/** The notary's log, and those that it has succeeded. Undefined if it does not name them all. */
+export function listLogOrigins({ origin, gaps = [] }: NotaryStatus): readonly string[] | undefined {
+  const predecessors = gaps.flatMap(({ predecessor }) => predecessor ?? []);
+  return predecessors.length === gaps.length ? [origin, ...predecessors] : undefined;
+}
+
+/** The origin of the proof's log, if the claims ask for another. */
+export function findOtherLog(
+  { statement, receipts }: ProofFile,
+  { logOrigins, ownKey }: RequestedClaims,
+): string | undefined {
+  const origins = receipts.map(({ claims }) => claims.iss);
+  if (logOrigins === undefined || origins.some((origin) => origin === undefined || logOrigins.includes(origin)))
+    return undefined;
+  return ownKey === undefined || equalBytes(statement.key.thumbprint, keyThumbprint(ownKey)) ? origins[0] : undefined;
 }
 
 /**
@@ -29,10 +54,10 @@ export type ProofStatus = "proven" | "differs" | "changed" | "open";
 
 /** Reads the status from the proof's content alone; `verify` checks its signatures. */
 export function readProofStatus(proofPath: string, digest: Uint8Array, claims: RequestedClaims): ProofStatus {
-  const statement = readStatementAt(proofPath);
-  if (statement === undefined) return "open";
-  if (!equalBytes(statement.digest, digest)) return "changed";
-  return describeDifferences(statement, claims).length === 0 ? "proven" : "differs";
+  const proof = readProofAt(proofPath);
+  if (proof === undefined) return "open";
+  if (!equalBytes(proof.statement.digest, digest)) return "changed";
+  return describeDifferences(proof, claims).length === 0 ? "proven" : "differs";
 }
 
 /** The error that says why a file is not registered again, and how to register it anyway. */
@@ -54,13 +79,16 @@ export function existingProofError(
     const message = `${file.path} changed since its proof (${proofPath}), and was not notarized again. If the change is intended: attestry notarize ${path} --force, or --supersedes ${quotePath(proofPath)} --reason WHY.`;
     return new AttestryError("VERIFY_DIGEST", message, { data });
   }
-  const statement = readStatementAt(proofPath);
-  const differenceTexts = statement === undefined ? [] : describeDifferences(statement, claims);
+  const proof = readProofAt(proofPath);
+  const differenceTexts = proof === undefined ? [] : describeDifferences(proof, claims);
   const message = `${file.path} already has a proof, with ${differenceTexts.join(" and ")}. Add --force to notarize it again with your options; the earlier proof is kept.`;
   return new AttestryError("CONFLICT_EXISTS", message, { data });
 }
 
-function describeDifferences(statement: Statement, { subject, contentType, issuer }: RequestedClaims): string[] {
+function describeDifferences(proof: ProofFile, claims: RequestedClaims): string[] {
+  const { statement } = proof;
+  const { subject, contentType, issuer } = claims;
+  const otherLog = findOtherLog(proof, claims);
   const differs = (actual: string | undefined, requested: string | undefined): boolean =>
     requested !== undefined && requested !== actual;
   return [
@@ -69,6 +97,7 @@ function describeDifferences(statement: Statement, { subject, contentType, issue
       ? [statement.contentType === undefined ? "no type" : `the type ${statement.contentType}`]
       : []),
     ...(differs(statement.issuer, issuer) ? [`the issuer ${statement.issuer}`] : []),
+    ...(otherLog === undefined ? [] : [`an entry at another notary (${otherLog})`]),
   ];
 }
 
@@ -76,11 +105,11 @@ function describeSubject({ subject, digest }: Statement): string {
   return subject === defaultSubject(digest) ? "no record number" : `the record number ${subject}`;
 }
 
-function readStatementAt(proofPath: string): Statement | undefined {
+function readProofAt(proofPath: string): ProofFile | undefined {
   if (!existsSync(proofPath)) return undefined; // the usual case, so avoid the cost of an exception
   try {
-    const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
-    return receipts.length > 0 ? statement : undefined;
+    const proof = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
+    return proof.receipts.length > 0 ? proof : undefined;
   } catch {
     return undefined; // harmless: reported; `writeProof` fails unless it can keep a copy of this file
   }

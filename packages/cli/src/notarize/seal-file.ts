@@ -23,7 +23,7 @@ import { fileIdentity, writeFileAtomic } from "../files/write-file.ts";
 import { quotePath } from "../terminal/output.ts";
 import type { IssuerConnection } from "./notarize-files.ts";
 import type { PdfAdditions } from "./pdf-additions.ts";
-import { readProofStatus } from "./proof-status.ts";
+import { findOtherLog, readProofStatus } from "./proof-status.ts";
 import { registerStatement } from "./register-statements.ts";
 import { signDigest } from "./sign-file.ts";
 
@@ -32,6 +32,8 @@ export interface SealFileOptions {
   readonly connect?: (() => Promise<IssuerConnection>) | undefined;
   /** Registers a PDF's hash, and returns its proof. Default: signs it with the connection's key. */
   readonly register?: ((digest: Uint8Array, subject: string | undefined) => Promise<Uint8Array>) | undefined;
+  /** As `listLogOrigins`. If given, another notary's proof of the original is not reused. */
+  readonly fetchLogOrigins?: (() => Promise<readonly string[] | undefined>) | undefined;
   readonly subject?: string | undefined;
   /** Whether the user chose the key or the issuer. If so, an existing proof by another issuer is not reused. */
   readonly isIssuerExplicit: boolean;
@@ -98,7 +100,13 @@ async function copySealedPdf(
   const conflictError = (reason: string): AttestryError =>
     new AttestryError("CONFLICT_EXISTS", `${path} is sealed already, ${reason}. Seal its original.`);
   if (options.additions?.areAppliedTo(original) === false) throw conflictError("without this signature or address");
-  if (!(await matchesOptions(proof, sha256(original), { ...options, isIssuerExplicit: false })))
+  if (
+    !(await matchesOptions(proof, sha256(original), {
+      ...options,
+      isIssuerExplicit: false,
+      fetchLogOrigins: undefined,
+    }))
+  )
     throw conflictError("but it was changed since, or has another record number");
   if (out === sealedPathOf(path)) return toSealResult("already", path, proof);
   if (existsSync(out) && equalBytes(readInputPdf(out).pdf, pdf)) return toSealResult("already", out, proof);
@@ -193,6 +201,8 @@ async function matchesOptions(proof: Uint8Array, digest: Uint8Array, options: Se
   if (verdict === "invalid" || statement === undefined || !equalBytes(statement.digest, digest)) return false;
   if (statement.relation?.kind === "revokes" || (options.subject ?? statement.subject) !== statement.subject)
     return false;
+  const logOrigins = await options.fetchLogOrigins?.();
+  if (logOrigins !== undefined && findOtherLog(parseProofFile(proof), { logOrigins }) !== undefined) return false;
   return !options.isIssuerExplicit || statement.issuer === (await options.connect?.())?.identity.issuer;
 }
 

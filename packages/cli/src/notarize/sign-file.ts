@@ -18,6 +18,8 @@ export interface StatementContext {
   readonly identity: Identity;
   /** The checkpoint that the statements quote, the same for a whole run. */
   readonly quotedCheckpoint?: QuotedCheckpoint;
+  /** From `listLogOrigins`. If set, the issuer's proof from another notary is not accepted in place of a new one. */
+  readonly logOrigins?: readonly string[] | undefined;
 }
 
 /** The claims besides the hash, where the proofs go, and whether files that have a proof are notarized again. */
@@ -49,11 +51,7 @@ export async function signFileIfNeeded(
 ): Promise<Uint8Array | Exclude<ProofStatus, "open">> {
   const options = withFileSubject(file, runOptions);
   if (!options.force && options.relation === undefined) {
-    const status = readProofStatus(
-      proofPathFor(file, options.out),
-      digest,
-      requestedClaimsOf(options, context.identity),
-    );
+    const status = readProofStatus(proofPathFor(file, options.out), digest, requestedClaimsOf(options, context));
     if (status !== "open" && !(status === "changed" && options.renewChanged)) return status;
   }
   const contentType = options.contentType ?? mediaTypeOf(file.path);
@@ -92,12 +90,16 @@ export function withFileSubject<Options extends StatementOptions>({ subject }: F
 }
 
 /** The claims that the user requested. */
-export function requestedClaimsOf(options: StatementOptions, { issuer }: Identity): RequestedClaims {
+export function requestedClaimsOf(
+  options: StatementOptions,
+  { identity: { issuer, signer }, logOrigins }: StatementContext,
+): RequestedClaims {
   const { subject, contentType, isIssuerNamed } = options;
   return {
     ...(subject !== undefined && { subject }),
     ...(contentType !== undefined && { contentType }),
-    ...(isIssuerNamed && { issuer }),
+    ...(isIssuerNamed ? { issuer } : { ownKey: signer.publicKey }),
+    ...(logOrigins && { logOrigins }),
   };
 }
 

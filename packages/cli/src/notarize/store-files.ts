@@ -104,6 +104,7 @@ async function storeFile(
     if ((outcome.status === "notarized" || outcome.status === "already") && !options.journal.find(file.path)?.isErased)
       await storeSegments(outcome.proofPath, connection, options, nextRetryDelayMs);
     if (outcome.status !== "notarized") return outcome;
+    await connection.supersedeCopies?.(outcome.digest, options);
     const otherContents = await connection.findOtherContent?.([{ subject: options.subject, digest: outcome.digest }]);
     return withOtherContent(outcome, otherContents?.[0]);
   } catch (error) {
@@ -128,7 +129,8 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   const proofPath = proofPathFor(file, out);
   let needsProof = true;
   if (force !== true && relation === undefined && existsSync(proofPath)) {
-    const claims = requestedClaimsOf(options, connection.identity);
+    // Storing registers the proof's statement at this notary too, so the proof may be of any log.
+    const claims = requestedClaimsOf(options, { identity: connection.identity });
     const { digest } = await hashFile(file.path); // hashed first, so that nothing is sent if the proof does not match
     const status = readProofStatus(proofPath, digest, claims);
     if (status === "changed" || status === "differs") return toRefusedOutcome(status, file, proofPath, claims);

@@ -1,0 +1,34 @@
+/**
+ * A file that was registered twice under one record number, as by a repeated call, has two entries. Replacing the file
+ * ends both, or the other one's proof would stay in force.
+ */
+import { leafHash, type Relation, type Statement } from "@attestry/core";
+import { collectEntries, maxLookedUp } from "@attestry/core/client";
+import type { IssuerConnection } from "./notarize-files.ts";
+import { findOtherEntries } from "./other-entries.ts";
+import { registerStatement } from "./register-statements.ts";
+import { signDigest } from "./sign-file.ts";
+
+/**
+ * Finds the earlier statement's copies that are in force, and returns the connection with `supersedeCopies`. It registers
+ * nothing itself. @throws as `findOtherEntries`
+ */
+export async function withCopiesOf<Connection extends IssuerConnection>(
+  connection: Connection,
+  earlier: Statement,
+  reason: string,
+): Promise<Connection> {
+  const { notary, identity } = connection;
+  const relations: Relation[] = [];
+  for (const { statement } of await findOtherEntries(notary, earlier, { subject: earlier.subject })) {
+    const target = leafHash(statement.entry);
+    const { entries } = await collectEntries(notary, { relatesTo: target }, maxLookedUp);
+    const hasEnded = entries.some(({ issuer }) => issuer === earlier.issuer || issuer === identity.issuer);
+    if (!hasEnded && statement.subject === earlier.subject) relations.push({ kind: "supersedes", target, reason });
+  }
+  const supersedeCopies: IssuerConnection["supersedeCopies"] = async (digest, claims) => {
+    for (const relation of relations)
+      await registerStatement(identity, notary, await signDigest(digest, connection, { ...claims, relation }));
+  };
+  return { ...connection, supersedeCopies };
+}
