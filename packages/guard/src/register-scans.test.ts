@@ -125,6 +125,17 @@ describe("a guard with three scans", () => {
       await assert.rejects(logged(1), { code: "VERIFY_AUDIT", message: /scan 1 is not the log's/ });
     });
 
+  for (const noted of [0, 9])
+    test(`proves from a scan to which another copy of the notary gave entry ${noted}`, async (t) => {
+      editState(t, guard.state, `UPDATE scans SET entry = ${noted} WHERE number = 2`);
+      assert.equal((await logged(2)).entry, 1);
+    });
+
+  test("advises a scan, and no new beginning, if a restored log lacks the scan that is named", async (t) => {
+    editLog(t, 1);
+    await assert.rejects(logged(2), { code: "USAGE", message: /lacks scan 2.*attestry guard scan county/ });
+  });
+
   test("proves from no earlier scan that has lost its entry", async (t) => {
     editState(t, guard.state, "UPDATE scans SET entry = NULL WHERE number = 1");
     await assert.rejects(logged(1), { code: "VERIFY_AUDIT" });

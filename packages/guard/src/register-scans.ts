@@ -5,6 +5,7 @@
 import { type AttestryError, decodeHex, type Signer, signStatement } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { guardSubject, scanContentType } from "@attestry/core/row";
+import { findScanEntry } from "./correct-entries.ts";
 import { usageError } from "./guard-settings.ts";
 import { type GuardState, stateMismatchError } from "./state/guard-state.ts";
 import { readLastScan, readScan, type StoredScan, storeScanEntryIndex } from "./state/stored-scans.ts";
@@ -86,6 +87,8 @@ export async function registerScans(state: GuardState, issuer: GuardIssuer): Pro
     throw usageError(
       `This guard's scans are signed by ${previousIssuer}, not by ${issuer.issuer}. Use a key of that issuer.`,
     );
+  // A notary that has lost a scan has lost its report too.
+  if (unregisteredScans.some(({ entry }) => entry !== undefined)) state.write("delivered", undefined);
   for (const { number, statement } of unregisteredScans) {
     const [registration] = await issuer.notary.register([statement]);
     if (registration === undefined) throw new Error("The notary gave no answer for the statement.");
@@ -118,8 +121,12 @@ export async function readLoggedScan(
   if (scanNumber < 1 || scanNumber > newestNumber)
     throw usageError(`There is no scan ${scanNumber}. The newest is ${newestNumber}.`);
   const scan = readScan(state, scanNumber);
-  const logEntry = scan.entry === undefined ? undefined : await notary.entry(scan.entry);
-  if (logEntry?.hash !== scan.hash || logEntry.issuer !== lastScan?.issuer)
-    throw stateMismatchError(`scan ${scanNumber} is not the log's`);
-  return { ...scan, entry: logEntry.index };
+  const issuer = (lastScan ?? scan).issuer;
+  const entry = await findScanEntry(notary, scan, issuer);
+  if (entry !== undefined) return { ...scan, entry };
+  if ((await compareWithLog(state, notary, issuer)).some((lost) => lost.number === scanNumber))
+    throw usageError(
+      `The log lacks scan ${scanNumber}, as after a restore. The next scan registers it again: attestry guard scan ${scan.guard}`,
+    );
+  throw stateMismatchError(`scan ${scanNumber} is not the log's`);
 }

@@ -3,8 +3,11 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
+import type { GuardReport } from "@attestry/core/client";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { createSampleGuard, holdLock, noDrivers } from "../test-kit/sample-guard.ts";
+import { deliverReports } from "./deliver-reports.ts";
+import { registerScans } from "./register-scans.ts";
 import { openGuard, scanGuard } from "./scan-guard.ts";
 import { readLastScanNumber } from "./state/stored-scans.ts";
 
@@ -59,6 +62,38 @@ test("a report that the notary did not take gives a warning and a notice", async
   const { notices } = await guard.scan();
   assert.deepEqual(notices, [{ reason: "undelivered", table: null, columns: [], rows: 0 }]);
   assert.deepEqual(guard.notary.warnings, ["The notary did not take the scan's report."]);
+});
+
+for (const [place, sql] of [
+  ["a later entry", "UPDATE scans SET entry = 9 WHERE number = 2"],
+  ["an earlier entry", "UPDATE scans SET entry = 0 WHERE number = 2"],
+] as const)
+  test(`an alarm is delivered although another copy of the notary gave its scan ${place}`, async (t) => {
+    const guard = await createSampleGuard(t, appendOnly);
+    const { client, entries, requests } = guard.notary;
+    await guard.scan();
+    const { reportScans } = client;
+    const { mock } = t.mock.method(client, "reportScans", async (reports: readonly GuardReport[]) => {
+      if (reports.some(({ entry }) => entries[entry] === undefined)) throw new AttestryError("NOT_FOUND");
+      return reportScans(reports);
+    });
+    mock.mockImplementationOnce(unavailable);
+    await guard.scan(forgery);
+    guard.state.db.exec(sql);
+    assert.deepEqual((await guard.scan()).notices, []);
+    assert.deepEqual(
+      requests.at(-1)?.map(({ entry }) => entry),
+      [1, 2],
+    );
+  });
+
+test("the report of a scan that the log had lost is sent again, even without a new scan", async (t) => {
+  const { state, notary, scan } = await createSampleGuard(t);
+  await scan();
+  notary.entries.length = 0;
+  await registerScans(state, notary.issuer);
+  await deliverReports(state, notary.client, 1);
+  assert.equal(notary.requests.length, 2);
 });
 
 test("a state that is behind the log makes no scan", async (t) => {

@@ -1,5 +1,8 @@
 /** Opens a guard, and scans with it. */
+import type { NotaryClient } from "@attestry/core/client";
+import { hasCode } from "@attestry/core/internal/fallback";
 import type { ScanFinding } from "@attestry/core/row";
+import { correctScanEntries } from "./correct-entries.ts";
 import { deliverReports } from "./deliver-reports.ts";
 import { usageError } from "./guard-settings.ts";
 import { type GuardIssuer, registerScans, signScan } from "./register-scans.ts";
@@ -30,6 +33,17 @@ export function openGuard(data: string, name: string, drivers: Drivers): Guard {
   return { state: openGuardState(folder), drivers };
 }
 
+/** The notary refuses a report that names a wrong entry, and then accepts no later one. */
+async function deliverWithTrueEntries(state: GuardState, notary: NotaryClient, newestNumber: number): Promise<void> {
+  try {
+    await deliverReports(state, notary, newestNumber);
+  } catch (error) {
+    const mayBeWrongEntry = hasCode("NOT_FOUND", "MALFORMED_REQUEST", "VERIFY_AUDIT")(error);
+    if (!mayBeWrongEntry || !(await correctScanEntries(state, notary))) throw error;
+    await deliverReports(state, notary, newestNumber);
+  }
+}
+
 /**
  * Runs one step (a scan, or a read of the stream) and registers it. `onResult` receives all findings that were not
  * reported yet, including those of a process that was killed before reporting. It is not called without a new scan.
@@ -52,7 +66,7 @@ export function scanGuard(
     if (newestNumber !== lastScan?.number) await registerScans(state, issuer);
     const firstUnreported = Math.min(state.read<number>("told") ?? 0, lastScan?.number ?? 0) + 1;
     const undelivered: ScanFinding[] = [];
-    await deliverReports(state, issuer.notary, newestNumber).catch((error: unknown) => {
+    await deliverWithTrueEntries(state, issuer.notary, newestNumber).catch((error: unknown) => {
       issuer.warn("The notary did not take the scan's report.", error);
       undelivered.push({ reason: "undelivered", table: null, columns: [], rows: 0 });
     });
