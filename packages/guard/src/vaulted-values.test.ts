@@ -62,6 +62,7 @@ describe("a value that is no longer current", () => {
 
   for (const [code, message] of [
     ["POLICY_ERASED", /erased by order/],
+    ["NOT_FOUND", /restored from a backup/],
     ["POLICY_FORBIDDEN", /^from the vault$/],
   ] as const)
     test(`is reported as ${code} if the vault answers so`, async (t) => {

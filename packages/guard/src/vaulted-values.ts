@@ -99,7 +99,7 @@ function encodeVaultContent(
 
 /**
  * A version's values, from the state or the vault. The caller checks each against its cell.
- * @throws POLICY_ERASED, and the vault's refusal
+ * @throws POLICY_ERASED, NOT_FOUND, and the vault's refusal
  */
 export async function readStoredValues(text: string, getVault: () => VaultClient, purpose: string): Promise<Row> {
   const storedValues = parseStoredValues(text);
@@ -112,7 +112,11 @@ export async function readStoredValues(text: string, getVault: () => VaultClient
   const content = await getVault()
     .read(storedValues.vault, purpose)
     .catch((error: unknown) => {
-      throw isAttestryError(error) && error.code === "POLICY_ERASED" ? erasedError : error;
+      if (!isAttestryError(error)) throw error;
+      if (error.code !== "NOT_FOUND") throw error.code === "POLICY_ERASED" ? erasedError : error;
+      const message =
+        "The notary lacks the values that this row had at that scan, and the guard keeps no copy. It may have been restored from a backup that was made before they were stored.";
+      throw new AttestryError("NOT_FOUND", message, { cause: error });
     });
   const bytes = Buffer.concat(await Array.fromAsync(content));
   if (encodeHex(sha256(bytes)) === storedValues.vault) return JSON.parse(bytes.toString()).values;
