@@ -38,6 +38,7 @@ const headingByKind = {
 const accessActs = "departures, lost passkeys and changes of roles; revoked tokens and keys; withdrawn disclosures";
 const recordActs = [
   "lost instruments, from their stamped copies (docs/operate/restore.md#record-a-lost-deed-again)",
+  "nightly exports: deliver the lost ones again, oldest first, and wait until they are taken",
   "shielded names and blacked-out areas; sealed records; erased names and files",
   "revocations, holds, court orders, register steps, and changes of rules and officers",
   "changes of fees, and of which kinds of document are withheld; subscriptions to alerts",

@@ -53,6 +53,7 @@ export type ActionName =
   | "feed-alarm-raised"
   | "feed-alarm-decided"
   | "feed-refusals-dismissed"
+  | "feed-restore-noted"
   | "records-imported"
   | "records-exported"
   | "folder-exported"

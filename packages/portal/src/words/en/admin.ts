@@ -407,6 +407,7 @@ export const words = {
       "feed-night-ended": "A night’s export finished",
       "feed-alarm-raised": "Nightly export’s alarm raised",
       "feed-refusals-dismissed": "Nightly export’s refused rows dismissed",
+      "feed-restore-noted": "Nightly exports possibly lost in a restore",
       "feed-alarm-decided": "Nightly export’s alarm decided",
       "guard-retired": "Guard retired",
       "guard-alarm-acknowledged": "Guard’s alarm acknowledged",

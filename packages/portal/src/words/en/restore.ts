@@ -111,6 +111,7 @@ export const restore = {
     textWhileOpen: "The office is open. Have the staff repeat what the restore lost, and then confirm it:",
     kinds: [
       "Lost documents: the counter records them again from their stamped copies",
+      "Nightly exports: deliver the lost ones again, oldest first, and wait until they are taken",
       "Shielded names and blacked-out areas",
       "Sealed records, and erased names and files",
       "Revocations, holds and court orders",

@@ -407,6 +407,7 @@ export const words: typeof en = {
       "feed-night-ended": "Exportación de una noche terminada",
       "feed-alarm-raised": "Alarma de una exportación nocturna generada",
       "feed-refusals-dismissed": "Filas rechazadas de una exportación nocturna descartadas",
+      "feed-restore-noted": "Exportaciones nocturnas posiblemente perdidas en una restauración",
       "feed-alarm-decided": "Alarma de una exportación nocturna decidida",
       "guard-retired": "Vigilante retirado",
       "guard-alarm-acknowledged": "Alarma de un vigilante atendida",

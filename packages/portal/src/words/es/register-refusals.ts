@@ -22,6 +22,8 @@ export const refusalWords: typeof en = {
     export_incomplete: "A esta exportación le falta una tabla, y las posteriores se recibieron sin ella.",
     export_merged:
       "Varias tablas tienen los mismos registros, así que podría no notarse que falta uno. Pida que saquen de la carpeta las exportaciones anteriores.",
+    export_lost:
+      "La oficina se restauró desde una copia de seguridad y puede haber perdido las exportaciones posteriores a esta. Pida que las entreguen de nuevo, empezando por la más antigua. Después, descarte este aviso.",
     folder_unreadable: "Esta carpeta no se puede leer. Consulte a su personal técnico.",
     archive_damaged: "Este archivo comprimido se ignora, porque está dañado o no se puede abrir.",
     archive_ambiguous: "Este archivo comprimido se ignora, porque sus nombres se repiten o apuntan fuera de él.",

@@ -115,6 +115,7 @@ export const restore: typeof en = {
     textWhileOpen: "La oficina está abierta. Pida al personal que repita lo que se perdió, y luego confírmelo:",
     kinds: [
       "Documentos perdidos: la ventanilla los vuelve a inscribir a partir de sus copias selladas",
+      "Exportaciones nocturnas: entregue de nuevo las perdidas, empezando por la más antigua, y espere a que se reciban",
       "Nombres ocultados y partes tachadas",
       "Inscripciones reservadas, y nombres y archivos borrados",
       "Revocaciones, retenciones y órdenes judiciales",

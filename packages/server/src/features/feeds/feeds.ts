@@ -20,6 +20,7 @@ import type { Principal } from "../../access/roles.ts";
 import { createSharedValues } from "../../access/shared-values.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Lease } from "../../notary/peers/lease.ts";
+import { isClosedToGrants } from "../../notary/restricted-mode/restricted-mode.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { definePageSize } from "../../platform/system/page-limits.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
@@ -29,6 +30,7 @@ import { describeFeed, findApproved } from "./describe-feed.ts";
 import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarms.ts";
 import { type Dismissal, dismissRefusals, listRefusals, reviewHeldRows } from "./feed-refusals.ts";
 import { createFeedSetUp } from "./feed-set-up.ts";
+import { noteLostExports } from "./lost-exports.ts";
 import { type FeedDefinition, toSettings } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import { createNightClaims, isClaimedElsewhere } from "./night/night-claims.ts";
@@ -77,6 +79,8 @@ export interface Feeds {
   readAsSender(principal: Principal, name: string): Promise<FeedSettings>;
   /** @param isPlan take nothing @throws as `readAsSender`; USAGE_FILE if the export is not complete */
   takeSent(principal: Principal, name: string, source: ExportSource, isPlan: boolean): Promise<SentResult | SentPlan>;
+  /** Call it before a restore is confirmed. Safe to repeat. */
+  noteRestore(): Promise<void>;
   /** Looks into the folders from now on. */
   start(): void;
   /** Takes what is due now, as is done each minute. Never rejects. */
@@ -261,7 +265,8 @@ export function createFeeds(deps: FeedsDeps): Feeds {
 
   async function runDue(): Promise<void> {
     if (deps.folder === undefined || notary.peers?.hasDuty(feedDuty) === false) return;
-    if ((await notary.restrictedMode.check()) !== undefined) return;
+    // Lost nights must be back before the registers open: they withhold records, and clerks must shield theirs again.
+    if (isClosedToGrants(await notary.restrictedMode.check())) return;
     for (const feed of await store.listFeeds())
       if ((await findApproved(feed, targetOf(feed))) !== undefined)
         await look(feed.name, false).catch((error: unknown) => warn(feed.name, error));
@@ -350,12 +355,21 @@ export function createFeeds(deps: FeedsDeps): Feeds {
         checkSender(principal, name, nightDeps.definition);
         return takeSent({ ...nightDeps, source }, isPlan);
       }),
+    async noteRestore() {
+      const ids = notary.restrictedMode.restores
+        .list()
+        .flatMap(({ id, isAccessConfirmed }) => (isAccessConfirmed ? [] : id));
+      for (const feed of ids.length === 0 ? [] : await store.listFeeds())
+        if ((await findApproved(feed, targetOf(feed))) !== undefined)
+          await withNight(feed.name, (nightDeps) => noteLostExports(nightDeps.store, feed.name, ids, now()));
+    },
     start() {
       if (stopping.signal.aborted) return;
       if (deps.folder !== undefined) notary.peers?.offerDuty(feedDuty);
       const looks = runEvery("looking for exports", lookIntervalMs, runDue, { logger });
       const reviews = runEvery("reviewing feeds' alarms", reviewIntervalMs, reviewAll, { logger });
       deps.access.actions.onRecorded(({ action }) => action === "values-erased" && reviews.wake(5000));
+      deps.access.actions.onRecorded(({ action }) => action === "restore-confirmed" && looks.wake(1000));
       deps.vault.onErased(async () => void reviews.wake(5000));
       looks.wake(2000);
       schedules.push(looks, reviews);

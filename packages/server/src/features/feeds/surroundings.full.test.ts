@@ -3,11 +3,19 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
-import { createAccessClient, createFeedClient, createRegisterClient, type RegisterNews } from "@attestry/core/client";
+import {
+  createAccessClient,
+  createFeedClient,
+  createRegisterClient,
+  type FeedClient,
+  type FeedState,
+  type RegisterNews,
+} from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
-import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../../test-kit/feeds.ts";
 import { startMailServer } from "../../../test-kit/mail.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { openCourt } from "../../../test-kit/registers/court.ts";
@@ -123,4 +131,52 @@ test("after a restore, the nights that the backup lacks are taken again", async 
   );
   const anybody = createRegisterClient({ url: copy.url });
   for (const number of ["101", "103"]) assert.equal((await anybody.record(register, number)).version, 2);
+});
+
+test("a restored notary takes the lost nights before its registers open, so that clerks can shield again", async (t) => {
+  const { server, root, setUp, deliver } = await startFeedOffice(t);
+  const location = temporaryFolder(t);
+  await setUp(register, browardMapping);
+  await deliver(register, browardExport([{ number: "100" }]));
+  await backUp({ data: server.data, location });
+  await deliver(register, browardExport([{ number: "100" }, { number: "101" }]));
+  await server.close();
+
+  const clock = (): number => Date.now() + 11 * 60_000;
+  const copy = await startRestored(t, location, { registers: [register], feedsFolder: root, clock });
+  await copy.client.decide();
+  assert.equal((await copy.client.confirm("access")).closed, "acts-to-repeat");
+  const feeds = createFeedClient({ url: copy.url, token: copy.token });
+  const countTaken = async () => (await feeds.listNights(register)).filter(({ state }) => state === "taken").length;
+  assert.ok(await waitFor(async () => (await countTaken()) === 2, 20_000));
+  assert.equal((await feeds.get(register)).openRefusals, undefined, "a full export makes up for any that were lost");
+  await assert.rejects(createRegisterClient({ url: copy.url }).record(register, "101"), { code: "UNAVAILABLE_LOG" });
+});
+
+test("after a restore, a feed of changes is not up to date until a person says so", async (t) => {
+  const { server, root, setUp, admin, registrarToken } = await startFeedOffice(t);
+  const location = temporaryFolder(t);
+  async function deliver(feeds: FeedClient, number: string): Promise<FeedState> {
+    writeExport(join(root, register), browardExport([{ number }]));
+    let feed = await feeds.takeNow(register);
+    while (feed.lastNight?.state === "running") feed = await feeds.takeNow(register);
+    return feed;
+  }
+  await setUp(register, { ...browardMapping, scope: "changes" });
+  await deliver(admin, "101");
+  await backUp({ data: server.data, location });
+  await deliver(admin, "102");
+  await server.close();
+
+  const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });
+  await copy.client.decide();
+  for (const scope of ["access", "all"] as const) await copy.client.confirm(scope);
+  assert.equal((await deliver(createFeedClient({ url: copy.url, token: copy.token }), "103")).openRefusals, 1);
+  const registrar = createFeedClient({ url: copy.url, token: registrarToken });
+  const { refusals, version } = await registrar.listRefusals(register);
+  assert.deepEqual(
+    refusals.map(({ problem }) => problem),
+    ["export_lost"],
+  );
+  assert.equal((await registrar.dismiss(register, { version }, "delivered again")).openRefusals, undefined);
 });

@@ -30,6 +30,7 @@ export function underLease<Deps extends WritingDeps>(deps: Deps, lease: Lease | 
       putListPage: checked(store.putListPage),
       removeListPage: checked(store.removeListPage),
       putDismissal: checked(store.putDismissal),
+      putRestoreNote: checked(store.putRestoreNote),
       putFound: checked(store.putFound),
       putMembers: checked(store.putMembers),
       putAlarm: checked(store.putAlarm),

@@ -69,7 +69,13 @@ const refusalSchema = defineResource("FeedRefusal", "Why a row was not taken. It
   detail: Type.Optional(Type.String({ description: "What the register's rules say, in English" })),
 });
 
-const exportProblems = ["export_unreadable", "export_unfinished", "export_incomplete", "export_merged"] as const;
+const exportProblems = [
+  "export_unreadable",
+  "export_unfinished",
+  "export_incomplete",
+  "export_merged",
+  "export_lost",
+] as const;
 
 const openRefusalSchema = defineResource(
   "FeedOpenRefusal",
@@ -86,7 +92,7 @@ const openRefusalSchema = defineResource(
     problem: Type.Optional(
       Type.Enum([...exportProblems, ...unreadCodes, "unlisted", "lost"], {
         description:
-          "Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone",
+          "Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone. `export_lost`: a restore may have lost the exports after this one",
       }),
     ),
     file: Type.Optional(Type.String({ description: "The table, folder or archive that the problem is about" })),

@@ -179,6 +179,8 @@ export interface FeedStore {
     night: StoredNight,
     facts: { readonly refusal: string; readonly count: number; readonly reason: string },
   ): Promise<void>;
+  /** @param night with its `refusals`, which now say that later exports may be lost */
+  putRestoreNote(feed: string, night: StoredNight): Promise<void>;
   /** Oldest first. */
   listAlarms(feed: string): Promise<StoredAlarm[]>;
   /** Grows whenever any notary raises or decides an alarm, or logs a night, which may shorten a group. */
@@ -301,6 +303,10 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       writeLock.run(async () => void (await details.remove({ id: listPageIdOf(list, page) }))),
     putDismissal: (principal, feed, night, facts) =>
       perform(principal, "feed-refusals-dismissed", { feed, ...facts }, () =>
+        nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) }),
+      ),
+    putRestoreNote: (feed, night) =>
+      perform(feedPrincipal, "feed-restore-noted", { feed, night: night.id }, () =>
         nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) }),
       ),
     listAlarms: async (feed) =>
