@@ -8,17 +8,21 @@ import { createRpcClient } from "@attestry/ledger/rpc";
 import { evmSettingsOf } from "../evm/evm-network.ts";
 import type { EvmAccess } from "../evm/open-chain-access.ts";
 
-const fundingWei = 10n ** 24n;
+const maxFundingWei = 10n ** 24n;
+/** A member that has joined later has only what it was given, and must still be able to fund others. */
+const balanceDivisor = 100n;
 
 /** Gives an empty account enough funds to last indefinitely. @throws UNAVAILABLE_LEDGER */
 export async function fundAccount({ url, account }: { url: string; account: EvmAccount }, to: string): Promise<void> {
   const rpc = createRpcClient(url);
   if ((await callRpc(rpc, quantitySchema, "eth_getBalance", to, "latest")) > 0n) return;
-  const [chainId, nonce, gasPrice] = await Promise.all([
+  const [chainId, nonce, gasPrice, balance] = await Promise.all([
     callRpc(rpc, countSchema, "eth_chainId"),
     callRpc(rpc, countSchema, "eth_getTransactionCount", account.address, "pending"),
     callRpc(rpc, quantitySchema, "eth_gasPrice"),
+    callRpc(rpc, quantitySchema, "eth_getBalance", account.address, "latest"),
   ]);
+  const share = balance / balanceDivisor;
   const signedTransaction = await account.signTransaction({
     type: "legacy",
     chainId,
@@ -26,7 +30,7 @@ export async function fundAccount({ url, account }: { url: string; account: EvmA
     gasPrice: 2n * gasPrice,
     gas: 21_000n,
     to: to as `0x${string}`,
-    value: fundingWei,
+    value: share < maxFundingWei ? share : maxFundingWei,
   });
   await callRpc(rpc, hexSchema, "eth_sendRawTransaction", signedTransaction);
 }
