@@ -161,8 +161,10 @@ async function voteOnValidators(
       .map(({ name, validator }) => ({ name, validator: validator.toLowerCase() }))
       .filter(({ validator }) => validators.includes(validator) !== shouldJoin);
   };
-  for (const { validator } of await listUndecided()) {
-    await Promise.all(voters.map((voter) => voter.propose(validator, shouldJoin)));
+  // A node keeps its vote for a newcomer, and casts it again once that validator is out. So a vote to remove replaces it
+  // even if the others have decided already.
+  for (const { validator } of shouldJoin ? await listUndecided() : nodes) {
+    await Promise.all(voters.map((voter) => voter.propose(validator.toLowerCase(), shouldJoin)));
   }
   const countVotes = async (): Promise<Ballot> => {
     const undecidedNodes = await listUndecided();

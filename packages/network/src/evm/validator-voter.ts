@@ -5,7 +5,7 @@ import { looseObject, recordSchemaOf, type Schema, v, withParser } from "@attest
 export interface ValidatorVoter {
   /** The validators at a block; by default at the newest one. */
   readValidators(block?: number): Promise<string[]>;
-  /** The node repeats its vote in the blocks that it makes, until the vote is decided. */
+  /** The node repeats its vote in the blocks that it makes, whenever the validators differ from it. */
   propose(validator: string, shouldJoin: boolean): Promise<void>;
   /** The number of validators that have cast this vote. Votes in ballots that are already decided are not counted. */
   countVotes(validator: string, shouldJoin: boolean): Promise<number>;
