@@ -5,9 +5,11 @@ import { waitFor } from "@attestry/core/internal/every";
 import { kindForPlan } from "./kind-registry.ts";
 import { listNodeFolders, networkPathsOf, nodeOfFolder, writePlan } from "./network-folder.ts";
 import { loadNetworkFolder, startNetwork } from "./network-operations.ts";
-import { checkVersion, nodesOf, withNodes } from "./network-plan.ts";
+import { checkVersion, type NetworkPlan, nodesOf, type PlannedNode, withNodes } from "./network-plan.ts";
 import { type NodeStatus, readNodeStatuses } from "./network-status.ts";
 import { findRunningProcess, stopProcess } from "./node-process.ts";
+import { isVersionAtLeast } from "./preflight-checks.ts";
+import { besuVersionOf, convertsDatabase } from "./quorum/besu-versions.ts";
 
 /** @throws CONFLICT_INCOMPLETE */
 async function checkAllHealthy(path: string): Promise<NodeStatus[]> {
@@ -64,6 +66,20 @@ export interface Upgrade {
   readonly node: string | null;
   /** The member's nodes that are still to be upgraded after this one. */
   readonly left: readonly string[];
+  /** The node's version until now, if the requested one is older. */
+  readonly downgradedFrom?: string;
+}
+
+/** The node's version in the plan, if that is newer than the requested one. @throws USAGE if it cannot go back */
+function findNewerVersion({ kind }: NetworkPlan, node: PlannedNode, version: string): string | undefined {
+  const plannedVersion = kind === "quorum" ? besuVersionOf(node) : node.version;
+  if (plannedVersion === undefined || isVersionAtLeast(version, plannedVersion)) return undefined;
+  if (kind !== "quorum" || !convertsDatabase(plannedVersion, version)) return plannedVersion;
+  throw new AttestryError(
+    "USAGE",
+    `${node.name} has ${plannedVersion} in the plan, and ${version} is older. That Besu cannot open the node's database, so nothing was changed. ` +
+      `If the node has never run ${plannedVersion}, or you restore it from an earlier backup, change its version in network.yaml.`,
+  );
 }
 
 /**
@@ -75,16 +91,16 @@ export async function upgradeNext(path: string, requestedVersion: string): Promi
   const network = await loadNetworkFolder(path);
   kindForPlan(network.plan).checkVersion?.(version);
   const localNodes = nodesOf(network.plan).filter(({ member }) => existsSync(networkPathsOf(path).keysFolder(member)));
-  const [node = null, ...remainingNodes] = localNodes
-    .filter((candidate) => candidate.version !== version)
-    .map(({ name }) => name);
+  const changingNodes = localNodes.filter((candidate) => candidate.version !== version);
+  const [node = null, ...remainingNodes] = changingNodes.map(({ name }) => name);
   if (node !== null && (await findRunningProcess(networkPathsOf(path).nodeFolder(node))) !== undefined) {
     throw new AttestryError("USAGE", `${node} runs on this machine. Install the new program, and leave out --to.`);
   }
+  const downgradedFrom = changingNodes[0] && findNewerVersion(network.plan, changingNodes[0], version);
   await checkAllHealthy(path);
   await writePlan(
     network,
     withNodes(network.plan, (candidate) => (candidate.name === node ? { ...candidate, version } : candidate)),
   );
-  return { node, left: remainingNodes };
+  return { node, left: remainingNodes, ...(downgradedFrom !== undefined && { downgradedFrom }) };
 }

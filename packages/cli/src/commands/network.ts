@@ -180,8 +180,15 @@ async function upgradeNodes(
     });
     return 0;
   }
-  const { node, left: remainingNodes } = await upgradeNext(path, to);
-  output.printJson({ node, left: remainingNodes });
+  const upgrade = await upgradeNext(path, to);
+  const { node, downgradedFrom } = upgrade;
+  output.printJson(upgrade);
+  if (downgradedFrom !== undefined)
+    output.note(
+      sanitize(
+        `This is a downgrade: ${node} had ${downgradedFrom}, and ${to} may lack security fixes. To undo it, run this with --to ${downgradedFrom}.`,
+      ),
+    );
   output.line(
     sanitize(
       node === null ? `All your nodes have ${to} in the plan, and are healthy.` : `${node} has ${to} in the plan.`,

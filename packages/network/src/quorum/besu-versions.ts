@@ -13,6 +13,13 @@ const unrecordedVersion = "26.8.0";
 
 export const besuVersionOf = ({ version = unrecordedVersion }: PlannedNode): string => version;
 
+/** The first version that converts a node's database. */
+const convertingVersion = "26.10";
+
+/** Whether a node that has run the first version has a database that the second cannot open. */
+export const convertsDatabase = (version: string, olderVersion: string): boolean =>
+  isVersionAtLeast(version, convertingVersion) && !isVersionAtLeast(olderVersion, convertingVersion);
+
 /** Gives a new member's nodes today's Besu. Other kinds of network record no version. */
 export function withPinnedBesu(kind: NetworkKindName, member: PlanMember): PlanMember {
   if (kind !== "quorum") return member;

@@ -13,6 +13,7 @@ import { runJson } from "../../../cli/test-kit/program.ts";
 import { standIn } from "../../test-kit/programs.ts";
 import { startQbft } from "../../test-kit/qbft.ts";
 import { loadEvmNetwork } from "../evm/evm-network.ts";
+import { programPins } from "../install/program-pins.ts";
 import { acceptMember, joinNetwork, removeMember, writeInvitation } from "../membership.ts";
 import { networkPathsOf, writePlan } from "../network-folder.ts";
 import { connectProgram, createNetwork, loadNetworkFolder, startNetwork, stopNetwork } from "../network-operations.ts";
@@ -150,13 +151,13 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
         })),
       );
       await writeDeploymentFiles(path, "compose", join(home, "out"));
-      const { values } = await runJson(["network", "upgrade", path, "--to", "26.9.0"], { home });
-      assert.deepEqual(values, [{ node: "county-1", left: ["court-1"] }]);
+      const { values } = await runJson(["network", "upgrade", path, "--to", "26.10.0"], { home });
+      assert.deepEqual(values, [{ node: "county-1", left: ["court-1"], downgradedFrom: programPins.besu.version }]);
       assert.deepEqual((await writeDeploymentFiles(path, "compose", join(home, "out"))).written, [
         "county/county-1.invalid/compose.yaml",
       ]);
       chain.stop([...chain.urls.keys()][0] ?? "");
-      await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is unhealthy/);
+      await assert.rejects(upgradeNext(path, "26.10.0"), /while county-1 is unhealthy/);
       await assert.rejects(upgradeNext(path, "26.4.0"), /Besu 26\.4\.0 cannot run this chain/);
       await assert.rejects(upgradeNext(path, "latest; id"), /not a version/);
     },
