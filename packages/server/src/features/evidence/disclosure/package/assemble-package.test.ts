@@ -214,6 +214,26 @@ test("a package", async (t) => {
         "Redacted by (the signer’s word)|T. Ortiz",
       ]);
   });
+
+  await t.test("warns of a redacted copy whose original's signer is no longer accepted", async (t) => {
+    const [original, copy] = [await store(), await store()];
+    await vault.fileWithSource(copy.id, original.id, actor);
+    const { entry, statusesOf } = notary;
+    const { leafHash: source, statement } = await entry(original.entryIndex);
+    t.mock.method(notary, "entry", async (index: number) => {
+      const found = await entry(index);
+      const claims = index === copy.entryIndex && { redaction: { source, subject: statement.subject } };
+      return { ...found, statement: Object.assign({ ...found.statement }, claims) };
+    });
+    t.mock.method(notary, "statusesOf", async (...args: Parameters<typeof statusesOf>) =>
+      args[0][0]?.index === original.entryIndex ? ["issuer_revoked"] : statusesOf(...args),
+    );
+    const paper = await readPapers([copy]);
+    const { exhibits }: ExhibitList = JSON.parse(await paper("exhibits.json"));
+    assert.equal(exhibits[0]?.files[0]?.standing, "issuer_revoked");
+    for (const name of ["index.html", "declaration.html"])
+      assert.match(await paper(name), /Warning\|Its original was registered after/);
+  });
 });
 
 test("what people typed is text in a paper, in lists and attributes too", () => {

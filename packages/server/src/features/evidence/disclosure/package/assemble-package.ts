@@ -14,12 +14,19 @@ import {
 } from "@attestry/core";
 import { isPublicFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { builtVerifyPageName, type ExhibitList, packageFileNames } from "@attestry/core/internal/package";
+import {
+  builtVerifyPageName,
+  type ExhibitFile,
+  type ExhibitList,
+  packageFileNames,
+} from "@attestry/core/internal/package";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
 import { readTrustDraft } from "../../../../access/published-trust.ts";
 import { isOnlyStored } from "../../../../log/only-stored.ts";
+import type { Notary } from "../../../../notary/notary.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
+import type { Vault, VaultObject } from "../../../vault/vault.ts";
 import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
 import { renderDeclaration } from "./declaration.ts";
@@ -191,7 +198,7 @@ async function describeExhibit(
   const folder = `exhibit-${exhibit.number}`;
   const files = await Array.fromAsync(exhibit.files, async (file) => {
     const entry = await notary.entry(file.object.entryIndex);
-    const [entryStatus = "unknown"] = await notary.statusesOf([entry]);
+    const entryStatus = await readStatus(notary, entry);
     const path = `${folder}/${file.name}`;
     const hash = encodeHex(file.object.contentHash);
     const { registeredAt, statement } = entry;
@@ -199,14 +206,20 @@ async function describeExhibit(
       ...record,
       isWithheld: !isShown(record),
     }));
-    const redactedFrom = statement.redaction && (await nameOriginal(vault, file.object.id, statement.redaction));
-    const redactionFields = { redactedFrom, redactedBy: statement.recipe?.by };
+    const original = statement.redaction && (await findOriginal(vault, file.object.id, statement.redaction));
+    const redactedFrom = statement.redaction && nameOriginal(original, statement.redaction);
+    // As in its verdict, a copy is no better than its original, whose device may have been revoked.
+    const isOriginalRefused =
+      entryStatus === "in_force" &&
+      original !== undefined &&
+      (await readStatus(notary, await notary.entry(original.entryIndex))) === "issuer_revoked";
+    const redactionFields = { redactedFrom, redactedBy: statement.recipe?.by, isOriginalRefused };
     return {
       ...file,
       ...redactionFields,
       path,
       hash,
-      standing: entryStatus,
+      standing: isOriginalRefused ? "issuer_revoked" : entryStatus,
       isOnlyStored: isOnlyStored(statement) || undefined,
       registeredAt,
       signer: statement.issuer,
@@ -217,16 +230,26 @@ async function describeExhibit(
   return { ...exhibit, folder, files };
 }
 
-/** The papers name a redacted copy's original by its record number, unless that is a file's own name or only a hash. */
-async function nameOriginal(
-  vault: DisclosureDeps["vault"],
-  copyId: string,
-  { subject, source }: NonNullable<Statement["redaction"]>,
-): Promise<string> {
-  if (isRecordNumber(subject) && !isPublicFileSubject(subject)) return subject;
+type Redaction = NonNullable<Statement["redaction"]>;
+
+async function readStatus(
+  notary: Notary,
+  entry: Awaited<ReturnType<Notary["entry"]>>,
+): Promise<ExhibitFile["standing"]> {
+  const [status = "unknown"] = await notary.statusesOf([entry]);
+  return status;
+}
+
+/** Undefined unless the copy is filed with its original. */
+async function findOriginal(vault: Vault, copyId: string, { subject }: Redaction): Promise<VaultObject | undefined> {
   const { sourceId } = await vault.readExhibit(copyId);
   const exhibit = sourceId === undefined ? undefined : await vault.readExhibit(sourceId);
-  const original = exhibit && [exhibit.object, ...exhibit.parts].find((file) => file.subject === subject);
+  return exhibit && [exhibit.object, ...exhibit.parts].find((file) => file.subject === subject);
+}
+
+/** The papers name a redacted copy's original by its record number, unless that is a file's own name or only a hash. */
+function nameOriginal(original: VaultObject | undefined, { subject, source }: Redaction): string {
+  if (isRecordNumber(subject) && !isPublicFileSubject(subject)) return subject;
   return original === undefined ? encodeHex(source) : packageMessages.en.entry(original.entryIndex);
 }
 

@@ -8,7 +8,7 @@ type Label =
   | ("index" | "custody" | "custodyNote" | "withheld" | "withheldNote" | "certificate" | "verify" | "declaration")
   | ("agency" | "package" | "made" | "by" | "purpose" | "log" | "officer")
   | ("file" | "size" | "record" | "signer" | "registered" | "warning" | "redactedFrom" | "redactedBy")
-  | ("note" | "onlyStored" | "when" | "recipient" | "order" | "recordClass");
+  | ("note" | "onlyStored" | "originalRefused" | "when" | "recipient" | "order" | "recordClass");
 
 interface PackageMessages extends Readonly<Record<Label, string>> {
   exhibit(number: number): string;
@@ -84,6 +84,8 @@ const en: PackageMessages = {
     approved: "Disposal approved",
     stopped: "Disposal stopped",
   },
+  originalRefused:
+    "Its original was registered after the time from which the agency no longer accepts the original’s signer.",
   statusWarnings: {
     revoked: "Its registration was revoked.",
     superseded: "A later registration has replaced it.",
@@ -164,6 +166,8 @@ const es: PackageMessages = {
     approved: "Eliminación aprobada",
     stopped: "Eliminación detenida",
   },
+  originalRefused:
+    "Su original se inscribió después del momento desde el cual la agencia ya no acepta al firmante del original.",
   statusWarnings: {
     revoked: "Su inscripción fue revocada.",
     superseded: "Una inscripción posterior lo sustituyó.",

@@ -20,6 +20,8 @@ interface DescribedFile extends InspectedFile, Omit<ExhibitFile, "size"> {
   /** For a redacted copy, as its statement says: the original's record number, and the person who made it. */
   readonly redactedFrom: string | undefined;
   readonly redactedBy: string | undefined;
+  /** Whether its standing is `issuer_revoked` only because that of its original is. */
+  readonly isOriginalRefused: boolean;
   readonly custody: readonly (CustodyRecord & { readonly isWithheld: boolean })[];
 }
 
@@ -65,7 +67,8 @@ export function renderFileDetails(
     [messages.registered, `${formatTime(file.registeredAt, description)} (${messages.entry(file.object.entryIndex)})`],
     [
       messages.warning,
-      file.standing !== "in_force" && html`<span class="warning">${messages.statusWarnings[file.standing]}</span>`,
+      file.standing !== "in_force" &&
+        html`<span class="warning">${file.isOriginalRefused ? messages.originalRefused : messages.statusWarnings[file.standing]}</span>`,
     ],
   );
 }
