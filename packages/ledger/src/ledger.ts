@@ -50,6 +50,8 @@ export interface LedgerHealth {
   readonly time: number;
   /** The problems that would prevent an anchor, one sentence each; empty if there are none. */
   readonly problems: readonly string[];
+  /** One sentence for each of several nodes that cannot be used now; absent if there is none. */
+  readonly nodeProblems?: readonly string[];
   /** Set if the problems include that fees are above the account's ceiling. */
   readonly reason?: "fee-ceiling";
   /** What an anchor costs at today's price, or at the ceiling if that is lower: in whole coins, such as ETH. */

@@ -55,6 +55,8 @@ export interface RegisterLedgerHealth {
   readonly rulesVersion: number;
   /** One sentence for each node that cannot be used now. */
   readonly nodeProblems: readonly string[];
+  /** Describes a ledger that answers, but has stopped making blocks. */
+  readonly stall?: string | undefined;
 }
 
 /**

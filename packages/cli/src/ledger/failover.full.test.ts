@@ -81,3 +81,24 @@ test("commands, anchors, sales, freezes and extracts go on through the other nod
   nodes[0].faultOf = undefined;
   await client.extract("land", "4711");
 });
+
+test("a notary without registers is warned of a dead second node", { timeout: 120_000 }, async (t) => {
+  const home = temporaryHome(t);
+  const chain = await startChain();
+  t.after(() => chain.close());
+  const deadNode = await startNodeProxy(t, chain.url);
+  deadNode.faultOf = () => "refuse";
+  const key = join(home, "account.key");
+  const [{ account }] = (await runJson(["ledger", "account", "--key", key], { home })).values;
+  await chain.control("anvil_setBalance", account, "0x56bc75e2d63100000");
+  const [{ contract }] = (await runJson(["ledger", "deploy", "--ledger", chain.url, "--key", key], { home })).values;
+  const ledger = ["--ledger", chain.url, "--ledger", deadNode.url, "--contract", contract];
+  const notary = await startNotary(t, home, [...ledger, "--ledger-key", key, "--finality", "0"]);
+  const token = readFileSync(join(notary.data, "admin.token"), "utf8").trim();
+  const { checks } = createAccessClient({ url: notary.url, token });
+  const check = await eventually(
+    async () => (await checks()).items.find(({ check }) => check === "ledger-nodes"),
+    Boolean,
+  );
+  assert.ok(check?.result === "warn" && check.message.includes(deadNode.url), check?.message);
+});

@@ -18,6 +18,7 @@ import type { EvmAccount } from "./evm-account.ts";
 import { readBaseFee } from "./fee.ts";
 import { feeCeilingOf, priceTooHighError } from "./fee-ceiling.ts";
 import { createProgressReader, type EvmConnection, type Finality, findFinality } from "./finality.ts";
+import { findStall } from "./find-stall.ts";
 import { addLaterHeaders } from "./later-headers.ts";
 import { callRpc, quantitySchema } from "./rpc-results.ts";
 import { parseJournal, submitAnchor } from "./submit-evm-anchor.ts";
@@ -100,7 +101,10 @@ async function readHealth(connection: EvmConnection, account: EvmAccount, anchor
   const minimumPrice = gasPrice > ceiling ? ((await readBaseFee(rpc)) ?? gasPrice) : gasPrice;
   const isAboveCeiling = minimumPrice > ceiling;
   const paidPrice = gasPrice > ceiling ? ceiling : gasPrice;
+  const stall = await findStall(connection, account.address);
+  const nodeProblems = (await rpc.listNodeProblems?.()) ?? [];
   const problems = [
+    ...(stall === undefined ? [] : [stall]),
     ...(isAboveCeiling ? [priceTooHighError(minimumPrice, ceiling).message] : []),
     ...(writers.includes(account.address) ? [] : [`The account ${account.address} is not a writer of the contract.`]),
     ...(balance >= paidPrice * maxAnchorGas
@@ -113,6 +117,7 @@ async function readHealth(connection: EvmConnection, account: EvmAccount, anchor
     block: newestBlock.block,
     time: newestBlock.time,
     problems,
+    ...(nodeProblems.length > 0 && { nodeProblems }),
     ...(isAboveCeiling && { reason: "fee-ceiling" }),
     anchorCost: Number(paidPrice * anchorGas) / 1e18,
     ...(paidPrice > 0n && { fundedAnchors: Number(balance / (paidPrice * maxAnchorGas)) }),

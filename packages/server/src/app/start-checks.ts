@@ -7,6 +7,7 @@ import type { SecurityLog } from "../platform/http/security-log.ts";
 import { getProxyRouter } from "../platform/proxy/process-proxy.ts";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
+import { ledgerNodeChecks } from "./checks/ledger-node-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
 import { partnerChecks } from "./checks/partner-checks.ts";
 import { predecessorChecks } from "./checks/predecessor-checks.ts";
@@ -70,13 +71,17 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     };
     const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm: guards.hasPendingAlarm() };
     const processItems = await run(processChecks, describeProcess(options, deps, now));
+    // A copy that only serves, or awaits the decision on its restore, connects to no ledger.
+    const registerLedgerItems =
+      options.serveOnly || notary.pause.isUndecided() ? [] : await run(registerLedgerChecks, deps.registers);
+    const hasNamedNodes = registerLedgerItems.some(({ code }) => code === "register-ledger-degraded");
     return [
       ...costly.items,
       ...(await run(folderChecks, { folder, now, running })),
       ...refreshItems,
       ...(await run(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
-      // A copy that only serves, or awaits the decision on its restore, connects to no ledger.
-      ...(options.serveOnly || notary.pause.isUndecided() ? [] : await run(registerLedgerChecks, deps.registers)),
+      ...registerLedgerItems,
+      ...(hasNamedNodes ? [] : await run(ledgerNodeChecks, notary.status.anchoring.places)),
       ...(await run(partnerChecks, { listPairings: deps.pairings.list, now })),
       ...(await run(watcherChecks, deps)),
       ...(await run(storedFileChecks, deps)),

@@ -14,9 +14,11 @@ import { connectToContract, parseAddress } from "../connect-contract.ts";
 import { readEventPages } from "../event-pages.ts";
 import type { EvmAccount } from "../evm-account.ts";
 import { type EvmConnection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
+import { findStall } from "../find-stall.ts";
 import { readFollowingHeaders } from "../later-headers.ts";
 import { createChainClient, type Nodes, toQuantity } from "../rpc-client.ts";
 import { callRpc, checkRpcResult, countSchema, hexSchema } from "../rpc-results.ts";
+import { sendVote } from "../send-vote.ts";
 import { transact } from "../transact.ts";
 import { createBatchSender } from "./batch-sender.ts";
 import { canCheckApproval, encodeBackfillCall, encodeTakeCall } from "./encode-calls.ts";
@@ -172,7 +174,11 @@ export async function openRegisterLedger(
           throw rulesRefusedError(trialResult.revert, account.address, await readRulesVersion());
         // This is repeated until the others have approved, and each transaction would be paid for.
         const { missingMembers, needed } = await readRuleApprovals(contractRef, hash);
-        if (missingMembers.includes(account.address) || needed <= 0) await send(data);
+        if (missingMembers.includes(account.address) || needed <= 0)
+          await sendVote(
+            () => send(data),
+            async () => (await readRulesHash()) === hash,
+          );
         if ((await readRulesHash()) !== hash)
           throw ledgerRefusalError(
             "rules-unapproved",
@@ -192,6 +198,7 @@ export async function openRegisterLedger(
       nodeProblems: (await rpc.listNodeProblems?.()) ?? [],
       hasRules: (await readRulesHash()) === hashOfRules(encodeRuleTable(rules, log)),
       rulesVersion: await readRulesVersion(),
+      stall: await findStall(connection, account.address),
     }),
     async send(rules, steps, signer) {
       await backfillRecords(

@@ -13,6 +13,8 @@ const codes: CodeWords = {
     `${about}: it is not connected to its ledger. Applications wait, and no extracts are issued.`,
   "register-ledger-unreachable": ({ about }) =>
     `${about}: its ledger does not answer. Applications wait, and no extracts are issued.`,
+  "register-ledger-stalled": ({ about }) =>
+    `${about}: its ledger has stopped. Applications wait, even a court’s freeze.`,
   "register-ledger-other-rules": ({ about }) => `${about}: its ledger has other rules or officers than your office.`,
   "holidays-ending": ({ about, day }) => `${about}: its list of holidays ends on ${day}.`,
   "partner-waiting": ({ about }) => `${about} has not confirmed the pairing yet.`,
@@ -122,6 +124,7 @@ const codes: CodeWords = {
   "leader-missing": () => "The servers cannot agree which of them leads.",
   "anchors-missing": () => "No independent ledger or authority confirms the records’ age.",
   "anchors-failing": () => "A ledger or time stamp authority fails.",
+  "ledger-degraded": () => "A node of a ledger cannot be used. Another one answers.",
   "anchors-overdue": () => "The confirmation by a ledger or time stamp authority is overdue.",
   "fees-high": () => "A ledger’s fees are above your ceiling. Its work waits, and goes on by itself when they fall.",
   "ledger-rate-limit": () => "A ledger’s provider limits how often this system may call it.",

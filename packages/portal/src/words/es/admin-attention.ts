@@ -17,6 +17,8 @@ export const attention: typeof en = {
       `${about}: no hay conexión con su cadena de bloques. Las solicitudes esperan y no se expiden extractos.`,
     "register-ledger-unreachable": ({ about }) =>
       `${about}: su cadena de bloques no contesta. Las solicitudes esperan y no se expiden extractos.`,
+    "register-ledger-stalled": ({ about }) =>
+      `${about}: su cadena de bloques se ha detenido. Las solicitudes esperan, incluso las de un tribunal.`,
     "register-ledger-other-rules": ({ about }) =>
       `${about}: su cadena de bloques tiene reglas o cargos distintos de los de su oficina.`,
     "holidays-ending": ({ about, day }) => `${about}: su lista de días festivos termina el ${day}.`,
@@ -146,6 +148,7 @@ export const attention: typeof en = {
     "anchors-missing": () =>
       "Ninguna cadena de bloques ni autoridad independiente confirma la antigüedad de los documentos.",
     "anchors-failing": () => "Falla una cadena de bloques o una autoridad de sellos de tiempo.",
+    "ledger-degraded": () => "Un nodo de una cadena de bloques no se puede usar. Otro nodo responde.",
     "anchors-overdue": () =>
       "La confirmación de una cadena de bloques o de una autoridad de sellos de tiempo está atrasada.",
     "fees-high": () =>

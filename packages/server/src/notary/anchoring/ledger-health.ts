@@ -8,6 +8,8 @@ export interface LedgerHealthWatch {
   readonly fundedAnchors: number | undefined;
   /** As `LedgerHealth.anchorCost`. */
   readonly anchorCost: number | undefined;
+  /** As `LedgerHealth.nodeProblems`. */
+  readonly nodeProblems: readonly string[] | undefined;
   /** Checks now, instead of at the next interval. */
   checkNow(): Promise<void>;
 }
@@ -20,10 +22,12 @@ export function watchHealth({ health }: Ledger, signal: AbortSignal): LedgerHeal
   let problem: AnchorerStatus["problem"];
   let fundedAnchors: number | undefined;
   let anchorCost: number | undefined;
+  let nodeProblems: readonly string[] | undefined;
 
   async function checkNow(): Promise<void> {
     try {
-      const { problems, reason, fundedAnchors: count, anchorCost: cost } = await health();
+      const { problems, reason, fundedAnchors: count, anchorCost: cost, nodeProblems: ofNodes } = await health();
+      nodeProblems = ofNodes;
       anchorCost = cost;
       fundedAnchors = count;
       const since = problem?.since ?? Date.now();
@@ -47,6 +51,9 @@ export function watchHealth({ health }: Ledger, signal: AbortSignal): LedgerHeal
     },
     get anchorCost(): number | undefined {
       return anchorCost;
+    },
+    get nodeProblems(): readonly string[] | undefined {
+      return nodeProblems;
     },
     checkNow: timer.run,
   };

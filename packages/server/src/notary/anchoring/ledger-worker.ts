@@ -64,6 +64,8 @@ export interface LedgerStatus extends AnchorerStatus {
   readonly fundedDays?: number;
   /** What an anchor at each interval costs in 30 days, in whole coins. Absent on the agencies' own chains. */
   readonly monthlyCost?: number;
+  /** As `LedgerHealth.nodeProblems`. */
+  readonly nodeProblems?: readonly string[];
 }
 
 export interface LedgerWorker {
@@ -212,6 +214,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         ...(health?.fundedAnchors !== undefined && {
           fundedDays: Math.min(Math.floor((health.fundedAnchors * config.everyMs) / 86_400_000), maxFundedDays),
         }),
+        ...(health?.nodeProblems && { nodeProblems: health.nodeProblems }),
         kind: config.kind,
         about: openLedger?.about ?? {},
       };

@@ -22,6 +22,14 @@ export const registerLedgerCodes: Readonly<Record<RegisterLedgerCode, CodeDefini
     `The ledger of the register "${about}" does not answer. Its steps wait, and it gives no extracts. ${problem}`,
     "Start a node. See docs/trust/networks.md#when-a-node-is-down.",
   ]),
+  "register-ledger-stalled": fail(
+    "a register's ledger makes no blocks",
+    ({ about, problem }) => [
+      `The ledger of the register "${about}" answers, but has stopped. Its steps wait, even a court's freeze. ${problem}`,
+      "Ask the members to start their nodes. See docs/trust/networks.md#when-a-node-is-down.",
+    ],
+    afterHalfAnHour, // a small network pauses for a node's daily backup
+  ),
   "register-ledger-unapproved": unknown(({ about }) => [
     `The ledger of the register "${about}" answers, but its members have yet to approve the rules.`,
   ]),

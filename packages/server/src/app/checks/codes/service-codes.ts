@@ -149,6 +149,14 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     ({ about, problem }) => [`${about}: ${problem}`, "See attestry anchors, and docs/trust/ledgers.md."],
     afterHalfAnHour,
   ),
+  "ledger-degraded": warn(
+    "a node of a ledger cannot be used",
+    ({ about, problem }) => [
+      `${about} answers, but not all of its nodes are in order. ${problem}`,
+      "Start the node, or tell the member that runs it.",
+    ],
+    afterHalfAnHour, // a node's daily backup stops it for up to 20 minutes
+  ),
   "anchors-overdue": warn(
     "an anchor is overdue",
     ({ about, problem }) => [

@@ -21,6 +21,8 @@ test("a ledger works only if it answers with the notary's rules", async () => {
   assert.equal(await readCode(ledger, waiting), "unapproved");
   await ledger.follow(rules);
   assert.equal(await readCode(ledger), "working");
+  const stalled = { ...(await ledger.readHealth(rules)), stall: "It has no new block." };
+  assert.equal(await readCode({ ...ledger, readHealth: async () => stalled }), "stalled");
   const readHealth = () => Promise.reject(new AttestryError("UNAVAILABLE_LEDGER"));
   assert.equal(await readCode({ ...ledger, readHealth }), "unreachable");
 });

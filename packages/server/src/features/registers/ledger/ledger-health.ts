@@ -7,7 +7,7 @@ import type { RegisterLedgers } from "./register-ledgers.ts";
 export interface LedgerCondition {
   readonly register: string;
   /** `unapproved`: the rules in force here still wait for the ledger's other members. */
-  readonly code: "working" | "degraded" | "unconnected" | "unreachable" | "unapproved" | "other-rules";
+  readonly code: "working" | "degraded" | "unconnected" | "unreachable" | "stalled" | "unapproved" | "other-rules";
   readonly problem?: string;
 }
 
@@ -38,7 +38,8 @@ async function readCondition(ledgers: Ledgers, rules: Rules): Promise<LedgerCond
   const ledger = ledgers.ledgerOf(register);
   if (ledger === undefined) return { register, code: "unconnected" };
   try {
-    const { hasRules, rulesVersion, nodeProblems } = await ledger.readHealth(rules);
+    const { hasRules, rulesVersion, nodeProblems, stall } = await ledger.readHealth(rules);
+    if (stall !== undefined) return { register, code: "stalled", problem: [stall, ...nodeProblems].join(" ") };
     if (hasRules)
       return nodeProblems.length === 0
         ? { register, code: "working" }
