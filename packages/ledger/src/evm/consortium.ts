@@ -21,6 +21,7 @@ import {
 import { notInRoleError, type Role, roleIds } from "./contract-errors.ts";
 import { readEventPages } from "./event-pages.ts";
 import type { EvmAccount } from "./evm-account.ts";
+import { sendVote } from "./send-vote.ts";
 import { type TransactionReceipt, transact } from "./transact.ts";
 
 /** The coordinates of a log's P-256 key, 32 bytes each. */
@@ -117,7 +118,12 @@ export async function readProposal(contractRef: ContractRef, id: Hex): Promise<P
  * @throws POLICY_LEDGER with the reason `not-a-member`, `UnknownProposal` or `ProposalLapsed`
  */
 export async function approveProposal(contractRef: ContractRef, account: EvmAccount, id: Hex): Promise<Decision> {
-  await sendCall(contractRef, account, encodeCall("approve", [id]));
+  const isOpen = async (): Promise<boolean> => (await readProposal(contractRef, id)) !== undefined;
+  const wasOpen = await isOpen();
+  await sendVote(
+    () => sendCall(contractRef, account, encodeCall("approve", [id])),
+    async () => wasOpen && !(await isOpen()),
+  );
   return readDecision(contractRef, id);
 }
 

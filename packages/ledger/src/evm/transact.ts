@@ -34,7 +34,9 @@ export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Tran
     if (receipt === null) continue;
     const { status, blockNumber: block, gasUsed, contractAddress, logs } = receipt;
     if (status !== "0x1")
-      throw ledgerRefusalError("refused", `The transaction ${hash} was executed, but the contract refused it.`);
+      throw ledgerRefusalError("refused", `The transaction ${hash} was executed, but the contract refused it.`, {
+        failedTransaction: hash,
+      });
     return { block, gasUsed, createdContract: contractAddress ?? undefined, topics: logs.map(({ topics }) => topics) };
   }
   return undefined;

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { rulesFor } from "../../../core/test-kit/register-stage.ts";
 import { eventually, fundedAccount, startChain } from "../../test-kit/chain.ts";
 import { connect } from "./connect-contract.ts";
-import { encodeProposal, readConsortium } from "./consortium.ts";
+import { approveProposal, encodeProposal, proposeAction, readConsortium } from "./consortium.ts";
 import { deployContract } from "./deploy-contract.ts";
+import { deployRegister, openRegisterLedger } from "./register/evm-register.ts";
 import { sendWithoutWaiting } from "./transact.ts";
 import { voteTogether } from "./vote.ts";
 
@@ -52,4 +54,33 @@ test("when another proposal is mined first, it gets none of our votes, and they 
   assert.equal((await voting).executed, true);
   const { members, proposals } = await readConsortium(at);
   assert.deepEqual([members.length, proposals.map((one) => [one.action, one.approvals])], [5, [[other, 1]]]);
+});
+
+/** Three members vote before any of their votes is in a block. The second decides, and the third comes too late. */
+async function voteAtOnce(vote: (account: typeof a) => Promise<unknown>): Promise<void> {
+  await chain.control("evm_setAutomine", false);
+  const voting = Promise.all([b, c, d].map(vote));
+  await awaitPending(3);
+  await chain.mine();
+  await chain.control("evm_setAutomine", true);
+  await voting;
+}
+
+test("members who approve a proposal at the same time decide it", { timeout: 120_000 }, async () => {
+  const at = await deploy();
+  const { id } = await proposeAction(at, a, action);
+  await voteAtOnce((account) => approveProposal(at, account, id));
+  assert.ok((await readConsortium(at)).members.includes(e.address));
+});
+
+test("members who approve a register's rules at the same time put them in force", { timeout: 120_000 }, async () => {
+  const optionsOf = (account: typeof a) => ({ url, chainId, account, finality: 0 });
+  const contract = await deployRegister(optionsOf(a), (await deploy()).contract);
+  const rules = rulesFor("land", { chainId, contract: contract.slice(2) });
+  const open = (account: typeof a) => openRegisterLedger(optionsOf(account), contract, "ab".repeat(32));
+  const approveRules = async (account: typeof a) =>
+    (await open(account)).follow(rules).catch(({ data }) => assert.equal(data.reason, "rules-unapproved"));
+  await approveRules(a);
+  await voteAtOnce(approveRules);
+  assert.equal((await (await open(a)).readHealth(rules)).hasRules, true);
 });
