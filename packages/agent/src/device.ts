@@ -100,7 +100,8 @@ export interface Device {
   status(): DeviceStatus;
   /** Pending uploads, oldest first. They survive a restart. */
   uploads(): readonly Upload[];
-  uploaded(path: string): void;
+  /** @param proof which of the uploads with that path. Default: all. */
+  uploaded(path: string, proof?: string): void;
   /** Queues a recording that the notary has lost. */
   uploadAgain(upload: Upload): void;
   close(): Promise<void>;
@@ -286,7 +287,7 @@ export function openDevice(options: DeviceOptions): Device {
     settle: (timeoutMs) => registrar.drain(timeoutMs),
     status: () => ({ ...stats.status(registrar.backlog()), resumeProblem }),
     uploads: () => spool.listUploads(),
-    uploaded: (path) => spool.removeUpload(path),
+    uploaded: spool.removeUpload,
     uploadAgain: (upload) => spool.addUpload(upload),
     async close() {
       await registrar.stop();

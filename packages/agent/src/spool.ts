@@ -58,12 +58,12 @@ export interface Spool {
   list(): readonly SpooledRecording[];
   /** Removes a recording, and queues `upload` if it is given. What `readPreviousRoot` returns is not affected. */
   remove(id: number, upload?: Upload): void;
-  /** Pending uploads, oldest first. */
+  /** Pending uploads, oldest first. Those whose path was queued with another proof come last. */
   listUploads(): readonly Upload[];
-  /** Queues an upload, unless its path is queued. */
+  /** Queues an upload, unless it is queued. */
   addUpload(upload: Upload): void;
-  /** Removes an upload from the queue. */
-  removeUpload(path: string): void;
+  /** Removes an upload from the queue. Without `proof`, it removes all with that path. */
+  removeUpload(path: string, proof?: string): void;
   /** Root hash of the recording that ended last. */
   readPreviousRoot(): Uint8Array | undefined;
   /** That recording's id; 0 if it is not known. */
@@ -92,6 +92,10 @@ const fileNameTableSql =
 /** And the table that says whose root hash `previous` has. */
 const previousIdTableSql =
   "CREATE TABLE IF NOT EXISTS previous_id (id INTEGER PRIMARY KEY CHECK (id = 1), recording INTEGER NOT NULL) STRICT";
+/** And the uploads whose path `upload` had with another proof, as when two cards have a file of one name. */
+const furtherUploadTableSql =
+  "CREATE TABLE IF NOT EXISTS further_upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL, proof TEXT NOT NULL, UNIQUE (path, proof)) STRICT";
+const uploadTables = ["upload", "further_upload"] as const;
 /** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */
 const reservedBytes = 1024 * 1024;
 const zeros = new Uint8Array(64 * 1024);
@@ -120,6 +124,14 @@ export function openSpool(path: string): Spool {
   };
   const insertMark = database.prepare("INSERT INTO mark (recording, number, mark) VALUES (?, ?, ?)");
   const insertFrame = database.prepare("INSERT INTO frame (recording, number, mark) VALUES (?, ?, ?)");
+  function insertUpload({ path: contentPath, proof }: Upload): void {
+    const isIn = (table: string): boolean =>
+      database.prepare(`SELECT 1 FROM ${table} WHERE path = ? AND proof = ?`).get(contentPath, proof) !== undefined;
+    const insertInto = (table: string): boolean =>
+      database.prepare(`INSERT OR IGNORE INTO ${table} (path, proof) VALUES (?, ?)`).run(contentPath, proof).changes >
+      0;
+    if (!uploadTables.some(isIn) && !insertInto("upload")) insertInto("further_upload");
+  }
   const readMarks = (table: "mark" | "frame", id: number): Uint8Array[] => {
     const rows = database.prepare(`SELECT mark FROM ${table} WHERE recording = ? ORDER BY number`).all(id);
     return rows.map(({ mark }) => mark as Uint8Array);
@@ -157,25 +169,25 @@ export function openSpool(path: string): Spool {
     },
     remove(id, upload) {
       write(() => {
-        if (upload !== undefined)
-          database.prepare("INSERT OR REPLACE INTO upload (path, proof) VALUES (?, ?)").run(upload.path, upload.proof);
+        if (upload !== undefined) insertUpload(upload);
         database.prepare("DELETE FROM mark WHERE recording = ?").run(id);
         database.prepare("DELETE FROM frame WHERE recording = ?").run(id);
         database.prepare("DELETE FROM file_name WHERE recording = ?").run(id);
         database.prepare("DELETE FROM recording WHERE id = ?").run(id);
       });
     },
-    listUploads() {
-      const rows = database.prepare("SELECT path, proof FROM upload ORDER BY place").all();
-      return rows.map(({ path: contentPath, proof }) => ({ path: String(contentPath), proof: String(proof) }));
-    },
-    addUpload({ path: contentPath, proof }) {
-      write(
-        () => void database.prepare("INSERT OR IGNORE INTO upload (path, proof) VALUES (?, ?)").run(contentPath, proof),
-      );
-    },
-    removeUpload(contentPath) {
-      write(() => void database.prepare("DELETE FROM upload WHERE path = ?").run(contentPath));
+    listUploads: () =>
+      uploadTables
+        .flatMap((table) => database.prepare(`SELECT path, proof FROM ${table} ORDER BY place`).all())
+        .map(({ path: contentPath, proof }) => ({ path: String(contentPath), proof: String(proof) })),
+    addUpload: (upload) => write(() => insertUpload(upload)),
+    removeUpload(contentPath, proof) {
+      write(() => {
+        for (const table of uploadTables)
+          database
+            .prepare(`DELETE FROM ${table} WHERE path = ? AND proof = coalesce(?, proof)`)
+            .run(contentPath, proof ?? null);
+      });
     },
     readPreviousRoot() {
       const row = database.prepare("SELECT root_hash FROM previous").get();
@@ -217,7 +229,9 @@ function openDatabase(path: string): DatabaseSync {
     );
     if (migrateSqlite(database, migrations) > migrations.length)
       throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that version.`);
-    database.exec(`${uploadTableSql}; ${frameTableSql}; ${fileNameTableSql}; ${previousIdTableSql}`);
+    database.exec(
+      [uploadTableSql, frameTableSql, fileNameTableSql, previousIdTableSql, furtherUploadTableSql].join("; "),
+    );
     return database;
   } catch (error) {
     database.close();

@@ -141,3 +141,28 @@ test("a refused upload shows its age and its error, until a retry succeeds", asy
   await queue.settle();
   assert.deepEqual(queue.waiting(), { recordings: 0, bytes: 0, oldestSinceMs: undefined, lastError: undefined });
 });
+
+test("a replaced file is uploaded once it is back, and given up only after a month and a warning", async (t) => {
+  let nowMs = 0;
+  t.mock.method(performance, "now", () => nowMs);
+  const { queue, source, uploads, link } = setUp(t, Array(3).fill(answer("stored")));
+  const [old, returning, recent] = uploads as [Upload, Upload, Upload];
+  utimesSync(recent.proof, new Date(), new Date());
+  async function listWaitingAfter(ms: number): Promise<Upload[]> {
+    await queue.settle();
+    nowMs += ms;
+    await queue.settle();
+    return source.uploads();
+  }
+  const replaced = new AttestryError("VERIFY_DIGEST", undefined, { data: { fault: "replaced" } });
+  link.refusal = replaced;
+  for (const upload of uploads) source.uploadAgain(upload);
+  assert.deepEqual(await listWaitingAfter(0), [old, returning, recent]);
+  link.refusal = undefined;
+  writeFileSync(returning.path, "its card is back");
+  assert.deepEqual(await listWaitingAfter(5000), [old, recent]);
+  link.refusal = replaced;
+  assert.deepEqual(await listWaitingAfter(3600_000), [recent]);
+  link.refusal = new AttestryError("VERIFY_DIGEST", undefined, { data: { fault: "superseded" } });
+  assert.deepEqual(await listWaitingAfter(3600_000), []);
+});

@@ -20,7 +20,7 @@ export interface UploadSource {
   /** Whether signed statements are waiting to be registered: they have priority. */
   isBehind(): boolean;
   uploads(): readonly Upload[];
-  markAsUploaded(path: string): void;
+  markAsUploaded(path: string, proof: string): void;
   uploadAgain(upload: Upload): void;
 }
 
@@ -29,7 +29,10 @@ export type StoredState = "stored" | "erased" | "lost" | "unknown";
 
 /** The vault, with a local record of the files that were uploaded to it. */
 export interface UploadTarget {
-  /** Resolves when the vault has the recording and its proof, or with the reason why not. Never rejects. */
+  /**
+   * Resolves when the vault has the recording and its proof, or with the reason why not. Never rejects. If the path has
+   * other content now, `data.fault` is "replaced", or "superseded" if that is the same recording, signed again.
+   */
   store(upload: Upload): Promise<AttestryError | undefined>;
   /** Whether the file was stored, according to the local record. A restore may have lost it since. */
   has(path: string): boolean;
@@ -80,6 +83,19 @@ export interface UploadQueueOptions {
 
 type UploadTask = { readonly source: UploadSource; readonly upload: Upload };
 
+interface Retry {
+  readonly failures: number;
+  readonly firstFailedAtMs: number;
+  retryAtMs: number;
+  /** The stamp of the file that has taken the recording's place. */
+  otherStamp: string | undefined;
+}
+
+/** Milliseconds for which a file that may be a replaced recording must stay unchanged, since it may still be copied. */
+const returnDelayMs = 5000;
+/** A replaced recording may be lost for good. So it is given up at this age in milliseconds, after this long a warning. */
+const maxReplacedAgeMs = 30 * 24 * 3600_000;
+const minWarningMs = 3600_000;
 /** Milliseconds until a failed upload is retried; doubled each time. */
 const initialRetryDelayMs = 60_000;
 const maxRetryDelayMs = 24 * 3600_000;
@@ -94,36 +110,54 @@ const spaceCheckIntervalMs = 15_000;
 
 export function createUploadQueue(options: UploadQueueOptions): UploadQueue {
   const { folder, target, sources, stop, isLowOnSpace, onStored, onDropped, onKept, onProblem } = options;
-  const retries = new Map<string, { readonly failures: number; readonly retryAtMs: number }>();
+  // An upload is known by its proof, since several cards' files may have had one path.
+  const retries = new Map<string, Retry>();
   let nextSourceIndex = 0;
 
   /** The error of each upload that has failed, the newest last. */
   const errors = new Map<string, AttestryError>();
-  function reportProblem(path: string, error: AttestryError): void {
-    errors.delete(path);
-    errors.set(path, error);
+  function reportProblem({ path, proof }: Upload, error: AttestryError): void {
+    errors.delete(proof);
+    errors.set(proof, error);
     onProblem(path, error);
   }
 
-  /** The files that were reported as missing. */
-  const missingPaths = new Set<string>();
+  /** The uploads whose files were reported as missing. */
+  const missingProofs = new Set<string>();
 
   /**
    * Returns false for a missing file outside the recorder's folder, such as one on a memory card that was pulled out.
    * Such a file stays in the queue until it is back.
    */
-  function isAvailable(path: string): boolean {
+  function isAvailable(upload: Upload): boolean {
+    const { path, proof } = upload;
     if (existsSync(path) || dirname(resolve(path)) === resolve(folder)) {
-      missingPaths.delete(path);
+      missingProofs.delete(proof);
       return true;
     }
-    if (!missingPaths.has(path))
+    if (!missingProofs.has(proof))
       reportProblem(
-        path,
+        upload,
         new AttestryError("USAGE_FILE", "The file is gone. Put it, or its card, back in the same place."),
       );
-    missingPaths.add(path);
+    missingProofs.add(proof);
     return false;
+  }
+
+  /** A replaced recording does not wait for its retry once its path has another file: its card may be back. */
+  function isDue({ path, proof }: Upload, now: number): boolean {
+    const retry = retries.get(proof);
+    if (retry?.otherStamp === undefined) return (retry?.retryAtMs ?? 0) <= now;
+    const stamp = findStamp(path) ?? retry.otherStamp;
+    if (stamp !== retry.otherStamp) [retry.otherStamp, retry.retryAtMs] = [stamp, now + returnDelayMs];
+    return retry.retryAtMs <= now;
+  }
+
+  function isGivenUp({ proof }: Upload, { data }: AttestryError): boolean {
+    if (data["fault"] !== "replaced") return data["fault"] === "superseded";
+    const ageMs = Date.now() - (findFileState(proof)?.times?.mtimeMs ?? Date.now());
+    const warningMs = performance.now() - (retries.get(proof)?.firstFailedAtMs ?? Number.POSITIVE_INFINITY);
+    return ageMs >= maxReplacedAgeMs && warningMs >= minWarningMs;
   }
 
   /** Round-robin over the sources, so that a busy one does not starve the others. */
@@ -132,9 +166,7 @@ export function createUploadQueue(options: UploadQueueOptions): UploadQueue {
     const now = performance.now();
     for (const [offset] of sources.entries()) {
       const source = sources[(nextSourceIndex + offset) % sources.length] as UploadSource;
-      const upload = source
-        .uploads()
-        .find(({ path }) => (retries.get(path)?.retryAtMs ?? 0) <= now && isAvailable(path));
+      const upload = source.uploads().find((candidate) => isDue(candidate, now) && isAvailable(candidate));
       if (upload === undefined) continue;
       nextSourceIndex += offset + 1;
       return yield { source, upload };
@@ -142,21 +174,25 @@ export function createUploadQueue(options: UploadQueueOptions): UploadQueue {
   }
 
   async function store({ source, upload }: UploadTask): Promise<void> {
-    const { path } = upload;
+    const { path, proof } = upload;
     const exists = existsSync(path); // otherwise somebody deleted one of the recorder's own files
-    const problem = (exists ? await target.store(upload) : undefined) ?? tryMarkAsUploaded(source, path);
+    const stamp = findStamp(path);
+    const refusal = exists ? await target.store(upload) : undefined;
+    const problem = refusal === undefined || isGivenUp(upload, refusal) ? tryMarkAsUploaded(source, upload) : refusal;
     if (problem === undefined) {
-      retries.delete(path);
-      errors.delete(path);
-      if (exists) onStored(path);
+      retries.delete(proof);
+      errors.delete(proof);
+      if (exists && refusal === undefined) onStored(path);
       await enforceQuota(source).then(makeRoomInAdvance).catch(reportKept);
     } else if (!stop.aborted) {
-      const failures = (retries.get(path)?.failures ?? 0) + 1;
-      retries.set(path, {
-        failures,
-        retryAtMs: performance.now() + backOff(failures, initialRetryDelayMs, maxRetryDelayMs),
+      const { failures = 0, firstFailedAtMs = performance.now() } = retries.get(proof) ?? {};
+      retries.set(proof, {
+        failures: failures + 1,
+        firstFailedAtMs,
+        retryAtMs: performance.now() + backOff(failures + 1, initialRetryDelayMs, maxRetryDelayMs),
+        otherStamp: problem.data["fault"] === "replaced" ? stamp : undefined,
       });
-      reportProblem(path, problem);
+      reportProblem(upload, problem);
     }
   }
 
@@ -265,10 +301,19 @@ export function createUploadQueue(options: UploadQueueOptions): UploadQueue {
   };
 }
 
-/** Returns the error if the disk is too full even for that. */
-function tryMarkAsUploaded(source: UploadSource, path: string): AttestryError | undefined {
+/** Undefined if the file is missing or cannot be read. */
+function findStamp(path: string): string | undefined {
   try {
-    source.markAsUploaded(path);
+    return findFileState(path)?.stamp;
+  } catch {
+    return undefined; // harmless: reported; its upload fails for the same reason
+  }
+}
+
+/** Returns the error if the disk is too full even for that. */
+function tryMarkAsUploaded(source: UploadSource, { path, proof }: Upload): AttestryError | undefined {
+  try {
+    source.markAsUploaded(path, proof);
     return undefined;
   } catch (error) {
     if (isAttestryError(error) && isDiskFull(error)) return error;

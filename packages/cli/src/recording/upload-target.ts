@@ -1,7 +1,7 @@
 /** A recorder stores its recordings the way `attestry notarize --store` does, with the same journal. */
 import { basename, dirname, relative, sep } from "node:path";
 import type { StoredState, Upload, UploadTarget } from "@attestry/agent";
-import { type AttestryError, encodeHex, isWhole, parseProofFile } from "@attestry/core";
+import { AttestryError, encodeHex, isWhole, parseProofFile } from "@attestry/core";
 import { fallbackIf, hasCode, ifValid } from "@attestry/core/internal/fallback";
 import { findFileState } from "@attestry/files/internal/state";
 import { asAttestryError } from "../file-errors.ts";
@@ -10,6 +10,7 @@ import type { FoundFile } from "../files/walk-files.ts";
 import { askAboutFile, askAboutProof } from "../notarize/ask-vault.ts";
 import { storeFiles, type VaultConnection } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
+import { isSuperseded } from "./dock/compare-with-signed.ts";
 import { listFilesBeside } from "./dock/files-beside.ts";
 
 interface UploadTargetOptions {
@@ -35,6 +36,7 @@ export function createUploadTarget(
       yield { path, relativePath: basename(path), proofPath, beside, ...(labelFolder !== "" && { labelFolder }) };
     }
     let problem: AttestryError | undefined;
+    let hasOtherContent = false;
     await storeFiles(
       singleFile(),
       { connection: connect(), server, journal, purpose: "recorded" },
@@ -42,10 +44,18 @@ export function createUploadTarget(
         onBytes: () => {},
         onOutcome: (_file, outcome) => {
           problem = "error" in outcome ? outcome.error : undefined;
+          hasOtherContent = outcome.status === "changed";
         },
       },
     );
-    return problem;
+    return hasOtherContent ? explainOtherContent(path, proofPath) : problem;
+  }
+
+  async function explainOtherContent(path: string, proofPath: string): Promise<AttestryError> {
+    const name = relative(folder, proofPath).replace(/\.proof(\.\d+)?$/, "");
+    const fault = (await isSuperseded({ path, name }, folder, proofPath)) ? "superseded" : "replaced";
+    const message = `The file of ${proofPath} was changed or replaced before its upload. Put it, or its card, back in the same place.`;
+    return new AttestryError("VERIFY_DIGEST", message, { data: { fault } });
   }
 
   async function ask({ path, proof: proofPath }: Upload): Promise<StoredState> {

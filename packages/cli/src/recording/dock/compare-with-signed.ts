@@ -10,6 +10,8 @@ import { hashFile } from "../../files/hash-file.ts";
 import { readProof } from "../../files/read-proof.ts";
 import type { WatchedFile } from "./scan-folder.ts";
 
+type NamedFile = Pick<WatchedFile, "path" | "name">;
+
 export type SignedComparison =
   /** The file is already signed with that version, and has a proof. */
   | { readonly kind: "signed"; readonly version: number }
@@ -35,14 +37,48 @@ export async function compareWithSigned({ path, name }: WatchedFile, folder: str
   if (matchingProof !== undefined)
     return { kind: "signed", version: parseFileSubject(matchingProof.statement.subject)?.version ?? 1 };
   for (const proof of proofs) {
-    const { recording, statement } = proof;
-    const endMark = recording?.marks.at(-1)?.mark;
-    if (recording === undefined || endMark?.kind !== "end" || endMark.offset === 0) continue;
-    if (equalBytes(await hashPrefix(path, endMark.offset), statement.digest)) return { kind: "grown", version };
-    const changes = await findEdits(path, digest, proof, endMark);
-    if (changes !== undefined) return { kind: "edited", version, changes };
+    const relation = await findRelation(path, digest, proof);
+    if (relation !== undefined) return { ...relation, version };
   }
   return { kind: proofs.length < paths.length ? "unknown" : "new", version };
+}
+
+/** Whether the file is that proof's recording, which grew or was finished afterwards, and is signed again. */
+export async function isSuperseded(file: NamedFile, folder: string, proofPath: string): Promise<boolean> {
+  const { digest } = await hashFile(file.path);
+  const isSigned = readProofs(file.name, folder).some(({ statement }) => equalBytes(statement.digest, digest));
+  return isSigned && (await findRelation(file.path, digest, readProof(proofPath))) !== undefined;
+}
+
+/** Whether a sidecar already has a proof with that subject, which was signed after this version of its recording. */
+export function wasSignedBeside(
+  sidecar: { readonly name: string; readonly subject: string },
+  recording: { readonly name: string; readonly version: number },
+  folder: string,
+): boolean {
+  const recordingProofPath = proofPathOf(folder, recording.name, recording.version);
+  const signedAt = existsSync(recordingProofPath) ? tryReadProof(recordingProofPath)?.statement.issuedAt : undefined;
+  if (signedAt === undefined) return false;
+  return readProofs(sidecar.name, folder).some(
+    ({ statement: { subject, issuedAt = 0 } }) => subject === sidecar.subject && issuedAt >= signedAt,
+  );
+}
+
+function readProofs(name: string, folder: string): ProofFile[] {
+  return listProofPaths(name, folder).flatMap((proofPath) => tryReadProof(proofPath) ?? []);
+}
+
+/** How a file with other content follows from a proof's recording. Undefined if it does not. */
+async function findRelation(
+  path: string,
+  digest: Uint8Array,
+  proof: ProofFile,
+): Promise<{ readonly kind: "grown" } | { readonly kind: "edited"; readonly changes: string } | undefined> {
+  const endMark = proof.recording?.marks.at(-1)?.mark;
+  if (endMark?.kind !== "end" || endMark.offset === 0) return undefined;
+  if (equalBytes(await hashPrefix(path, endMark.offset), proof.statement.digest)) return { kind: "grown" };
+  const changes = await findEdits(path, digest, proof, endMark);
+  return changes === undefined ? undefined : { kind: "edited", changes };
 }
 
 /** The paths of the proofs of all that was signed under that name, oldest first. */
