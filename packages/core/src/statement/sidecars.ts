@@ -39,6 +39,13 @@ export function recordingNamesOf(sidecarName: string): string[] {
   return stem !== undefined && isSidecar(sidecarName) ? withExtensions(stem, recordingExtensions) : [];
 }
 
+/** A photo is an exhibit of its own, even if a recording has its stem. */
+export function hasPhotoExtension(name: string): boolean {
+  return /\.(jpe?g|jfif|jxl|mpo|png|gif|bmp|webp|avif|hei[cf]|hif|tiff?|insp|dng|raw|arw|cr[23w]|gpr|nef|nrw|orf|pef|raf|rw2|srw)$/i.test(
+    name,
+  );
+}
+
 /** The stem with each extension, in lower case and in upper case. */
 export function withExtensions(stem: string, extensions: readonly string[]): string[] {
   return extensions.flatMap((extension) => [stem + extension, stem + extension.toUpperCase()]);

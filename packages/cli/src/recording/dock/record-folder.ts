@@ -10,12 +10,12 @@ import { isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
 import { canBeSigned } from "@attestry/core/file-subject";
 import { repeatUntilDone } from "@attestry/core/internal/every";
-import { recordingNamesOf } from "@attestry/core/internal/sidecars";
+import { hasPhotoExtension, recordingNamesOf } from "@attestry/core/internal/sidecars";
 import { fileError } from "../../file-errors.ts";
 import { sanitize } from "../../terminal/output.ts";
 import { readHead, signFile } from "../record-file.ts";
 import type { SourceContext } from "../source-context.ts";
-import { compareWithSigned, listProofPaths } from "./compare-with-signed.ts";
+import { compareWithSigned, listProofPaths, wasSignedBeside } from "./compare-with-signed.ts";
 import { finishedAfterMs, isFinished, readCompleteness, stalledAfterMs } from "./file-completeness.ts";
 import { scanFolder, type WatchedFile } from "./scan-folder.ts";
 
@@ -35,6 +35,8 @@ interface TrackedFile {
   version?: number;
   /** Why the file is not signed, if somebody has to act. */
   alarm?: string | undefined;
+  /** The recording beside which this sidecar counts as edited. If that is replaced, both may be another card's. */
+  editedBeside?: WatchedFile;
 }
 
 /**
@@ -46,13 +48,18 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
   note(`Recording new files in ${sanitize(folder)}. Ctrl-C stops.`);
   let trackedFiles = new Map<string, TrackedFile>();
   let skippedFiles: ReadonlyMap<string, string> = new Map();
+  /** Since when each has been unreadable. A folder may be closed to others while it is copied. */
+  let unreadableSinceMs: ReadonlyMap<string, number> = new Map();
   const reportHealth = (): void => {
     const entries = [...trackedFiles.values()];
     const waitingCount = entries.filter(({ isDone }) => !isDone).length;
+    const unreadableAlarms = [...unreadableSinceMs]
+      .filter(([, sinceMs]) => performance.now() - sinceMs >= stalledAfterMs)
+      .map(([name]) => `${name} is not signed: ${skippedFiles.get(name)}. Let the recorder's user read it.`);
     context.onFolderScan({
       waiting: waitingCount,
       passedOver: skippedFiles.size,
-      alarms: entries.flatMap(({ alarm }) => alarm ?? []),
+      alarms: [...entries.flatMap(({ alarm }) => alarm ?? []), ...unreadableAlarms],
     });
   };
   const hasProof = ({ file }: TrackedFile): number => Number(existsSync(proofPathOf(context.folder, file.name, 1)));
@@ -65,7 +72,10 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
     for (const [name, reason] of scan.skippedFiles)
       if (!skippedFiles.has(name)) note(`${sanitize(name)} is passed over: ${reason}.`);
     skippedFiles = scan.skippedFiles;
-    trackedFiles = new Map(scan.files.map((file) => [file.name, updateTracked(file, trackedFiles.get(file.name))]));
+    unreadableSinceMs = new Map(scan.unreadableNames.map((name) => [name, unreadableSinceMs.get(name) ?? startedAt]));
+    trackedFiles = new Map(
+      scan.files.map((file) => [file.name, updateTracked(file, trackedFiles.get(file.name), scan.files)]),
+    );
     const intervalMs = Math.max(minScanIntervalMs, 20 * (performance.now() - startedAt)); // a full card takes long to scan
     reportHealth();
     // After a restart, every file that is already signed is hashed again. New files must not wait for that.
@@ -83,8 +93,15 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
   }, stop);
 }
 
-function updateTracked(file: WatchedFile, previous: TrackedFile | undefined): TrackedFile {
-  if (previous?.file.stamp === file.stamp) return previous;
+function updateTracked(
+  file: WatchedFile,
+  previous: TrackedFile | undefined,
+  files: readonly WatchedFile[],
+): TrackedFile {
+  const recording = previous?.editedBeside;
+  const hasNewRecording =
+    recording !== undefined && files.some(({ name, stamp }) => name === recording.name && stamp !== recording.stamp);
+  if (previous?.file.stamp === file.stamp && !hasNewRecording) return previous;
   const hasGrown = previous !== undefined && !previous.isDone && file.size > previous.file.size;
   return {
     file,
@@ -108,7 +125,7 @@ async function signIfDue(
   const isFirstVersion = !existsSync(proofPathOf(context.folder, name, 1));
   if (!isComplete && !(hasGrown && isFirstVersion && isAppendOnly(await readHead(path)))) return false;
   // A sidecar waits for its recording. If it replaces one beside an older recording, the new one may be on its way.
-  const names = recordingNamesOf(name);
+  const names = hasPhotoExtension(name) ? [] : recordingNamesOf(name);
   const [mainRecording] = names
     .flatMap((otherName) => trackedFiles.get(otherName) ?? [])
     .sort((a, b) => b.seenSinceMs - a.seenSinceMs);
@@ -133,6 +150,20 @@ async function signIfDue(
   const nextVersions = names.map((otherName) => listProofPaths(otherName, context.folder).length + 1);
   const version = mainRecording?.version ?? Math.max(comparison.version, ...nextVersions);
   const subject = context.device.subjectOf(name, version);
+  // A small file is one segment, so nothing of it is left after an edit. But a recording has only one such sidecar.
+  if (
+    comparison.kind === "new" &&
+    !wasSignedWhileGrowing &&
+    mainRecording?.version !== undefined &&
+    wasSignedBeside({ name, subject }, { name: mainRecording.file.name, version }, context.folder)
+  ) {
+    tracked.editedBeside = mainRecording.file;
+    return raiseAlarm(
+      tracked,
+      `${name} was changed after it was signed, and is not signed again. If it belongs to another recording, copy that too, or rename it.`,
+      context,
+    );
+  }
   if (!canBeSigned(subject))
     return raiseAlarm(
       tracked,

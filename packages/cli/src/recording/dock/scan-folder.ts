@@ -1,8 +1,9 @@
 /** Lists a watched folder with its subfolders: the files to sign, and those to skip. */
 import type { Dirent } from "node:fs";
 import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { isProofFileName, whyLitter } from "@attestry/core";
+import { isMissing } from "@attestry/core/internal/fallback";
 import { type FileState, findFileState } from "@attestry/files/internal/state";
 
 export interface WatchedFile extends Pick<FileState, "size" | "stamp"> {
@@ -16,6 +17,8 @@ export interface FolderScan {
   readonly files: readonly WatchedFile[];
   /** For the name of each skipped file, the reason why it is not signed. */
   readonly skippedFiles: ReadonlyMap<string, string>;
+  /** The skipped files and folders that could not be read, and so may be recordings. */
+  readonly unreadableNames: readonly string[];
 }
 
 /** The temporary names that browsers, file managers and transfer programs give to an incomplete file. */
@@ -28,6 +31,13 @@ const temporaryNamePattern = /\.(part|partial|filepart|crdownload|tmp)$/i;
 export async function scanFolder(folder: string, proofsFolder: string): Promise<FolderScan> {
   const files: WatchedFile[] = [];
   const skippedFiles = new Map<string, string>();
+  const unreadableNames: string[] = [];
+
+  function skipUnreadable(name: string, reason: string, error: unknown): void {
+    skippedFiles.set(name, reason);
+    // Only root may list a volume's lost+found.
+    if (!isMissing(error) && basename(name) !== "lost+found") unreadableNames.push(name);
+  }
 
   async function visit(entry: Dirent, name: string): Promise<void> {
     const path = join(folder, name);
@@ -38,8 +48,7 @@ export async function scanFolder(folder: string, proofsFolder: string): Promise<
     if (entry.name.startsWith(".")) skippedFiles.set(name, "it is hidden");
     else if (skipReason !== undefined) skippedFiles.set(name, skipReason);
     else if (entry.isDirectory())
-      // harmless: reported
-      await visitFolder(`${name}/`).catch(() => skippedFiles.set(name, "it cannot be listed"));
+      await visitFolder(`${name}/`).catch((error: unknown) => skipUnreadable(name, "it cannot be listed", error));
     else if (!entry.isFile()) skippedFiles.set(name, "it is a link or a device");
     else if (temporaryNamePattern.test(name)) skippedFiles.set(name, "its name marks an unfinished copy");
     else {
@@ -47,8 +56,8 @@ export async function scanFolder(folder: string, proofsFolder: string): Promise<
         const state = findFileState(path);
         if (state?.size === 0) skippedFiles.set(name, "it is empty");
         else if (state !== undefined) files.push({ path, name, size: state.size, stamp: state.stamp });
-      } catch {
-        skippedFiles.set(name, "it cannot be read"); // harmless: reported
+      } catch (error) {
+        skipUnreadable(name, "it cannot be read", error);
       }
     }
   }
@@ -59,5 +68,5 @@ export async function scanFolder(folder: string, proofsFolder: string): Promise<
   }
 
   await visitFolder("");
-  return { files, skippedFiles };
+  return { files, skippedFiles, unreadableNames };
 }

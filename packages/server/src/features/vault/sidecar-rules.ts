@@ -1,6 +1,7 @@
 /** Whether a file with a recording's name belongs to that recording (docs/format/vault.md, "Exhibits"). */
 import { equalBytes } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
+import { hasPhotoExtension } from "@attestry/core/internal/sidecars";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 
 /** What is known of a file before its first event. */
@@ -28,12 +29,9 @@ const maxExportDelaySeconds = 7 * 86_400;
 /** A camera closes the files of one take, such as its picture and its sound, at about the same time. */
 const maxTakeGapSeconds = 60;
 
-const photoPattern =
-  /\.(jpe?g|jfif|jxl|mpo|png|gif|bmp|webp|avif|hei[cf]|hif|tiff?|insp|dng|raw|arw|cr[23w]|gpr|nef|nrw|orf|pef|raf|rw2|srw)$/i;
-
 /** A `THM` file is a picture too, but only the camera's thumbnail of its video. */
 export function isPhoto({ subject, contentType = "" }: Pick<ObjectFacts, "subject" | "contentType">): boolean {
-  return photoPattern.test(subject) || (contentType.startsWith("image/") && !/\.thm$/i.test(subject));
+  return hasPhotoExtension(subject) || (contentType.startsWith("image/") && !/\.thm$/i.test(subject));
 }
 
 function dateGapOf(a: TimedFile, b: TimedFile): number | undefined {
