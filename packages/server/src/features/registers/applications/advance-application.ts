@@ -57,7 +57,13 @@ export async function reevaluatePending(tx: WriteLock, register: string, records
     records === undefined
       ? tx.reader.findWaiting(register).then(({ knownItems }) => knownItems)
       : tx.reader.listWaiting(register, records);
-  for (const { number } of await waiting.catch(skipMismatch([]))) {
+  const numbers = (await waiting.catch(skipMismatch([]))).map(({ number }) => number);
+  await reevaluateInOrder(tx, register, numbers);
+}
+
+/** Re-evaluates those of the applications that are still pending. The transaction must lock all registers. */
+export async function reevaluateInOrder(tx: WriteLock, register: string, numbers: readonly number[]): Promise<void> {
+  for (const number of numbers) {
     const reevaluateOne = async (): Promise<void> => {
       // Deciding an earlier application may have changed this one.
       const application = await tx.reader.readApplication(register, number);
@@ -197,8 +203,10 @@ async function registerStep(
  * Call this when the ledger has newer rules than the register, before they take effect here. It registers the steps
  * that the ledger accepted under the old rules. All other submitted steps go back to waiting, to be decided under the
  * new rules.
+ * @returns the numbers of those that wait again
  */
-export async function resolveSubmitted(tx: WriteLock, register: string): Promise<void> {
+export async function resolveSubmitted(tx: WriteLock, register: string): Promise<number[]> {
+  const recalledNumbers: number[] = [];
   const { rules } = tx.ruleBook.current(register);
   const message = "The rules of the register have changed.";
   for (const { number } of (await tx.reader.findWaiting(register, true)).knownItems) {
@@ -206,8 +214,12 @@ export async function resolveSubmitted(tx: WriteLock, register: string): Promise
     if (application?.state !== "submitted") continue;
     const ledgerResult = await tx.ledgers.resolveUnderOldRules(toLedgerRequest(tx, rules, application));
     if (ledgerResult !== "void") await registerStep(tx, rules, application, ledgerResult);
-    else await tx.putApplication(application, { state: "waiting", code: "RULES_CHANGED", message });
+    else {
+      await tx.putApplication(application, { state: "waiting", code: "RULES_CHANGED", message });
+      recalledNumbers.push(number);
+    }
   }
+  return recalledNumbers;
 }
 
 interface Evaluation {

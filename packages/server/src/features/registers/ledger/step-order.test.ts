@@ -13,10 +13,17 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
   const { server, options, node, votes } = await startOnLedger(t, data);
   const { administrator, anybody, officer, senior, judge, apply, approve, ownTitle } = await fillOffices(server);
   const [owner, buyer] = [createPerson(), createPerson()];
-  await eventually(
-    () => anybody.proposals("land"),
-    ({ length }) => length === 0,
-  );
+  const awaitRules = () =>
+    eventually(
+      () => anybody.proposals("land"),
+      ({ length }) => length === 0,
+    );
+  async function appoint(office: string): Promise<void> {
+    const { proposal } = await administrator.proposeOfficials("land", { [office]: [createPerson().party] });
+    const id = proposal?.id ?? assert.fail();
+    for (const { sign } of [officer, senior]) await anybody.approveRules("land", id, await sign(id));
+  }
+  await awaitRules();
   for (const record of ["1", "2"]) await ownTitle(record, owner);
   const move: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
   const sell = (record: string) => apply({ record, name: "transfer", change: move }, owner, buyer);
@@ -43,10 +50,13 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
   const heldSale = await approve(lateSale, officer);
   await approve(earlySale, officer);
   const lateFreeze = await freeze("2");
-  const { proposal } = await administrator.proposeOfficials("land", { officer: [createPerson().party] });
-  const id = proposal?.id ?? assert.fail();
+  await t.test("new officials do not change that order", async () => {
+    await appoint("clerk");
+    await awaitRules();
+    assert.equal((await anybody.application("land", lateSale.application)).reason, "EARLIER");
+  });
   votes.lastVersion = (await anybody.rules("land")).version;
-  for (const { sign } of [officer, senior]) await anybody.approveRules("land", id, await sign(id));
+  await appoint("officer");
   await t.test("a step that was sent lacks no approval once its officer is removed", async () => {
     assert.equal((await anybody.application("land", earlySale.application)).missing, undefined);
   });

@@ -10,7 +10,7 @@ import {
   withApprovals,
   withNames,
 } from "@attestry/core/register";
-import { reevaluatePending } from "../applications/advance-application.ts";
+import { reevaluateInOrder, reevaluatePending } from "../applications/advance-application.ts";
 import type { StoredProposal } from "../store/register-store.ts";
 import { findAgreedProposal, listRemovalsBy } from "../store/state/agreed-rules.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
@@ -65,10 +65,13 @@ function isOnLedger({ ruleBook }: ReadContext, register: string): boolean {
 /**
  * Puts the proposal in force. The other proposals were made for the previous version: appointments are proposed again,
  * other rule changes are not.
+ * @param recalledNumbers applications that were on their way to the ledger. They keep their turn, so that no sale
+ *   overtakes a freeze.
  */
 export async function putInForce(
   writeLock: WriteLock,
   { register, id, text, approvals }: StoredProposal,
+  recalledNumbers: readonly number[] = [],
 ): Promise<RulesChange> {
   const otherProposals = (await listPendingProposals(writeLock, register)).filter((candidate) => candidate.id !== id);
   const currentRules = otherProposals.length === 0 ? undefined : writeLock.ruleBook.current(register).rules;
@@ -90,6 +93,7 @@ export async function putInForce(
     const previous = writeLock.ruleBook.history(register).findLast(({ rules }) => rules.version < version);
     if (previous !== undefined) await proposeAgain(writeLock, { ...removal, time: writeLock.now() }, previous.rules);
   }
+  await reevaluateInOrder(writeLock, register, recalledNumbers);
   await reevaluatePending(writeLock, register); // refuses the applications that were made under other rules
   return describeChange(writeLock, register);
 }

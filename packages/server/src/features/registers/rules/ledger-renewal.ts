@@ -85,8 +85,8 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
     const agreedProposal = proposal;
     await context.transact(async (writeLock) => {
       if (context.ruleBook.current(register).rules.version >= rules.version) return; // another notary has already put the rules in force
-      if (!isLeaving) await resolveSubmitted(writeLock, register);
-      await putInForce(writeLock, agreedProposal);
+      const recalledNumbers = isLeaving ? [] : await resolveSubmitted(writeLock, register);
+      await putInForce(writeLock, agreedProposal, recalledNumbers);
     });
   }
 }
