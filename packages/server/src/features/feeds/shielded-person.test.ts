@@ -1,8 +1,9 @@
 // A person's fed and removed instruments are shielded together, and the feed does not bring the name back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createCounterClient, createRegisterClient } from "@attestry/core/client";
+import { createCounterClient, createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
+import { noPdfText, textOf } from "../../../test-kit/registers/counter.ts";
 
 const register = "instruments";
 
@@ -53,6 +54,39 @@ test("shielding a person in a followed register", async (t) => {
       assert.doesNotMatch(JSON.stringify(await anybody.record(register, number)), /ESPARZA/);
       await assert.rejects(visitor.paper(number, "certified-copy"), { code: /^POLICY_/ });
     }
+  });
+
+  await t.test(
+    "a clerk's extract, which is passed on, has no shielded or masked name",
+    { skip: noPdfText },
+    async () => {
+      await deliver(
+        register,
+        browardExport([...kept.slice(0, 2), { number: "104", grantor: "CONFIDENTIAL" }, { number: "105" }]),
+      );
+      const alarms = await registrar.listAlarms(register, { state: "open" });
+      await registrar.decide(
+        register,
+        alarms.find(({ number }) => number === "104")?.id ?? assert.fail(),
+        "accepted",
+        "Asked",
+      );
+      for (const number of ["101", "104"]) {
+        const { pdf, proof } = await staff.extract(register, number);
+        for (const text of [textOf(pdf), Buffer.from(proof).toString("latin1")]) {
+          assert.match(text, /HERON/);
+          assert.doesNotMatch(text, /ESPARZA|OAK,BEN/);
+        }
+      }
+    },
+  );
+
+  await t.test("a credential has no shielded name", async () => {
+    const data = createRegisterDataClient({ url: server.url, token: registrarToken });
+    const [, ...disclosures] = (await data.credential(register, "101")).credential.split("~");
+    const text = disclosures.map((part) => Buffer.from(part, "base64url")).join();
+    assert.match(text, /HERON/);
+    assert.doesNotMatch(text, /ESPARZA/);
   });
 
   await t.test("the list is longer than a search's page", async () => {

@@ -15,6 +15,7 @@ import { readPaperSubjects } from "../paper-marks.ts";
 import { readVoidingOrder } from "../voiding-order.ts";
 import { ageClaimsOf, listClaimedAges } from "./age-claims.ts";
 import { checkInForce } from "./issue-extract.ts";
+import { withoutHiddenNames } from "./withhold-hidden.ts";
 
 export interface IssueCredentialOptions {
   readonly notary: Pick<Notary, "proofFile">;
@@ -38,8 +39,8 @@ export function issueRecordCredential(
   { notary, baseUrl, cutoffDates, holderKey }: IssueCredentialOptions,
 ): Promise<IssuedCredential> {
   return context.transact(async (tx) => {
-    const record = await describeWholeRecord(tx, register, number);
     const { rules } = tx.ruleBook.current(register);
+    const record = withoutHiddenNames(rules, await describeWholeRecord(tx, register, number));
     checkInForce(rules, record);
     for (const storedRecord of await tx.reader.readRecords(register, [number]))
       await checkCurrentOnLedger(tx, storedRecord);

@@ -55,6 +55,7 @@ import { readRelatedSteps } from "../related-steps.ts";
 import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
 import { type PendingBlock, proveOnLedger } from "./ledger-proof.ts";
 import { laterDigestOf, listDigestOf } from "./list-digest.ts";
+import { withoutHiddenNames, withoutHiddenValues } from "./withhold-hidden.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -111,14 +112,15 @@ export async function issueExtract(
   for (;;) {
     const record = await (options.describeRecord?.() ?? describeForStaff(context, register, number));
     const lists = await readLists(context, record);
-    const rendered = await renderExtract(context, record, lists, options);
+    const shownRecord = withoutHiddenNames(context.ruleBook.current(register).rules, record);
+    const rendered = await renderExtract(context, shownRecord, lists, options);
     const issued = await context.transact(async (tx) => {
       const storedRecord = await tx.reader.readRecord(register, number);
       if (storedRecord === undefined) throw recordNotFoundError(register, number);
       const isExpirySame = (await hasExpired(tx, storedRecord)) === (record.state === expiredState);
       const isReviewSame = (await isUnderReview(tx, storedRecord)) === (record.isUnderReview === true);
       return isExpirySame && isReviewSame && storedRecord.version === record.version
-        ? registerExtract(tx, storedRecord, rendered, options)
+        ? registerExtract(tx, storedRecord, record, rendered, options)
         : undefined;
     });
     // The record may have changed while the PDF was rendered, or an instrument may have been recorded on its land.
@@ -244,6 +246,7 @@ export function checkInForce(
 async function registerExtract(
   tx: WriteLock,
   record: RecordState,
+  description: RegisterRecord,
   { pdf, shownRecord, factsDigest, listDigest }: RenderedExtract,
   { notary, describeRecord }: IssueExtractOptions,
 ): Promise<IssuedExtract | PendingBlock> {
@@ -291,10 +294,11 @@ async function registerExtract(
   const printedValues = history.values.filter(
     ({ field, value }) => names.has(value) || (field === lastDay?.name && value === lastDay.value),
   );
+  const allValues = withoutHiddenValues(rules, description, history.values);
   const sealedPdf = sealPdf(pdf, await registerAndProve(pdf, printedValues));
   return {
     pdf: sealedPdf,
-    proof: await registerAndProve(sealedPdf, describeRecord === undefined ? history.values : printedValues),
+    proof: await registerAndProve(sealedPdf, describeRecord === undefined ? allValues : printedValues),
   };
 }
 
