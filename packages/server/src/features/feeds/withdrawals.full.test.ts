@@ -11,6 +11,7 @@ import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { mappingWith, type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
 import { clerk as clerkRequest, openCounter } from "../../../test-kit/registers/open-counter.ts";
 import { localPrincipal } from "../../access/roles.ts";
+import type { ExportPart } from "../export/export-page.ts";
 import { applyAsNotary } from "../registers/applications/application-actions.ts";
 import { isScanPublic } from "../registers/records/record-scans.ts";
 
@@ -183,4 +184,21 @@ test("a marked row does not undo a clerk's correction of the index", async (t) =
   const counts = await send({ 1: { name: "CEDARS, IDAH", mark: "C" }, 2: { name: "DOGWOOD, EVA", mark: "C" } });
   assert.deepEqual(await find("Cedars"), []);
   assert.deepEqual(counts, { alarming: 1, corrected: 1 });
+});
+
+test("an export marks a record under review as withheld", async (t) => {
+  const { server, send } = await startRecorder(t);
+  await send({ 1: {}, 2: {} });
+  await send({ 1: {}, 2: { image: "blacked out" } });
+  const headers = { authorization: `Bearer ${server.token}`, "content-type": "application/json" };
+  let table = "";
+  let cursor: string | undefined;
+  do {
+    const response = await server.fetch("/v1/export", { method: "POST", headers, body: JSON.stringify({ cursor }) });
+    const page = (await response.json()) as { parts: ExportPart[]; next?: string };
+    for (const { line, content = "" } of page.parts) if (line.includes("tables/records.csv")) table += atob(content);
+    cursor = page.next;
+  } while (cursor !== undefined);
+  assert.match(table, /^instruments,1,1,recorded,,/m);
+  assert.match(table, /^instruments,2,1,recorded,withheld,/m);
 });

@@ -182,7 +182,7 @@ function listClosedReasons(
 ): ClosedReason[] {
   const hasScan = record.fields.some(({ name }) => name === scanField);
   const copy = readField(record, "copy");
-  const isImageWithheld = hasScan && copy !== "whole" && copy !== "redacted";
+  const isImageWithheld = hasScan && (record.isUnderReview === true || (copy !== "whole" && copy !== "redacted"));
   const isRecordHidden = isGranted(grants, "record") && (publicRecord?.steps.length ?? 0) === 0;
   const applies: Record<ClosedReason, boolean> = {
     register: !isGranted(grants, "record") || !isGranted(grants, "names"),
