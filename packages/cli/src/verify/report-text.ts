@@ -29,6 +29,7 @@ const caveatLabels: { readonly [cause in UnknownCause]?: string } = {
   unvouched: "NOT KNOWN TO BE IN FORCE",
   other_notary: "NOT KNOWN TO BE IN FORCE",
   register: "NOT KNOWN TO BE IN FORCE",
+  review: "NOT KNOWN TO BE IN FORCE",
   source: "NOT KNOWN TO BE IN FORCE",
   later_instruments: "NOT KNOWN TO BE IN FORCE",
   pending: "but NOT IN FORCE YET",
