@@ -2,7 +2,7 @@
 
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
-import { impliedEntryOf, removedValue } from "@attestry/core/internal/register";
+import { findEndingNotes, impliedEntryOf, removedValue } from "@attestry/core/internal/register";
 import {
   describeRequestedEffect,
   describeStep,
@@ -150,7 +150,8 @@ export async function prepareApplication(
     );
   if (rule.instrument && (options.instrument ?? []).length === 0)
     throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
-  const { change, values } = buildChange(withImpliedEntry(withRemovedDates(options, rules), rules, rule, record), {
+  const withRemovals = withRemovedNotes(withRemovedDates(options, rules), rules, rule, record);
+  const { change, values } = buildChange(withImpliedEntry(withRemovals, rules, rule, record), {
     name,
     rule,
     record,
@@ -213,13 +214,21 @@ export async function submitApplication(
           : []),
       ]);
     });
-  return { state, description: { ...description, ...describeRemarks(rules, profile, step) } };
+  return { state, description: { ...description, ...describeRemarks(rules, profile, step, values) } };
 }
 
 /** `--set last-day=` removes the date, since few keyboards have the dash that a register stores for that. */
 function withRemovedDates(options: ChangeOptions, { fields }: Rules): ChangeOptions {
   const isEmptyDate = (text: string): boolean => text.endsWith("=") && fields[text.slice(0, -1)]?.type === "date";
   return { ...options, set: (options.set ?? []).map((text) => (isEmptyDate(text) ? text + removedValue : text)) };
+}
+
+function withRemovedNotes(options: ChangeOptions, rules: Rules, rule: StepRule, record: CurrentRecord): ChangeOptions {
+  const { set = [] } = options;
+  const fields = findEndingNotes(rules, rule, isFullRecord(record) ? record : undefined).filter(
+    (field) => !set.some((text) => text.startsWith(`${field}=`)),
+  );
+  return { ...options, set: [...set, ...fields.map((field) => `${field}=${removedValue}`)] };
 }
 
 /** A step such as `seal-record` can add or end only one entry, so nobody has to name it. */

@@ -1,6 +1,13 @@
-import type { ApplicationState, RegisterClient, RegisterRecord } from "@attestry/core/client";
+import type { ApplicationState, RegisterClient, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { certificateKindsOf, type Profile } from "@attestry/core/internal/register";
+import {
+  canExpire,
+  certificateKindsOf,
+  expiredState,
+  isExpiredOn,
+  type Profile,
+  unlessRemoved,
+} from "@attestry/core/internal/register";
 import {
   checkAgreement,
   describeStep,
@@ -9,6 +16,7 @@ import {
   stepOf,
   withEffect,
 } from "@attestry/core/internal/signing";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { describeVacancies, findVacancies, parseRules, type Rules, type Step } from "@attestry/core/register";
 import type { CurrentRecord } from "./build-change.ts";
 import {
@@ -71,7 +79,10 @@ export async function describeApplication(
     application,
     step,
     ledgerEffect: effect?.status,
-    description: { ...description, ...describeRemarks(rules, await findProfile(client, register), step) },
+    description: {
+      ...description,
+      ...describeRemarks(rules, await findProfile(client, register), step, application.values),
+    },
     shown: { ...withEffect(describeStep(step, application.values), effect?.lines), notes },
   };
 }
@@ -92,9 +103,11 @@ export function describeRemarks(
   rules: Rules,
   profile: Profile | undefined,
   step: Step,
+  values: readonly FieldValue[] = [],
 ): Pick<ApplicationDescription, "resultingState" | "nextStep" | "vacancyText" | "certificateCommand"> {
   const { register, record, name, applicant } = step;
-  const { to: resultingState, needs = [] } = rules.steps[name] ?? {};
+  const { to, needs = [] } = rules.steps[name] ?? {};
+  const resultingState = setsPastLastDay(rules, step, values) ? expiredState : to;
   const nextStep = profile?.states[resultingState ?? ""]?.next;
   const [kind] = certificateKindsOf(rules, name);
   return {
@@ -107,6 +120,20 @@ export function describeRemarks(
     }),
     vacancyText: describeVacancies(findVacancies(rules, needs, applicant)),
   };
+}
+
+type FieldValue = Pick<RegisterValue, "field" | "value">;
+
+/** The time zone in which a day ends last. */
+const latestZone = "Etc/GMT+12";
+
+/** Whether the step leaves a record that would be in force with a last day that has passed, as after a mistyped year. */
+function setsPastLastDay(rules: Rules, { name }: Step, values: readonly FieldValue[]): boolean {
+  const { from = [], to } = rules.steps[name] ?? {};
+  const lastDay = unlessRemoved(values.find(({ field }) => field === rules.expires)?.value);
+  if (lastDay === undefined || !(to === undefined ? from : [to]).every((state) => canExpire(rules, state)))
+    return false;
+  return isExpiredOn(lastDay, formatLocalDay(Date.now() / 1000, latestZone));
 }
 
 export function findBarredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {

@@ -20,6 +20,7 @@ export {
   voidLinkKind,
 } from "./counter-fields.ts";
 export { describeVoid } from "./describe-void.ts";
+export { findEndingNotes } from "./ending-notes.ts";
 export { readHistory } from "./extract-history.ts";
 export {
   type FeedStepKind,

@@ -4,6 +4,7 @@ import { tidyText } from "@attestry/core";
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import {
   clearOriginal,
+  findEndingNotes,
   isExtension,
   keepsOrders,
   lateKind,
@@ -54,6 +55,8 @@ export function readDraft(draft: ApplicationDraft, formContext: FormContext): Re
     change.push({ verb: "set", ranks: draft.rankedChargeIds });
   readLinks(builder);
   change.push(...clearOriginal(form.rule, builder.record, change, builder));
+  for (const field of findEndingNotes(builder.rules, form.rule, builder.record))
+    if (tidyText(draft.fieldValues[field] ?? "") === "") change.push(builder.setField(field, removedValue));
   // A step that can only set fields or add links may have an empty change, as when registering a birth or sealing an
   // order.
   const mustChange =

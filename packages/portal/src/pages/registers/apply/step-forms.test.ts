@@ -145,3 +145,30 @@ test("an entry is valid through its last day, and pages and documents show the s
     assert.ok(end.getTime() > new Date(2090, 2, 1, 15).getTime(), zone);
   }
 });
+
+test("a reinstatement removes the note of the revocation, and keeps any other", () => {
+  const rules = parseRules(shippedRules.get("births") ?? "");
+  const stepOf = (name: string, ...fields: string[]): RegisterRecord["steps"][number] => {
+    const changes = fields.map((role) => ({ verb: "set", role }) as const);
+    return {
+      version: 1,
+      name,
+      application: 1,
+      lodgedAt: "",
+      registeredAt: "",
+      entryIndex: 0,
+      instruments: [],
+      changes,
+    };
+  };
+  function readValues(steps: RegisterRecord["steps"], fieldValues = {}): string[] {
+    const record = { ...title, register: "births", state: "revoked", holders: [], entries: [], steps };
+    const form = formOf(findForms(rules, record), "reinstate");
+    const { values } = readDraft({ ...emptyDraft, fieldValues }, { form, rules, record, applicant: ana });
+    return values.map(({ field, value }) => `${field}: ${value}`);
+  }
+  const history = [stepOf("take-over"), stepOf("correct", "note")];
+  assert.deepEqual(readValues([...history, stepOf("revoke", "note")]), ["note: —"]);
+  assert.deepEqual(readValues([...history, stepOf("revoke", "note")], { note: "Reinstated" }), ["note: Reinstated"]);
+  assert.deepEqual(readValues([...history, stepOf("revoke")]), []);
+});
