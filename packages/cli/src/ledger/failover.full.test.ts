@@ -100,5 +100,5 @@ test("a notary without registers is warned of a dead second node", { timeout: 12
     async () => (await checks()).items.find(({ check }) => check === "ledger-nodes"),
     Boolean,
   );
-  assert.ok(check?.result === "warn" && check.message.includes(deadNode.url), check?.message);
+  assert.ok(check?.result === "warn" && check.message.includes(deadNode.url), String(check?.message));
 });

@@ -18,6 +18,7 @@ export type ServiceCode =
   | "predecessors-missing"
   | `leader-${"present" | "missing"}`
   | `anchors-${"final" | "waiting" | "missing" | "failing" | "overdue"}`
+  | "ledger-degraded"
   | "funds-low"
   | "fees-high"
   | "ledger-rate-limit"
