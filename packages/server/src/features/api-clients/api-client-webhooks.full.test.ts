@@ -57,7 +57,7 @@ test("a webhook", async (t) => {
     const entry = async (index: number) => ({ ...(await notary.entry(index)), leafHash: new Uint8Array(32) });
     await f.restart({ notary: override(notary, { entry }) });
     await program.received(2);
-    assert.notEqual(program.events[0].headers["webhook-id"], program.events[1].headers["webhook-id"]);
+    assert.equal(new Set(program.events.map(({ headers }) => headers["webhook-id"])).size, 2);
   });
 
   for (const status of [200, 299])
