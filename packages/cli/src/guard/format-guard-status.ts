@@ -36,7 +36,7 @@ export function formatGuardLines(guard: GuardState): string[] {
       ? "no report"
       : `scan ${lastScan.number} of ${lastScan.time}, ${formatCount(lastScan.rows, "row")}`;
   const intervalText =
-    intervalSeconds === undefined ? "no interval, so silence is not noticed" : `scans every ${intervalSeconds} s`;
+    intervalSeconds === undefined ? "no interval, so silence raises no alarm" : `scans every ${intervalSeconds} s`;
   return [
     `${name} (${issuer}): ${scanText}; ${intervalText}; ${openAlarms === 0 ? "no open alarm" : formatCount(openAlarms, "open alarm")}.`,
     ...(lastScan?.age !== undefined && lastScan.age >= 60
@@ -49,6 +49,8 @@ export function formatGuardLines(guard: GuardState): string[] {
     ...notices.map((notice) => `  ! ${describeFinding(notice)}`),
     ...alarms.slice(0, maxAlarmLines).map(formatAlarmLine),
     ...(alarms.length > maxAlarmLines ? ["  … and more: attestry guard status --json"] : []),
-    ...(problems.includes("unscheduled") ? ["  ! It needs an interval: use guard run, or guard scan --every."] : []),
+    ...(problems.includes("unscheduled")
+      ? ["  ! It has not scanned for over 36 hours. Start it with guard run, or guard scan --every."]
+      : []),
   ].map(sanitize);
 }

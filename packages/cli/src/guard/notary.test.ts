@@ -63,19 +63,15 @@ test("an alarm shows in the status until a registrar acknowledges it", async () 
   assert.equal((await status()).code, 0);
 });
 
-test("a guard without an interval fails both status commands until it is retired", async () => {
+test("a guard without an interval passes both status commands after a scan, and a registrar retires it", async () => {
   const guard = guardOf("unscheduled", home, notaryArgs);
   await guard.begin(...sql("unscheduled", ""));
   const check = () => run(["status", "--check", ...notaryArgs], { home });
-  const { code, stdout } = await check();
-  assert.equal(code, 1);
-  assert.match(stdout, /guards: The guard unscheduled has no interval/);
-  assert.equal((await guard.call("status")).code, 1);
+  assert.equal((await check()).code, 0);
+  assert.equal((await guard.call("status")).code, 0);
   const reason = ["--reason", "shut down"];
   assert.equal((await guard.call("retire", ...reason, ...as("auditor"))).value.error.code, "POLICY_FORBIDDEN");
   assert.equal((await guard.call("retire", ...reason, ...as("registrar"))).value.retired.who, "registrar");
-  assert.equal((await guard.call("status")).code, 0);
-  assert.equal((await check()).code, 0);
 });
 
 test("a forgery stands out of a batch, which is acknowledged without it", async () => {

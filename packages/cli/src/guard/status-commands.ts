@@ -40,7 +40,7 @@ export function configureStatus(guard: Command): void {
     .summary("show the notary's guards and their alarms")
     .description(
       "Shows each guard that reports to the notary. Exits with 1 while an alarm is not acknowledged, or a guard is " +
-        "overdue, has no interval or cannot read tables.",
+        "overdue or cannot read tables. Without an interval, it is overdue 36 hours after its last scan.",
     )
     .argument("[name]", "only this guard");
   addGuardOptions(addTokenOption(statusCommand, readerRoles), "print one JSON object for each guard");

@@ -17,11 +17,17 @@ test("the page has a text for every reason that a guard reports, and the same si
 
 test("a registrar sees an alarm and acknowledges it; an auditor only sees it, and a visitor sees nothing", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  let ahead = 0;
+  let ahead = -2 * 86_400_000;
   const server = await startPortal(t, { clock: () => Date.now() + ahead });
-  const [county, taxes] = [inventGuard("county", server.issuer), inventGuard("taxes", server.issuer)];
+  const county = inventGuard("county", server.issuer);
+  const issuedAt = Math.floor((Date.now() + ahead) / 1000);
+  const taxes = inventGuard("taxes", {
+    ...server.issuer,
+    statement: (claims) => server.issuer.statement({ ...claims, issuedAt }),
+  });
   const notary = createNotaryClient({ url: server.url });
   await notary.reportScans([await taxes(server)]);
+  ahead = 0;
   const dropped = { reason: "column-removed", table: "<b>deeds</b>", columns: ["price"], rows: 0 };
   for (const [at, changed] of [0, 4, 9, 2, 1, 6].entries()) {
     const alarms = at === 4 ? [changedOwner] : at === 5 ? [dropped] : [];
@@ -38,7 +44,7 @@ test("a registrar sees an alarm and acknowledges it; an auditor only sees it, an
   assert.match(shown, /guard changes county --from 5 --to 5.*Table <b>deeds<\/b>.*Changed: 22\./s);
   assert.match(
     await page.locator('[data-guard="taxes"]').innerText(),
-    /It has no schedule.*nobody is told if it stops/s,
+    /It has no schedule.*after 36 hours without a scan/s,
   );
   const unscheduled = page.locator('[data-guard="taxes"]');
   await unscheduled.getByText("Retire this guard").click();

@@ -46,7 +46,7 @@ export const words = {
     lastScan: "Last scan",
     noScan: "None reported",
     interval: "Scans every",
-    noInterval: "No interval is set, so nobody is told if it stops.",
+    noInterval: "No interval is set, so a warning comes after 36 hours without a scan.",
     tables: "Tables",
     manyTables: (tables: string, rows: string): string => `${tables} tables, ${rows}`,
     asOf: "Its rows are as of",

@@ -49,7 +49,7 @@ export const words: typeof en = {
     lastScan: "Última revisión",
     noScan: "Sin informe",
     interval: "Revisa cada",
-    noInterval: "No tiene intervalo, así que nadie recibe aviso si se detiene.",
+    noInterval: "No tiene intervalo, así que hay un aviso tras 36 horas sin revisión.",
     tables: "Tablas",
     manyTables: (tables, rows) => `${tables} tablas, ${rows}`,
     asOf: "Sus filas son del",

@@ -92,11 +92,13 @@ test("a guard that is not watching warns until it is mended or retired", async (
   const scan = inventGuard("county", server.issuer);
   const unreadable = { reason: "table-unreadable", table: "liens", columns: [], rows: 0 };
   await notary.reportScans([await scan(server, { notices: [unreadable] })]);
+  assert.deepEqual(await listFindings(server, "guards"), ["guard-unreadable county"]);
+  aheadMs = 37 * hourMs;
   assert.deepEqual(await listFindings(server, "guards"), ["guard-unscheduled county", "guard-unreadable county"]);
   await notary.reportScans([await scan(server, { every: 3600 })]);
   assert.deepEqual(await listFindings(server, "guards"), ["guard-working county"]);
 
-  aheadMs = 2 * hourMs;
+  aheadMs += 2 * hourMs;
   const [county] = await guards.list();
   assert.ok(county);
   const alarmIds = county.alarms.map(({ id }) => id);

@@ -12,13 +12,20 @@ export type GuardProblem = (typeof guardProblems)[number];
  */
 export const graceSeconds = 600;
 
+/** A nightly job need not name its interval, so a guard without one passes for this long after each scan. */
+const maxUnscheduledAgeSeconds = 36 * 3600;
+
 /** @param now seconds of Unix time */
 export function listGuardProblems(summary: GuardSummary | undefined, now: number): GuardProblem[] {
   if (summary === undefined) return ["unreported"];
   const { every, scannedAt } = summary;
+  const isJustScanned = now - scannedAt <= maxUnscheduledAgeSeconds;
   // Half an interval is added, since a scan may take longer than the one before.
   const maxAgeSeconds = every === null ? undefined : 1.5 * every + graceSeconds;
-  const recency = judgeRecency({ succeededAt: scannedAt, expectedSince: scannedAt, maxAgeSeconds }, now);
+  const recency =
+    every === null && isJustScanned
+      ? "recent"
+      : judgeRecency({ succeededAt: scannedAt, expectedSince: scannedAt, maxAgeSeconds }, now);
   return guardProblems.filter((problem) =>
     problem === "unreadable" ? unreadableTablesOf(summary) > 0 : problem === recency,
   );

@@ -30,8 +30,8 @@ export const watcherCodes: Readonly<Record<WatcherCode, CodeDefinition>> = {
   "guard-unscheduled": stalled(
     "a guard has no interval",
     ({ about }) => [
-      `The guard ${about} has no interval, so nobody is told if it stops.`,
-      `Use attestry guard run, or give its job's attestry guard scan the option --every. ${retireHint}`,
+      `The guard ${about} has no interval, and has not scanned for over 36 hours.`,
+      `Check that it runs. Use attestry guard run, or give its job's attestry guard scan the option --every. ${retireHint}`,
     ],
     afterHalfAnHour,
   ),
