@@ -2,15 +2,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import { createRegisterDataClient } from "@attestry/core/client";
+import { createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { countsOf, type FeedOffice, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { register, startRecorder } from "../../../test-kit/publishing-office.ts";
+import { mappingWith, register, startRecorder } from "../../../test-kit/publishing-office.ts";
 import { tokenWith } from "../../../test-kit/register.ts";
 
 async function createEraser({ server }: FeedOffice, name: string) {
   const custodian = createRegisterDataClient({ url: server.url, token: await tokenWith(server, "custodian") });
-  return (number: string, file: Uint8Array) =>
-    custodian.erase(name, number, { paper: encodeHex(sha256(file)), order: "1".repeat(64), reason: "An order" });
+  return (number: string, file?: Uint8Array) =>
+    custodian.erase(name, number, {
+      paper: file ? encodeHex(sha256(file)) : "all",
+      order: "1".repeat(64),
+      reason: "An order",
+    });
 }
 
 async function listObstacles({ registrar }: FeedOffice, name: string): Promise<Record<string, string | undefined>> {
@@ -36,6 +40,30 @@ test("a feed does not bring an erased scan back", async (t) => {
   assert.deepEqual(await listObstacles(office, register), { 1: "erased", 2: "erased", 3: undefined, 4: "erased" });
 });
 
+test("erasing all of a record's papers takes the scans of its alarms, unless another record has them", async (t) => {
+  const office = await startRecorder(t);
+  const { send, server } = office;
+  await office.setUp(register, { ...mappingWith(), isFileOptional: true });
+  const masked = { name: "CONFIDENTIAL", mark: "C" };
+  await send({ 1: {}, 2: {}, 3: {}, 4: { image: "" } });
+  await send({ 1: { image: "rejected" }, 2: {}, 3: {}, 4: { ...masked, image: "" } });
+  for (const { id, number } of await office.registrar.listAlarms(register, { state: "open" }))
+    await office.registrar.decide(register, id, number === "1" ? "rejected" : "accepted", "I asked");
+  const rows = { 1: { image: "open" }, 2: { image: "3" }, 3: {}, 4: { ...masked, image: "first" } };
+  assert.deepEqual(await send(rows), { alarming: 3, unchanged: 1 });
+  const erase = await createEraser(office, register);
+  const counts = await Array.fromAsync(["1", "2", "4"], async (number) => (await erase(number)).erased);
+  assert.deepEqual(counts, [3, 1, 1]);
+
+  await send({ ...rows, 4: { ...masked, image: "anew" } });
+  const { objects } = await createVaultClient({
+    url: server.url,
+    token: await tokenWith(server, "reader", "registrar"),
+  }).find({});
+  const keptFor = objects.filter(({ state }) => state === "whole").map(({ paper }) => paper?.records[0]?.number);
+  assert.deepEqual(keptFor, ["3"]);
+});
+
 test("a feed does not bring an erased document back", async (t) => {
   const name = "court-orders";
   const office = await startFeedOffice(t, { registers: [name] });
@@ -48,4 +76,8 @@ test("a feed does not bring an erased document back", async (t) => {
   const night = await office.deliver(name, { ...kept, "1-2.pdf": "anew", "2-2.pdf": "annex 2", "2-3.pdf": "further" });
   assert.deepEqual(countsOf(night), { alarming: 3 });
   assert.deepEqual(await listObstacles(office, name), { 1: "erased", 2: "erased", 3: undefined });
+
+  for (const text of ["order 4", "swapped"])
+    await office.deliver(name, { ...kept, "a.csv": "no\n1\n2\n3\n4", "4-1.pdf": text });
+  assert.equal((await erase("4")).erased, 2, "the order, and its alarm's document");
 });

@@ -8,6 +8,12 @@ import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import { readDocumentIds } from "./stored-files.ts";
 
+async function hasErasedAlarmScan(context: ReadContext, { register, number }: RecordState): Promise<boolean> {
+  for (const paper of (await context.feedFacts?.listAlarmPapers(register, number)) ?? [])
+    if ("subject" in paper && (await context.vaultPapers?.find(paper.subject))?.state === "erased") return true;
+  return false;
+}
+
 async function mayRestoreScan(
   context: ReadContext,
   record: RecordState,
@@ -15,6 +21,7 @@ async function mayRestoreScan(
   hashes: readonly Hash[],
 ): Promise<boolean> {
   const steps = history.filter(({ parsedStep }) => setsScan(parsedStep));
+  if (steps.length === 0) return hasErasedAlarmScan(context, record);
   for (const step of steps) {
     if (step !== steps.at(-1) && !hashes.some((hash) => step.parsedStep.instruments.includes(hash))) continue;
     const id = await readValueSetBy(context, record, [step], "counter-scan");
@@ -37,7 +44,7 @@ async function mayRestoreDocument(
     .filter(({ length }) => length > 0);
   const known = hashes.filter((hash) => fileLists.some((files) => files.includes(hash)));
   const replaced = known.length < hashes.length ? (fileLists.at(-1) ?? []) : [];
-  for (const hash of new Set([...known, ...replaced])) {
+  for (const hash of new Set([...hashes, ...replaced])) {
     const { subject } = await readDocumentIds(context, register, number, hash);
     if ((await context.vaultPapers?.find(subject))?.state === "erased") return true;
   }

@@ -33,13 +33,14 @@ interface StoredFiles {
 export const parseStoredFiles = ({ storedFiles = "{}" }: Pick<ItemToWrite, "storedFiles">): StoredFiles =>
   JSON.parse(storedFiles);
 
+export function papersOf(register: string, item: Pick<ItemToWrite, "storedFiles">): NewClaim["paper"][] {
+  const { scan, documents = [] } = parseStoredFiles(item);
+  return scan ? [{ subject: scanSubjectOf(register, scan.id) }] : documents.map(({ object }) => ({ id: object }));
+}
+
 /** The claims of the item's record on its stored files. */
 export function claimsOf(register: string, item: ItemToWrite): NewClaim[] {
-  const { scan, documents = [] } = parseStoredFiles(item);
-  const papers = scan
-    ? [{ subject: scanSubjectOf(register, scan.id) }]
-    : documents.map(({ object }) => ({ id: object }));
-  return papers.map((paper) => ({ paper, register, number: item.record.number }));
+  return papersOf(register, item).map((paper) => ({ paper, register, number: item.record.number }));
 }
 
 /** The id of the message around a fed document, and its subject in the vault. */

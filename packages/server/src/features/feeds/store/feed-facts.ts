@@ -1,10 +1,11 @@
-/** Tells the registers which of their records are under review, and which kinds a mapping has only guessed. */
+/** Tells the registers which of their records are under review, which papers their alarms keep, and which kinds a mapping has only guessed. */
 import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
 import { batchCalls } from "../../../platform/system/batch-calls.ts";
 import type { FeedFacts } from "../../registers/store/state/register-context.ts";
+import { papersOf } from "../register/stored-files.ts";
 import { isRestored } from "./alarm-state.ts";
 import { type FeedPast, readFeedPast } from "./feed-past.ts";
-import { type FeedStore, recordKeyOf } from "./feed-store.ts";
+import { type FeedStore, listSampleIds, recordKeyOf } from "./feed-store.ts";
 import { putsUnderReview, readMembers } from "./group-members.ts";
 
 type RecordTest = (number: string) => boolean;
@@ -23,6 +24,7 @@ interface AlarmFacts {
   readonly isUnderReview: RecordTest;
   /** As `FeedFacts.findImageWithheldAt`. */
   readonly findImageWithheldAt: (number: string) => number | undefined;
+  readonly listPapers: (number: string) => ReturnType<FeedFacts["listAlarmPapers"]>;
 }
 
 async function readOpenAlarms(store: FactStore, feed: string, past: FeedPast): Promise<RecordTest> {
@@ -47,16 +49,40 @@ async function readOpenAlarms(store: FactStore, feed: string, past: FeedPast): P
   return (number) => members.has(number) || keys.has(recordKeyOf(hashText, feed, number));
 }
 
+/** The details are read only when they are first needed, since no public request needs them. */
+function createPaperLister(store: FactStore, feed: string, { alarms }: FeedPast): AlarmFacts["listPapers"] {
+  let filesByNumber: Map<string, string[]> | undefined;
+  async function readFiles(): Promise<Map<string, string[]>> {
+    const files = new Map<string, string[]>();
+    for (const alarm of alarms)
+      for (const id of alarm.count === undefined && alarm.state !== "accepted" ? [alarm.id] : listSampleIds(alarm)) {
+        const { number, storedFiles } = (await store.readAlarmDetails(id)) ?? {};
+        if (number !== undefined && storedFiles !== undefined)
+          files.set(number, [...(files.get(number) ?? []), storedFiles]);
+      }
+    return files;
+  }
+  return async (number) => {
+    filesByNumber ??= await readFiles();
+    return (filesByNumber.get(number) ?? []).flatMap((storedFiles) => papersOf(feed, { storedFiles }));
+  };
+}
+
 async function readAlarmFacts(store: FactStore, feed: string): Promise<AlarmFacts> {
   const past = await readFeedPast(store, feed);
   const isUnderReview = await readOpenAlarms(store, feed, past);
+  const listPapers = createPaperLister(store, feed, past);
   const withholding = past.alarms.filter(
     ({ id, state, withholdsImage }) => state === "rejected" && withholdsImage && !past.goneIds.has(id),
   );
-  if (withholding.length === 0) return { isUnderReview, findImageWithheldAt: () => undefined };
+  if (withholding.length === 0) return { isUnderReview, listPapers, findImageWithheldAt: () => undefined };
   const hashText = await store.loadHasher();
   const sizesByKey = new Map(withholding.map(({ recordKey, raisedSize }) => [recordKey, raisedSize]));
-  return { isUnderReview, findImageWithheldAt: (number) => sizesByKey.get(recordKeyOf(hashText, feed, number)) };
+  return {
+    isUnderReview,
+    listPapers,
+    findImageWithheldAt: (number) => sizesByKey.get(recordKeyOf(hashText, feed, number)),
+  };
 }
 
 export function createFeedFacts(store: FactStore): FeedFacts {
@@ -81,6 +107,7 @@ export function createFeedFacts(store: FactStore): FeedFacts {
   return {
     hasOpenAlarm: async (register, number) => (await loadAlarmFacts(register)).isUnderReview(number),
     findImageWithheldAt: async (register, number) => (await loadAlarmFacts(register)).findImageWithheldAt(number),
+    listAlarmPapers: async (register, number) => (await loadAlarmFacts(register)).listPapers(number),
     async isKindGuessed(grounds, values) {
       const written = await findMapping(grounds.written);
       if (written !== undefined && findKindSource(written, values) !== "guess") return false;

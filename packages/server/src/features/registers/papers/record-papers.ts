@@ -3,6 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { RecordName } from "../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../vault/vault.ts";
 import { documentsOf } from "../applications/application-documents.ts";
+import { wasEverFed } from "../records/audience/withdrawals.ts";
 import { listScanSubjects } from "../records/record-scans.ts";
 import { computeScanHashes, scanSubjectOf } from "../records/scan-hashes.ts";
 import type { DocumentNote } from "../store/register-store.ts";
@@ -19,6 +20,17 @@ export async function* listDocuments(
     const application = await reader.readApplication(register, applicationNumber);
     if (application !== undefined) yield* documentsOf(application);
   }
+}
+
+/** The subjects of the papers that a feed has stored for the record's alarms. Such a scan has no claim. */
+export async function listAlarmSubjects(
+  context: ReadContext,
+  vault: Pick<Vault, "readObject">,
+  { register, number }: RecordName,
+): Promise<string[]> {
+  if (!wasEverFed(context, register)) return [];
+  const papers = (await context.feedFacts?.listAlarmPapers(register, number)) ?? [];
+  return Array.fromAsync(papers, async (paper) => ("id" in paper ? await vault.readObject(paper.id) : paper).subject);
 }
 
 /**

@@ -23,7 +23,7 @@ import { isDamaged } from "../records/erase-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { grantsAllValues, listValidClaims, mayReadPaper } from "./paper-access.ts";
 import { isClosedPaper, mayStayDisclosed } from "./paper-disclosure.ts";
-import { listPaperSubjects } from "./record-papers.ts";
+import { listAlarmSubjects, listPaperSubjects } from "./record-papers.ts";
 
 export interface PaperErasure {
   /** The stored file's id, the SHA-256 of the file as it was handed in, or `all`. */
@@ -113,9 +113,10 @@ export function createRegisterPapers(
     return holdsInRegisters(paper, claims, isStaff) ? "keep" : "none";
   }
 
-  async function listNamedFiles(record: RecordName, name: PaperErasure["paper"]) {
+  async function listNamedFiles(record: RecordName, name: PaperErasure["paper"], alarmSubjects: readonly string[]) {
     if (isObjectId(name)) return vault.readObject(name).then((file) => [file], fallbackIf(hasCode("NOT_FOUND"), []));
     const subjects = await listPaperSubjects(context, vault, record, name === "all" ? undefined : name);
+    for (const subject of alarmSubjects) subjects.add(subject);
     return (await Array.fromAsync(subjects, (subject) => vault.papers.listOriginals(subject))).flat();
   }
 
@@ -134,12 +135,15 @@ export function createRegisterPapers(
 
   async function listErasable({ register, number }: RecordName, name: string, principal: Principal): Promise<Paper[]> {
     const papers: Paper[] = [];
-    for (const file of await listNamedFiles({ register, number }, name)) {
+    const alarmSubjects = name === "all" ? await listAlarmSubjects(context, vault, { register, number }) : [];
+    for (const file of await listNamedFiles({ register, number }, name, alarmSubjects)) {
       const paper = await vault.papers.read(file);
       if (paper === undefined) continue;
       const records = await listRecords(paper);
       if (records.length === 0 && paper.awaitsUpgrade) throw createUpgradeError();
-      if (!records.some((record) => record.register === register && record.number === number)) continue;
+      const isOnlyInAlarm = records.length === 0 && alarmSubjects.includes(paper.subject);
+      if (!isOnlyInAlarm && !records.some((record) => record.register === register && record.number === number))
+        continue;
       if (records.length > 1) {
         const message = `Nothing was erased: another record has the same paper. To erase it for all, a custodian who is also a registrar runs: attestry vault erase ${paper.id}`;
         throw new AttestryError("POLICY_FORBIDDEN", message);

@@ -7,7 +7,7 @@ import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
 import type { EarlierIssuer } from "../../../../access/register-key-replacements.ts";
 import type { PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
 import type { Notary } from "../../../../notary/notary.ts";
-import type { VaultPapers } from "../../../vault/papers/vault-papers.ts";
+import type { NewClaim, VaultPapers } from "../../../vault/papers/vault-papers.ts";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
@@ -112,7 +112,7 @@ export function applicationNotFoundError(register: string, number: number): Atte
   return new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
 }
 
-/** What the feeds know of the records that they follow, as the log has it. Both methods throw UNAVAILABLE_MISMATCH. */
+/** What the feeds know of the records that they follow, as the log has it. All methods throw UNAVAILABLE_MISMATCH. */
 export interface FeedFacts {
   /**
    * An alarm that stands for many records counts for those that the office may have withdrawn. An alarm about something
@@ -121,6 +121,8 @@ export interface FeedFacts {
   hasOpenAlarm(register: string, number: string): Promise<boolean>;
   /** The size of the log when the office's system last made a change that the record could not take, if it still differs. */
   findImageWithheldAt(register: string, number: string): Promise<number | undefined>;
+  /** The papers that were stored for the record's alarms, which it may never have taken. */
+  listAlarmPapers(register: string, number: string): Promise<readonly NewClaim["paper"][]>;
   /**
    * Whether a mapping may have given a record its kind without knowing the row's code.
    * @param grounds the `ground` of the feed's steps when it wrote the record, and now
