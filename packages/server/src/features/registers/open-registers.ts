@@ -20,9 +20,9 @@ import { createCounter } from "./counter/counter.ts";
 import type { SharesNumbers } from "./counter/record-instrument.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createCourt } from "./court/court.ts";
+import { createOrderProposer } from "./court/daily-proposals.ts";
 import { startExpunger } from "./court/expunge.ts";
 import { createStepFollower } from "./court/follow-steps.ts";
-import { createClosingProposer } from "./court/propose-closing.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createDeathMatcher } from "./deaths/propose-marks.ts";
 import { readLedgerConditions } from "./ledger/ledger-health.ts";
@@ -255,9 +255,9 @@ export async function openRegisters({
   const expireIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || revokeExpired();
   await revokeExpired().catch((error: unknown) => logger.error({ err: error }, "expired papers could not be revoked"));
   resources.defer(runEvery("revoking expired papers", expiryIntervalMs, expireIfLeader, { logger }).stop);
-  const proposeClosings = createClosingProposer(context);
-  const proposeIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || proposeClosings();
-  resources.defer(runEvery("proposing to close expired orders", expiryIntervalMs, proposeIfLeader, { logger }).stop);
+  const proposeForOrders = createOrderProposer(context);
+  const proposeIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || proposeForOrders();
+  resources.defer(runEvery("proposing steps for court orders", expiryIntervalMs, proposeIfLeader, { logger }).stop);
   const deathMatcher = createDeathMatcher(context, store);
   const matchIfLeader = (): unknown =>
     peers?.hasDuty(leaderDuty) === false || deathMatcher.run(notary.status.head.size);

@@ -322,6 +322,42 @@ test("an order that has expired supports no change, and the clerk is asked to re
   assert.equal((await next.anybody.record("land", "2")).entries.length, 1);
 });
 
+test("a freeze or release that has lapsed is applied for again, unless it was refused or is no longer needed", async (t) => {
+  const { server, clock, options, admin, anybody } = await startCourt(t);
+  const court = await openCourt(server);
+  const landJudge = createPerson();
+  await admin.proposeOfficials("land", { court: [landJudge.party] });
+  const titles = ["1", "2", "3", "4"].map((number) => ({ number, holders: [{ name: "Ida", share: [1, 1] as const }] }));
+  await admin.importRecords("land", { records: titles });
+  for (const { number } of titles) {
+    const change = [opening, { verb: "link", kind: "freeze", record: `land/${number}` } as const];
+    const set = { ...caption, "last-day": number === "1" ? "2026-03-10" : "2027-03-01" };
+    await court.take(`CV-${number}`, "enter", { change, set });
+  }
+  const listWaiting = async (client: typeof admin) =>
+    (await client.applications("land", { state: "waiting" })).applications;
+  const waitingOn = async (number: string) =>
+    (await listWaiting(admin)).find(({ record }) => record === number)?.application ?? 0;
+  const approve = async (client: typeof admin, number: number) =>
+    client.approve("land", number, await landJudge.sign(hashOf(await client.application("land", number))));
+  await admin.refuse("land", await waitingOn("2"), "The order names the wrong title.");
+  await approve(admin, await waitingOn("3"));
+  await court.take("CV-3", "set-aside");
+  assert.equal((await anybody.record("land", "3")).entries.length, 1);
+
+  clock.time += 40 * 86_400_000;
+  await server.close();
+  const next = countyAt(await startTestServer(t, { ...options, data: server.data }));
+  const renewed = await eventually(
+    () => listWaiting(next.admin),
+    (waiting) => waiting.some(({ record }) => record === "4"),
+  );
+  assert.deepEqual(renewed.map(({ record, name }) => `${name} ${record}`).sort(), ["freeze 4", "unfreeze 3"]);
+  for (const { application } of renewed) await approve(next.admin, application);
+  assert.deepEqual((await next.anybody.record("land", "3")).entries, []);
+  assert.partialDeepStrictEqual((await next.anybody.record(register, "CV-4")).links, [{ frozen: true }]);
+});
+
 test("a legal hold keeps an expunged order's document, which is erased at the next start without the hold", async (t) => {
   const { server, options, admin } = await startCourt(t);
   const court = await openCourt(server);

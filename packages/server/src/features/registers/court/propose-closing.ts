@@ -2,11 +2,8 @@
  * Asks the clerk to close each expired order that still freezes a title. Only a court's signature ends a freeze, on a
  * ledger and for every verifier, so the notary cannot let one lapse by itself.
  */
-import { freezesLinks } from "@attestry/core/internal/draft";
 import { orderSteps } from "@attestry/core/internal/register";
-import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { freezesBy, frozenBy, type RecordState } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
 import { hasExpired } from "../records/record-expiry.ts";
 import { isPending } from "../store/state/application-state.ts";
@@ -14,32 +11,11 @@ import type { ReadContext, RegisterContext } from "../store/state/register-conte
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 
 const closingStep = orderSteps.expire;
-const pageSize = 500;
 const maxApplications = 10_000;
 
-/** Returns a function that makes the proposals that are due. It reads the orders once a day, and again under new rules. */
-export function createClosingProposer(context: RegisterContext): () => Promise<void> {
-  const { reader, ruleBook } = context;
-  const lastRunByRegister = new Map<string, string>();
-
-  async function proposeIn(register: string): Promise<void> {
-    const { rules } = ruleBook.current(register);
-    if (!freezesLinks(rules) || rules.expires === undefined || !(closingStep in rules.steps)) return;
-    const run = `${formatLocalDay(context.now(), context.timeZone ?? "UTC")} ${rules.hash}`;
-    if (lastRunByRegister.get(register) === run) return;
-    for (let after: string | undefined = ""; after !== undefined; ) {
-      const { records, nextCursor } = await reader.scanRecords(register, after, pageSize);
-      for (const order of records)
-        if (await isDue(context, order).catch(skipMismatch(false))) await propose(context, order);
-      after = nextCursor;
-      await yieldToRequests();
-    }
-    lastRunByRegister.set(register, run);
-  }
-
-  return async () => {
-    for (const register of ruleBook.registers) await proposeIn(register);
-  };
+export async function proposeClosing(context: RegisterContext, order: RecordState): Promise<void> {
+  if (context.ruleBook.current(order.register).rules.expires === undefined) return;
+  if (await isDue(context, order).catch(skipMismatch(false))) await propose(context, order);
 }
 
 function propose(context: RegisterContext, { register, number }: RecordState): Promise<void> {
