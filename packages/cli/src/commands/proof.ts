@@ -212,6 +212,7 @@ async function refreshAll({ output }: CommandContext, options: Options, paths: r
         ),
       );
       if (endState !== undefined) output.line(`  The record is ${endState}. attestry verify says why.`);
+      else if (asOf !== undefined && isBesideSealedPdf(path, paths)) output.line(innerProofNote);
       if (noStatusReason !== undefined) output.line(sanitize(`  No new status proof. ${noStatusReason}`));
     } catch (thrown) {
       fail(path, asAttestryError(thrown));
@@ -219,6 +220,23 @@ async function refreshAll({ output }: CommandContext, options: Options, paths: r
   }
   if (mirror !== undefined) output.line(describeMirrorAge(mirror.asOf));
   return exitCodes.reduce((worst, exit) => (exit > worst ? exit : worst));
+}
+
+const innerProofNote =
+  "  The proof inside the PDF is unchanged, and only that one can show offline that it is in force. Copy the PDF " +
+  "alone into another folder, and refresh that copy with --force.";
+
+/** @param namedPaths the command's arguments. The PDFs of a whole folder are not read for a note. */
+function isBesideSealedPdf(proofPath: string, namedPaths: readonly string[]): boolean {
+  const pdfPath = proofPath.replace(/\.proof$/, "");
+  if (pdfPath === proofPath || ![proofPath, pdfPath].some((path) => namedPaths.includes(path))) return false;
+  try {
+    return readSealedPdf(pdfPath) !== undefined;
+  } catch (error) {
+    // A proof is refreshed without its file too.
+    if (isAttestryError(error) && error.code === "USAGE_FILE") return false;
+    throw error;
+  }
 }
 
 interface RefreshResult extends Omit<AddStatusResult, "proof"> {

@@ -35,3 +35,13 @@ test("a sealed PDF verifies alone, is refreshed in place, and shows its revocati
   await online("proof", "refresh", ".");
   assert.equal((await offline("deed.sealed.pdf")).verdict, "revoked");
 });
+
+test("refreshing the proof beside a sealed PDF says that the proof inside is still needed offline", async () => {
+  writeFileSync(at("lease.pdf"), testPdf("Lease 1"));
+  await online("seal", "lease.pdf");
+  await online("notarize", "lease.sealed.pdf", "lease.pdf");
+  const refresh = async (file: string) => (await run(["proof", "refresh", file, ...notaryArgs], { home })).stdout;
+  assert.match(await refresh("lease.sealed.pdf"), /The proof inside the PDF is unchanged/);
+  assert.deepEqual((await offline("lease.sealed.pdf")).standing, { state: "unknown", cause: "source" });
+  assert.doesNotMatch(await refresh("lease.pdf"), /inside/);
+});
