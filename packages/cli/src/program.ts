@@ -142,6 +142,7 @@ async function run(args: readonly string[]): Promise<number> {
   try {
     if (args.length === 0) return await run(["--help"]);
     if (args[0] === "help") return await run([...args.slice(1), "--help"]);
+    checkNoPrivateKey(args);
     checkNoSingleQuotes(args);
     const program = await loadProgram(args);
     const { command, isUnknown } = findCommand(program, args);
@@ -175,6 +176,12 @@ async function run(args: readonly string[]): Promise<number> {
   } catch (thrown) {
     return reportError(thrown);
   }
+}
+
+/** A later error would repeat the key as a path. Without quotes, the shell splits it into several arguments. @throws USAGE */
+function checkNoPrivateKey(args: readonly string[]): void {
+  if (args.join(" ").includes("PRIVATE KEY-----"))
+    throw new AttestryError("USAGE", "An argument is the text of a private key. Give a key as the path of its file.");
 }
 
 /** The program with the names of all commands, and the whole definition of the one that `args` name. */

@@ -1,6 +1,6 @@
 /**
- * The token of a command or a library call. One that the user names goes to any server. The data folder's admin.token goes
- * only to that folder's own notary.
+ * The token of a command or a library call. One that the user names goes to any server, except in `findTokenOptions`. The
+ * data folder's admin.token goes only to that folder's own notary.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { ifValid } from "@attestry/core/internal/fallback";
 import { createAdminTokenFetch, matchOwnNotary } from "@attestry/server/internal/own-notary";
 import type { Command } from "commander";
 import { chooseServer, type ServerChoice } from "./choose-server.ts";
-import { dataFolder, readText } from "./cli-settings.ts";
+import { dataFolder, isLoopback, readText } from "./cli-settings.ts";
 
 export interface AdministratorOptions {
   readonly data?: string;
@@ -83,11 +83,18 @@ export function optionalTokenOptions(
   return { token, fetch: createAdminTokenFetch(folder, server, warnOnce) };
 }
 
-/** For requests that are left out without a token: empty if there is none for this server. @throws as `optionalTokenOptions` */
+/**
+ * For requests that are left out without a token: empty if there is none for this server. The server may be another
+ * office's, so $ATTESTRY_TOKEN goes to another machine only with `data`, or to the folder's own notary.
+ * @throws as `optionalTokenOptions`
+ */
 export async function findTokenOptions(options: TokenChoice): Promise<TokenOptions> {
   const tokenOptions = optionalTokenOptions(options);
-  if (isNamed(options) || tokenOptions.token === undefined) return tokenOptions;
-  return (await matchOwnNotary(dataFolder(options.data), chooseServer(options))) === undefined ? {} : tokenOptions;
+  if (tokenOptions.token === undefined) return tokenOptions;
+  const server = chooseServer(options);
+  const isMeantForServer = (options.tokenFile ?? options.data) !== undefined || isLoopback(server);
+  if (isNamed(options) && isMeantForServer) return tokenOptions;
+  return (await matchOwnNotary(dataFolder(options.data), server)) === undefined ? {} : tokenOptions;
 }
 
 /** Whether the user sends the folder's admin.token to this server by name, and so takes it for the folder's notary. */
@@ -96,8 +103,11 @@ export function namesAdminToken(options: TokenChoice): boolean {
   return isNamed(options) && requiredTokenOptions(options).token === adminToken;
 }
 
-/** @throws POLICY_UNAUTHORISED, USAGE_FILE */
+/** @throws POLICY_UNAUTHORISED, USAGE_FILE, USAGE */
 export function readTokenFile(path: string, tokenDescription: string): string {
+  // The error about a missing file would repeat the token.
+  if (/\n|^\s*atk_[\w-]{43}\s*$/.test(path))
+    throw new AttestryError("USAGE", "Give a token as the path of its file, or in $ATTESTRY_TOKEN.");
   return parseToken(readText(path), path, tokenDescription);
 }
 

@@ -12,7 +12,7 @@ import { serve } from "../../test-kit/http.ts";
 import { startLosingProxy } from "../../test-kit/lost/proxy.ts";
 import { run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 import { loadKey, notarize, verifyFile } from "../library/index.ts";
-import { requiredTokenOptions } from "./administrator-token.ts";
+import { findTokenOptions, requiredTokenOptions } from "./administrator-token.ts";
 
 const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { url, data } = notary;
@@ -27,6 +27,35 @@ test("the running notary is the default of the command and the library, and does
   const { values } = await runJson(["verify", file, "--data", data], { home });
   assert.deepEqual(values[0].asked, { url, source: "default" });
   assert.deepEqual((await verifyFile(file, { data })).asked, { url, source: "default" });
+});
+
+test("a look at the status of a notary on another machine takes no token from the environment", async (t) => {
+  const { env } = process;
+  process.env = { ...env, ATTESTRY_TOKEN: "exported", ATTESTRY_DATA: data };
+  t.after(() => {
+    process.env = env;
+  });
+  const server = "https://other.invalid";
+  assert.deepEqual(await findTokenOptions({ server }), {});
+  for (const choice of [{ server, data }, { server: url }])
+    assert.deepEqual(await findTokenOptions(choice), { token: "exported" });
+});
+
+test("a key or a token that is given in place of its file is not repeated in the error", async () => {
+  const pem = readFileSync(join(data, "keys", "issuer.pem"), "utf8");
+  const keyLine = pem.split("PRIVATE KEY-----\n")[1]?.slice(0, 64) ?? "";
+  const token = `atk_${"s".repeat(43)}`;
+  for (const args of [
+    ["notarize", "deed", "--key", pem],
+    ["notarize", "deed", "--key", ...pem.trim().split(/\s/)],
+    ["token", "list", "--token-file", token],
+    ["token", "list", "--token-file", `Your token:\n  ${token}`],
+  ]) {
+    const { code, stdout, stderr } = await run([...args, ...notaryArgs], { home });
+    assert.deepEqual([code, stdout], [2, ""]);
+    assert.match(stderr, /path of its file/);
+    assert.ok(!stderr.includes(keyLine) && !stderr.includes(token));
+  }
 });
 
 test("localhost needs no further option", async () => {

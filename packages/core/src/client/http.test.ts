@@ -70,3 +70,9 @@ test("an upload that is still being written is locked, although the answer to HE
   await assert.rejects(createVaultClient(answering(null, problem, 409)).upload("x"), { code: "CONFLICT_LOCKED" });
   await assert.rejects(createVaultClient(answering(null, "text/html", 409)).upload("x"), { code: "MALFORMED_REQUEST" });
 });
+
+test("a token of several lines is refused without being repeated, and a final line break does no harm", async () => {
+  const ask = (token: string) => createNotaryClient({ ...answering("ready", "", 200), token }).checkReady();
+  await assert.rejects(ask("Your token:\n  secret"), { code: "USAGE", message: "The token has several lines." });
+  await ask("secret\r\n");
+});

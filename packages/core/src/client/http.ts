@@ -77,6 +77,8 @@ function createRequestStarter(
   return async ({ path, method = "GET", body, contentType, headers: extraHeaders }, signal) => {
     const headers = new Headers(extraHeaders);
     if (contentType !== undefined) headers.set("content-type", contentType);
+    // The runtime's error for such a header has the token in it.
+    if (/[\r\n]\s*\S/.test(options.token ?? "")) throw new AttestryError("USAGE", "The token has several lines.");
     if (options.token !== undefined) headers.set("authorization", `Bearer ${options.token}`);
     try {
       const init: RequestInit = {
