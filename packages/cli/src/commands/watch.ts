@@ -10,6 +10,7 @@ import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
 import { addExamplesHelp } from "../help.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
+import { listLogOrigins } from "../notarize/proof-status.ts";
 import { createRunSummary } from "../notarize/run-summary.ts";
 import { watchAndNotarize } from "../notarize/watch-and-notarize.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
@@ -63,7 +64,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
     await checkClock({ url: server });
     const identity = await loadIdentity(options, { dataDir, server, notary }, output);
     target = { server, origin: status.origin };
-    return { notary, identity };
+    return { notary, identity, logOrigins: listLogOrigins(status) };
   };
   const summary = createRunSummary(output, createProgress("", false), () => target, Number.POSITIVE_INFINITY);
   output.note(`Watching ${sanitize(folder)}. ${options.once ? "" : "Ctrl-C stops."}`);

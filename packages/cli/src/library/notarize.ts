@@ -1,5 +1,5 @@
 /** The library's `notarize`. */
-import { existsSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { AttestryError, encodeHex, type Signer, sha256, tidyText } from "@attestry/core";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
@@ -34,7 +34,8 @@ import {
   omitUndefined,
   signingOptionKinds,
 } from "./arguments.ts";
-import { chooseKey, fetchLogOrigins, loadProof, registerDigest } from "./registrar.ts";
+import { fetchLogOrigins } from "./log-origins.ts";
+import { chooseKey, loadProof, registerDigest } from "./registrar.ts";
 import type { Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 
 export async function notarize(
@@ -55,10 +56,12 @@ async function notarizeWithToken(path: string, options: NotarizeOptions): Promis
   const file = { path, relativePath: basename(path) };
   const { digest } = await hashFile(path);
   const proofPath = proofPathFor(file, out);
-  const mayReuseProof = !force && !supersedes && existsSync(proofPath);
-  const logOrigins = mayReuseProof ? await fetchLogOrigins(options) : undefined;
-  const requestedClaims = omitUndefined({ subject, contentType: type, logOrigins });
-  const status = mayReuseProof ? readProofStatus(proofPath, digest, requestedClaims) : "open";
+  const claims = omitUndefined({ subject, contentType: type });
+  const localStatus = force || supersedes ? "open" : readProofStatus(proofPath, digest, claims);
+  // The notary is asked only about a proof that fits otherwise.
+  const logOrigins = localStatus === "proven" ? await fetchLogOrigins(options) : undefined;
+  const requestedClaims = { ...claims, ...(logOrigins && { logOrigins }) };
+  const status = logOrigins === undefined ? localStatus : readProofStatus(proofPath, digest, requestedClaims);
   if (status === "proven") return toNotarized({ status: "already", proofPath, digest });
   if (status !== "open") throw existingProofError(status, file, proofPath, requestedClaims);
   const problem = findProofPathProblem(newProofPathFor(file, out));

@@ -21,7 +21,6 @@ import { readProof, relationTo } from "../files/read-proof.ts";
 import { checkMayRevoke } from "../notarize/check-may-revoke.ts";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
 import { createOtherContentFinder } from "../notarize/other-content.ts";
-import { listLogOrigins } from "../notarize/proof-status.ts";
 import { computeRetryDelayMs, registerStatement } from "../notarize/register-statements.ts";
 import { signDigest } from "../notarize/sign-file.ts";
 import { withCopiesOf } from "../notarize/supersede-copies.ts";
@@ -110,11 +109,6 @@ async function registerWithKey(
   const registration = await registerStatement(connection.identity, connection.notary, statement);
   await supersedeCopies?.(digest, claims);
   return registration;
-}
-
-/** As `listLogOrigins`, for a caller with a token, who has no other connection to the notary. */
-export async function fetchLogOrigins({ server, data }: SignerOptions): Promise<readonly string[] | undefined> {
-  return listLogOrigins(await createNotaryClient({ url: chooseServer({ server, data }) }).status());
 }
 
 async function registerWithToken(

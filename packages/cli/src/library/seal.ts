@@ -16,7 +16,8 @@ import {
   requireKey,
   signingOptionKinds,
 } from "./arguments.ts";
-import { chooseKey, fetchLogOrigins, registerDigest } from "./registrar.ts";
+import { fetchLogOrigins } from "./log-origins.ts";
+import { chooseKey, registerDigest } from "./registrar.ts";
 import type { OtherContent, Sealed, SealedBytes, SealOptions } from "./types.ts";
 
 const contentType = "application/pdf";

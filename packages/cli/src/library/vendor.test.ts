@@ -1,6 +1,6 @@
 // Tests the library with a token in place of a key, and with bytes in place of paths.
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -101,8 +101,42 @@ test("a proof from a trial's notary does not count as registered at another one"
     await assert.rejects(seal(path, options), { code: "CONFLICT_EXISTS" });
   }
   assert.match((await run(["notarize", path, ...notaryArgs], { home })).stderr, /another notary/);
+  const folder = join(home, "watched");
+  mkdirSync(folder);
+  writeFileSync(join(folder, "scan.txt"), "scan");
+  await notarize(join(folder, "scan.txt"), { ...signers.key, server: trial.url });
+  const watched = await run(["watch", folder, "--once", "--settle", "1", ...notaryArgs], { home });
+  assert.match(watched.stderr, /another notary/);
   const { out } = await seal(path, { ...signers.key, force: true });
   assert.equal((await verifyFile(out, { ...user, data: notary.data })).standing.state, "in_force");
+});
+
+test("repeated calls and the search for copies outlast a rate limit, and a proof that differs needs no notary", async (t) => {
+  const path = join(home, "swept.txt");
+  writeFileSync(path, "swept");
+  await notarize(path, signers.token);
+  const bytes = Buffer.from("limited");
+  const claims = { ...signers.key, subject: "limited" };
+  const [first, second] = [await notarize(bytes, claims), await notarize(bytes, claims)];
+  const send = fetch;
+  const requests: string[] = [];
+  t.mock.method(globalThis, "fetch", async (url: URL, init: RequestInit) => {
+    const kind = /v1\/status|relatesTo/.exec(String(url))?.[0];
+    const isFirst = kind !== undefined && !requests.includes(kind);
+    requests.push(kind ?? "other");
+    return isFirst ? new Response(null, { status: 429 }) : send(url, init);
+  });
+  // No earlier test has asked at this address.
+  const options = { ...signers.token, server: notary.url.replace("127.0.0.1", "localhost") };
+  await assert.rejects(notarize(path, { ...options, subject: "other" }), { code: "CONFLICT_EXISTS" });
+  assert.equal(requests.length, 0);
+  const results = await Promise.all([1, 2, 3].map(() => notarize(path, options)));
+  assert.ok(results.every(({ status }) => status === "already"));
+  assert.deepEqual(requests, ["v1/status", "v1/status"]);
+
+  await notarize(Buffer.from("limited, new"), { ...claims, supersedes: { proof: second.proof, reason } });
+  assert.ok(requests.includes("relatesTo"));
+  assert.equal((await verifyFile(bytes, { ...user, proof: first.proof })).verdict, "superseded");
 });
 
 test("with a token, a file is notarized and sealed only once, and a changed one is refused", async () => {

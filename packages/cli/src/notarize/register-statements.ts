@@ -69,7 +69,15 @@ export async function registerWithRetries(
     if (pendingPositions.length > 0 && !isLast) throw new AttestryError("PUSHBACK"); // so that the remaining statements are sent again
     return results;
   };
-  return retry(registerPending, (error, failures) =>
+  return retryWhileUnavailable(registerPending, delaysSeconds);
+}
+
+/** Repeats a request while the notary is unreachable or busy. @throws the last attempt's error */
+export function retryWhileUnavailable<T>(
+  request: () => Promise<T>,
+  delaysSeconds: readonly number[] = retryDelaysSeconds,
+): Promise<T> {
+  return retry(request, (error, failures) =>
     isAttestryError(error) && error.facts.retry ? computeRetryDelayMs(error, delaysSeconds[failures - 1]) : undefined,
   );
 }

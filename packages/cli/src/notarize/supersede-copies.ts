@@ -6,7 +6,7 @@ import { leafHash, type Relation, type Statement } from "@attestry/core";
 import { collectEntries, maxLookedUp } from "@attestry/core/client";
 import type { IssuerConnection } from "./notarize-files.ts";
 import { findOtherEntries } from "./other-entries.ts";
-import { registerStatement } from "./register-statements.ts";
+import { registerStatement, retryWhileUnavailable } from "./register-statements.ts";
 import { signDigest } from "./sign-file.ts";
 
 /**
@@ -20,9 +20,11 @@ export async function withCopiesOf<Connection extends IssuerConnection>(
 ): Promise<Connection> {
   const { notary, identity } = connection;
   const relations: Relation[] = [];
-  for (const { statement } of await findOtherEntries(notary, earlier, { subject: earlier.subject })) {
+  const copies = await retryWhileUnavailable(() => findOtherEntries(notary, earlier, { subject: earlier.subject }));
+  for (const { statement } of copies) {
     const target = leafHash(statement.entry);
-    const { entries } = await collectEntries(notary, { relatesTo: target }, maxLookedUp);
+    // With one search for each copy, many copies exceed the notary's rate of searches.
+    const { entries } = await retryWhileUnavailable(() => collectEntries(notary, { relatesTo: target }, maxLookedUp));
     const hasEnded = entries.some(({ issuer }) => issuer === earlier.issuer || issuer === identity.issuer);
     if (!hasEnded && statement.subject === earlier.subject) relations.push({ kind: "supersedes", target, reason });
   }
