@@ -3,7 +3,7 @@
  * objects. But it may repeat its commit, which changes nothing, and returns the object if there is one.
  */
 import { decodeHex, type ProofFile, parseProofFile } from "@attestry/core";
-import type { NotaryClient, VaultClient } from "@attestry/core/client";
+import type { NotaryClient, VaultClient, VaultObject } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createRefusalError } from "../trust/served-proof.ts";
 import { encodeForResubmission } from "./register-statements.ts";
@@ -19,12 +19,17 @@ interface VaultClients {
   readonly vault: Pick<VaultClient, "commit">;
 }
 
-/** @param proof a proof of the stored content @throws the notary's errors: no answer is never taken for one */
+/**
+ * @param proof a proof of the stored content
+ * @param checkObject may refuse an object that is stored
+ * @throws the notary's errors: no answer is never taken for one
+ */
 export async function askAboutFile(
   entry: JournalEntry,
   proof: ProofFile,
   { vault }: VaultClients,
   journal: Pick<UploadJournal, "save">,
+  checkObject?: (object: VaultObject) => Promise<void>,
 ): Promise<VaultAnswer> {
   if (entry.isErased) return "erased";
   // A backup that was made during the upload has no more than its beginning.
@@ -34,7 +39,10 @@ export async function askAboutFile(
     .catch(fallbackIf(isKeyRefused, "unknown" as const));
   if (typeof object === "string") return object;
   if (object.hash !== entry.stored) throw createRefusalError(`It has stored another file than ${entry.path}.`);
-  if (object.state === "whole") return "stored";
+  if (object.state === "whole") {
+    await checkObject?.(object);
+    return "stored";
+  }
   if (object.state !== "erased") throw createRefusalError(`It does not say whether it has ${entry.path}.`);
   try {
     journal.save({ ...entry, isErased: true });

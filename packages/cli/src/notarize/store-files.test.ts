@@ -79,6 +79,19 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     assert.equal(nowhere.code, 2);
   });
 
+  test("storing a file again fails if it is kept for less time than the named class asks", async () => {
+    writeFileSync(join(home, "will.txt"), "will");
+    const store = (name: string) =>
+      run(["notarize", "--store", "will.txt", "--record-class", name, ...notaryArgs], { home });
+    await run(["vault", "set-class", "wills", "--keep", "forever", ...notaryArgs], { home });
+    assert.equal((await store("general")).code, 0);
+    const refused = await store("wills");
+    assert.notEqual(refused.code, 0);
+    assert.match(refused.stderr, /stored already, in the class general.*vault reclassify \w+ --class wills/);
+    await run(["vault", "reclassify", "will.txt", "--class", "wills", "--purpose", "p", ...notaryArgs], { home });
+    for (const name of ["wills", "general"]) assert.equal((await store(name)).code, 0, name);
+  });
+
   test("a file is stored, notarized and exported; the data folder never has its plaintext", async () => {
     const secret = `secret ${randomBytes(24).toString("hex")}`;
     writeFileSync(join(home, "deed.txt"), secret);

@@ -20,6 +20,7 @@ import type { FoundFile } from "../files/walk-files.ts";
 import type { PinnedLog } from "../settings/contact-notary.ts";
 import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
+import { checkRetention } from "./check-retention.ts";
 import {
   type FileOutcome,
   type IssuerConnection,
@@ -135,7 +136,8 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
     const status = readProofStatus(proofPath, digest, claims);
     if (status === "changed" || status === "differs") return toRefusedOutcome(status, file, proofPath, claims);
     if (status === "proven" && encodeHex(digest) === knownEntry?.stored) {
-      const state = await withRetries(() => askAboutFile(knownEntry, readProof(proofPath), connection, journal));
+      const check = (object: VaultObject) => checkRetention(connection.vault, object, file.path, options.recordClass);
+      const state = await withRetries(() => askAboutFile(knownEntry, readProof(proofPath), connection, journal, check));
       if (state !== "lost") return { status: "already", proofPath, digest, object: knownEntry.id };
     }
     needsProof = status !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
