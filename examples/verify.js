@@ -1,7 +1,13 @@
 // node verify.js FILE…
 import { isAttestryError, verifyFile } from "attestry";
 
-for (const path of process.argv.slice(2)) {
+const paths = process.argv.slice(2);
+if (paths.length === 0) {
+  console.error("Name the files to verify.");
+  process.exitCode = 1;
+}
+
+for (const path of paths) {
   try {
     const { verdict, standing, summary, warnings } = await verifyFile(path);
     console.log(`${path}: ${verdict}, ${standing.state}\n  ${[summary, ...warnings].join("\n  ")}`);

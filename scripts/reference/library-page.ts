@@ -83,9 +83,9 @@ function formatTypes(source: string, namePattern = /./): string[] {
 }
 
 function formatMembers(body: string): string {
-  const member = String.raw`(?<=^  )(?:${docCommentPattern})?readonly (\w+\??): ((?:\{\n[^]*?\n  \}|[^\n])*);$`;
+  const member = String.raw`(?<=^  )(?:${docCommentPattern})?readonly (\w+\??):(?: |\n {4}\| )((?:\{\n[^]*?\n  \}|\n {4}\||[^\n])*);$`;
   const rows = [...body.matchAll(new RegExp(member, "gm"))].map(([, docComment, name, type = ""]) => {
-    const shortType = type.replace(/ \| undefined$|readonly /g, "").replace(new RegExp(docCommentPattern, "g"), "");
+    const shortType = type.replace(/\s+\| undefined$|readonly /g, "").replace(new RegExp(docCommentPattern, "g"), "");
     const cells = [`\`${name}\``, `\`${shortType.replace(/\s+/g, " ")}\``, toProse(docComment)];
     return `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
   });
