@@ -31,7 +31,7 @@ const problemTexts: Readonly<Record<Problem, string>> = {
   export_unfinished: "that export was cut off, and was not finished",
   export_incomplete: "that export lacks a table, and later ones were taken without it",
   export_merged: "several tables have the same records, so a vanished one may go unnoticed; move earlier exports away",
-  export_lost: "a restore may have lost later exports; deliver them again, oldest first, then have this dismissed",
+  export_lost: "a restore may have lost exports; deliver them again, oldest first, then have this dismissed",
   folder_unreadable: "this folder cannot be read",
   archive_damaged: "this archive is ignored, since it is damaged or cannot be opened",
   archive_ambiguous: "this archive is ignored, since its names are repeated or lead out of it",

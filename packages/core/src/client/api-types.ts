@@ -976,7 +976,7 @@ export interface FeedOpenRefusal {
   readonly refusal?: FeedRefusal;
   /** The row is kept, and is taken once its file comes */
   readonly awaitsFile?: boolean;
-  /** Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone. `export_lost`: a restore may have lost the exports after this one */
+  /** Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone. `export_lost`: a restore may have lost the exports since its backup */
   readonly problem?: "export_unreadable" | "export_unfinished" | "export_incomplete" | "export_merged" | "export_lost" | "folder_unreadable" | "archive_damaged" | "archive_ambiguous" | "archive_unsupported" | "archive_limit" | "archive_unused" | "unlisted" | "lost";
   /** The table, folder or archive that the problem is about */
   readonly file?: string;

@@ -20,7 +20,7 @@ export const refusalWords = {
     export_merged:
       "Several tables have the same records, so one that has vanished may go unnoticed. Have earlier exports moved out of the folder.",
     export_lost:
-      "The office was restored from a backup, and may have lost the exports after this one. Have them delivered again, oldest first. Then dismiss this.",
+      "The office was restored from a backup, and may have lost the exports since that backup. Have them delivered again, oldest first. Then dismiss this.",
     folder_unreadable: "This folder cannot be read. Ask your IT staff.",
     archive_damaged: "This archive is ignored, because it is damaged or cannot be opened.",
     archive_ambiguous: "This archive is ignored, because its names are repeated or lead out of it.",

@@ -23,7 +23,7 @@ export const refusalWords: typeof en = {
     export_merged:
       "Varias tablas tienen los mismos registros, así que podría no notarse que falta uno. Pida que saquen de la carpeta las exportaciones anteriores.",
     export_lost:
-      "La oficina se restauró desde una copia de seguridad y puede haber perdido las exportaciones posteriores a esta. Pida que las entreguen de nuevo, empezando por la más antigua. Después, descarte este aviso.",
+      "La oficina se restauró desde una copia de seguridad y puede haber perdido las exportaciones posteriores a esa copia. Pida que las entreguen de nuevo, empezando por la más antigua. Después, descarte este aviso.",
     folder_unreadable: "Esta carpeta no se puede leer. Consulte a su personal técnico.",
     archive_damaged: "Este archivo comprimido se ignora, porque está dañado o no se puede abrir.",
     archive_ambiguous: "Este archivo comprimido se ignora, porque sus nombres se repiten o apuntan fuera de él.",

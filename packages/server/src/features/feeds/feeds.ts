@@ -1,7 +1,7 @@
 /** Feeds: the notary follows an office's own system by its nightly exports (docs/format/feed.md). */
 
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type {
   FeedAlarm,
   FeedNight,
@@ -11,6 +11,7 @@ import type {
   FeedState,
 } from "@attestry/core/client";
 import { runEvery, type Schedule } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock } from "@attestry/core/lock";
 import { retry } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -279,6 +280,16 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     for (const feed of await store.listFeeds()) await reviewHeldRows(contextOf(feed), now());
   }
 
+  /** The office must not wait for a feed that is busy or damaged, so that feed's next night warns instead. */
+  async function noteRestoreOf(feed: StoredFeed, restoreIds: readonly string[]): Promise<void> {
+    const { name } = feed;
+    const noteNow = async (): Promise<boolean> =>
+      (await findApproved(feed, targetOf(feed))) === undefined ||
+      withNight(name, (nightDeps) => noteLostExports(nightDeps.store, name, restoreIds, now()));
+    const isDone = !claims.isClaimed(name) && (await noteNow().catch(fallbackIf(isAttestryError, false)));
+    if (!isDone) await store.deferRestoreNote(name);
+  }
+
   function checkSender({ kind, id }: Principal, name: string, definition: FeedDefinition | undefined): FeedDefinition {
     if (kind === "token" && definition?.sender === id) return definition;
     throw new AttestryError("POLICY_FORBIDDEN", `This token is not the approved sender of a feed "${name}".`);
@@ -359,9 +370,10 @@ export function createFeeds(deps: FeedsDeps): Feeds {
       const ids = notary.restrictedMode.restores
         .list()
         .flatMap(({ id, isAccessConfirmed }) => (isAccessConfirmed ? [] : id));
-      for (const feed of ids.length === 0 ? [] : await store.listFeeds())
-        if ((await findApproved(feed, targetOf(feed))) !== undefined)
-          await withNight(feed.name, (nightDeps) => noteLostExports(nightDeps.store, feed.name, ids, now()));
+      if (ids.length === 0) return;
+      // If an action on the feeds is lost, no feed runs, and the checks say so.
+      const feeds = await store.listLoggedFeeds().catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), []));
+      for (const feed of feeds) await noteRestoreOf(feed, ids);
     },
     start() {
       if (stopping.signal.aborted) return;

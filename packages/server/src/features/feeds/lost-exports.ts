@@ -13,20 +13,21 @@ import {
  * Opens a refusal, which a later full export or a dismissal ends. Safe to repeat. No night of the feed may run meanwhile.
  * @param restoreIds of the restores that are about to be confirmed
  * @param now whole seconds of Unix time
+ * @returns false if no night has ended yet, whose row could have the refusal
  */
 export async function noteLostExports(
   store: FeedStore,
   feed: string,
   restoreIds: readonly string[],
   now: number,
-): Promise<void> {
+): Promise<boolean> {
   const nights = await store.listNights(feed);
   const night = findRefusalNight(nights);
-  if (night === undefined) return;
+  if (night === undefined) return false;
   const problem = "export_lost";
   const id = entryIdOf(await store.loadHasher(), problem, restoreIds);
   const { entries, heldRows } = await readRefusalList(store, nights);
-  if (entries.some((entry) => entry.id === id)) return;
+  if (entries.some((entry) => entry.id === id)) return true;
   const entry: RefusalEntry = {
     id,
     problem,
@@ -40,4 +41,5 @@ export async function noteLostExports(
   await saveRefusalList(store, feed, { entries: [...entries, entry], heldRows }, (refusals) =>
     store.putRestoreNote(feed, { ...night, refusals }),
   );
+  return true;
 }

@@ -20,6 +20,7 @@ import { startMailServer } from "../../../test-kit/mail.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { openCourt } from "../../../test-kit/registers/court.ts";
 import { startRestored } from "../../../test-kit/reopening.ts";
+import { edit } from "../../../test-kit/tampering.ts";
 import { backUp } from "../../app/backup/backup.ts";
 import type { ExportPart } from "../export/export-page.ts";
 
@@ -179,4 +180,42 @@ test("after a restore, a feed of changes is not up to date until a person says s
     ["export_lost"],
   );
   assert.equal((await registrar.dismiss(register, { version }, "delivered again")).openRefusals, undefined);
+});
+
+test("a feed of changes whose first night a restore has lost warns after its next night, until a person says so", async (t) => {
+  const { server, root, setUp, registrarToken } = await startFeedOffice(t);
+  const location = temporaryFolder(t);
+  await setUp(register, { ...browardMapping, scope: "changes" });
+  await backUp({ data: server.data, location });
+  await server.close();
+
+  const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });
+  await copy.client.decide();
+  await copy.client.confirm("all");
+  const feeds = createFeedClient({ url: copy.url, token: copy.token });
+  async function countOpenAfter(number: string): Promise<number | undefined> {
+    writeExport(join(root, register, `night-${number}`), browardExport([{ number }]));
+    let feed = await feeds.takeNow(register);
+    while (feed.lastNight?.state === "running") feed = await feeds.takeNow(register);
+    return feed.openRefusals;
+  }
+  assert.deepEqual([await countOpenAfter("102"), await countOpenAfter("103")], [1, 1]);
+  const registrar = createFeedClient({ url: copy.url, token: registrarToken });
+  const { version } = await registrar.listRefusals(register);
+  await registrar.dismiss(register, { version }, "delivered again");
+  assert.equal(await countOpenAfter("104"), undefined);
+});
+
+test("a damaged feed does not keep a restored office closed", async (t) => {
+  const { server, root, setUp, deliver } = await startFeedOffice(t);
+  const location = temporaryFolder(t);
+  await setUp(register, browardMapping);
+  await deliver(register, browardExport([{ number: "100" }]));
+  edit(join(server.data, "access.db"), "DELETE FROM feeds");
+  await backUp({ data: server.data, location });
+  await server.close();
+
+  const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });
+  await copy.client.decide();
+  assert.equal((await copy.client.confirm("all")).closed, undefined);
 });

@@ -56,6 +56,18 @@ function liesInOtherFolder(path: string, { night, earlier, earlierNights }: Nigh
   return place?.startsWith("folder ") === true && place !== night.place;
 }
 
+/** A full export makes up for the lost ones. Otherwise the first night that begins after the note opens the refusal. */
+async function addLostExports(
+  { definition, store, refusals }: NightContext,
+  { earlierNights }: NightEnd,
+): Promise<void> {
+  if (definition.mapping.scope === "full") return;
+  const noteEntry = await store.findDeferredRestoreNote(definition.name);
+  if (noteEntry === undefined) return;
+  if (earlierNights.some(({ state, startSize }) => state !== "running" && startSize > noteEntry)) return;
+  refusals.addProblem("export_lost", String(noteEntry), { origins: [], content: noteEntry });
+}
+
 export async function endNight(context: NightContext, end: NightEnd): Promise<StoredNight> {
   const { definition, target, store, scratch, tally, refusals } = context;
   const { night, earlier, survey, late, isLateOnly } = end;
@@ -76,6 +88,7 @@ export async function endNight(context: NightContext, end: NightEnd): Promise<St
       night: other.id,
       origins: listOrigins(other),
     });
+  await addLostExports(context, end);
   const unreadableFile = (night.missingColumn ?? night.unreadableTable)?.file;
   if (unreadableFile !== undefined)
     refusals.addProblem("export_unreadable", isFull ? "" : survey.tablesDigest, {

@@ -23,6 +23,7 @@ test("a night whose notary was silent writes and tells nothing more, even after 
     putListPage: write,
     removeListPage: write,
     putDismissal: write,
+    putRestoreNote: write,
     putFound: write,
     putMembers: write,
     putAlarm: write,
@@ -38,12 +39,12 @@ test("a night whose notary was silent writes and tells nothing more, even after 
       notify: deps.notify,
     }) as [];
     for (const attempt of writes) await attempt();
-    assert.equal(write.mock.callCount(), 12);
+    assert.equal(write.mock.callCount(), 13);
 
     clock.mock.mockImplementation(() => 6000);
     await sendHeartbeat();
     for (const attempt of writes) await assert.rejects(attempt(), /another may have taken over/);
-    assert.equal(write.mock.callCount(), 12);
+    assert.equal(write.mock.callCount(), 13);
     assert.equal(deps.signal.aborted, true);
   });
 });

@@ -171,7 +171,7 @@ export async function takeLateFiles(deps: NightDeps): Promise<StoredNight | Wait
   const night = { ...own, exportedAt, digest, set };
   if (!past.nights.includes(own)) await store.putNight(definition.name, night);
   const late = await completeRecords(context, survey.lateRows);
-  return endNight(context, {
+  return await endNight(context, {
     night: { ...night, state: "taken", endedAt: toIsoTime(now()), counts: context.tally.counts },
     earlierNights: past.nights,
     earlier,
@@ -215,7 +215,7 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
 
   const { missingColumn, unreadableTable } = survey;
   const fault = (missingColumn && { missingColumn }) ?? (unreadableTable && { unreadableTable });
-  if (fault !== undefined) return end({ state: "unreadable", ...fault }, await completeRecords(context, []));
+  if (fault !== undefined) return await end({ state: "unreadable", ...fault }, await completeRecords(context, []));
   if (!past.nights.includes(night)) await store.putNight(definition.name, night);
   const lastTaken = past.nights.findLast(({ state }) => state === "taken");
   const isFull = definition.mapping.scope === "full";
@@ -260,7 +260,7 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   const isReplaced = (number: string): boolean => (!isOlder || unmerged.has(number)) && scratch.isSeen(number);
   const lateRows = survey.lateRows.filter(({ held }) => !isReplaced(held.item.record.number));
   const late = await completeRecords(context, lateRows);
-  return end(
+  return await end(
     {
       state: isOlder ? "older" : "taken",
       counts: tally.counts,

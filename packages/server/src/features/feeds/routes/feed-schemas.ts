@@ -92,7 +92,7 @@ const openRefusalSchema = defineResource(
     problem: Type.Optional(
       Type.Enum([...exportProblems, ...unreadCodes, "unlisted", "lost"], {
         description:
-          "Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone. `export_lost`: a restore may have lost the exports after this one",
+          "Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone. `export_lost`: a restore may have lost the exports since its backup",
       }),
     ),
     file: Type.Optional(Type.String({ description: "The table, folder or archive that the problem is about" })),

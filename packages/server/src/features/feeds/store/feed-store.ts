@@ -151,6 +151,8 @@ export interface AlarmDetails {
  */
 export interface FeedStore {
   listFeeds(): Promise<StoredFeed[]>;
+  /** As the log has them, even if a stored row was edited. */
+  listLoggedFeeds(): Promise<StoredFeed[]>;
   /** Also finds a definition that was replaced, or whose feed is stopped. */
   findDefinition(hash: string): Promise<FeedDefinition | undefined>;
   putFeed(principal: Principal, feed: StoredFeed, action?: "feed-approved"): Promise<void>;
@@ -181,6 +183,10 @@ export interface FeedStore {
   ): Promise<void>;
   /** @param night with its `refusals`, which now say that later exports may be lost */
   putRestoreNote(feed: string, night: StoredNight): Promise<void>;
+  /** Leaves it to the feed's next night to say that exports may be lost. */
+  deferRestoreNote(feed: string): Promise<void>;
+  /** The log's entry of the last `deferRestoreNote`. */
+  findDeferredRestoreNote(feed: string): Promise<number | undefined>;
   /** Oldest first. */
   listAlarms(feed: string): Promise<StoredAlarm[]>;
   /** Grows whenever any notary raises or decides an alarm, or logs a night, which may shorten a group. */
@@ -259,9 +265,15 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
   const parseSummaries = <T>(rows: readonly { feed: string; summary: string }[], feed: string): T[] =>
     rows.flatMap((row) => (row.feed === feed ? (JSON.parse(row.summary) as T) : []));
 
+  const toFeed = ({ name, definitions }: { name: string; definitions: string }): StoredFeed => ({
+    name,
+    ...JSON.parse(definitions),
+  });
+
   return {
     readLogSize,
-    listFeeds: async () => (await feeds.list()).map(({ name, definitions }) => ({ name, ...JSON.parse(definitions) })),
+    listFeeds: async () => (await feeds.list()).map(toFeed),
+    listLoggedFeeds: async () => (await feeds.listLogged()).map(toFeed),
     async findDefinition(wanted) {
       const findIn = (rows: readonly { readonly definitions?: string }[]) =>
         rows
@@ -309,6 +321,11 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       perform(feedPrincipal, "feed-restore-noted", { feed, night: night.id }, () =>
         nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) }),
       ),
+    deferRestoreNote: (feed) => access.actions.record(feedPrincipal, "feed-restore-noted", { feed }),
+    findDeferredRestoreNote: async (feed) =>
+      (await access.sources.readHistory()).actions.findLast(
+        ({ action, facts }) => action === "feed-restore-noted" && facts["feed"] === feed && !("night" in facts),
+      )?.entryIndex,
     listAlarms: async (feed) =>
       parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
     countAlarmChanges: async () => (await alarms.countChanges()) + (await nights.countChanges()),
