@@ -104,6 +104,13 @@ test("a restored office cosigns again only under new keys, and the old keys stay
   await assert.rejects(askToCosign(county, archive.url), /status 503/);
   assert.deepEqual(await archive.findings(), ["witness-missing", "partner-outdated"]);
 
+  await archive.client.invite(false);
+  const { id, invitation = "" } = await archive.newest();
+  await county.client.accept(invitation, true);
+  await county.client.confirm(id, (await county.newest()).code ?? "");
+  assert.deepEqual(county.notary.status.witnesses[0]?.verifierKeys, oldKeys, "required until the new keys cosign");
+  assert.equal((await county.newest()).witnessCondition, undefined);
+
   await pairOffices(archive, county, false);
   assert.notDeepEqual(county.notary.status.witnesses[0]?.verifierKeys, oldKeys);
   assert.deepEqual(county.notary.status.formerWitnessKeys, oldKeys);

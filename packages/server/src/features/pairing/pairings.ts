@@ -19,6 +19,7 @@ import { canAskMore, createPairingSteps, type PairingSteps } from "./pairing-ste
 import { createPairingStore, hasPartner, isInForce, type Pairing, type PairingsState } from "./pairing-store.ts";
 import { createPartnerFetch } from "./partner-fetch.ts";
 import { createPartnerWatch, type PartnerHealth, toWitnessOption } from "./partner-watch.ts";
+import { listAwaitingRenewal } from "./renewed-pairings.ts";
 import { createWitnessMemory } from "./witness-memory.ts";
 
 export interface Pairings {
@@ -76,16 +77,18 @@ export async function loadPairings({
   let appliedVersion = "";
 
   async function sync(): Promise<void> {
-    const { pairings } = await store.read();
+    const stored = await store.read();
+    const { pairings } = stored;
     const waiting = pairings.filter(({ state }) => state === "confirmed");
     const isNew = waiting.some(({ since }) => now() - since < probeTimes.newSeconds);
     if (waiting.length > 0) probeJob.wake(isNew ? probeTimes.newIntervalMs : probeTimes.intervalMs);
     const trusted = pairings
       .filter(hasPartner)
       .filter(({ asksToCosign, state }) => asksToCosign && (state === "active" || state === "ended"));
-    const version = trusted.map(({ id, state }) => `${id} ${state}`).join();
+    const required = [...trusted.filter(isInForce), ...listAwaitingRenewal(stored)];
+    const version = trusted.map((pairing) => `${pairing.id} ${required.includes(pairing)}`).join();
     if (version === appliedVersion) return;
-    const current = trusted.filter(isInForce).map((pairing) => toWitnessOption(pairing, fetch));
+    const current = required.map((pairing) => toWitnessOption(pairing, fetch));
     const formerKeys = new Set(trusted.flatMap(({ partner }) => partner.witnessKeys));
     for (const key of current.flatMap(({ verifierKeys }) => verifierKeys)) formerKeys.delete(key);
     const runBy = new Map(trusted.map(({ partner }) => [witnessNameOf(partner.origin), partner.organization]));
@@ -128,7 +131,9 @@ export async function loadPairings({
       : formerWatch.describe(pairing, state);
     if (pairing.state === "withdrawn" && health.condition === undefined) return [];
     const asWitness =
-      isInForce(pairing) && notary.status.witnesses.find(({ url }) => url === pairing.partner.url + witnessPrefix);
+      pairing.state === "active" &&
+      hasPartner(pairing) &&
+      notary.status.witnesses.find(({ url }) => url === pairing.partner.url + witnessPrefix);
     const witnessCondition =
       asWitness && !asWitness.healthy && (asWitness.code === "VERIFY_CONSISTENCY" ? "refuses" : "silent");
     return [
