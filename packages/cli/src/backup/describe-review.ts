@@ -8,7 +8,7 @@ const isolationText = "It uses no backup, shared store, partner, ledger or mail.
 export const textByTakeover: Readonly<Record<NonNullable<RestoreReview["takeover"]>, string>> = {
   waiting: `This copy listens for the old notary, for two minutes at most. ${isolationText}`,
   unknown: `The old notary's backup is out of reach or full, so this copy cannot tell whether that notary runs. ${isolationText}`,
-  rehearsal: `This copy is a rehearsal. ${isolationText} If the old notary is gone: attestry reopen --take-over`,
+  rehearsal: `This copy is a rehearsal. ${isolationText} If the office is lost, restore it anew: attestry reopen --take-over would make all practice on this copy real.`,
   replaced: "Another copy has taken over this notary's backup, so the work here is not backed up.",
 };
 

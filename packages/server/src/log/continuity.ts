@@ -71,7 +71,9 @@ export interface ContinuityOptions {
   readReopeningTime(): number | undefined;
   /** Whether a restore awaits its decision, so that no notary of the database registers anyway. */
   isUndecided(): boolean;
-  readonly logger: Pick<Logger, "error">;
+  /** A rehearsal falls behind as soon as the office goes on, which is no fault. */
+  isRehearsal(): boolean;
+  readonly logger: Pick<Logger, "error" | "warn">;
 }
 
 /** If an earlier run saved a checkpoint at `path`, checks at once whether the log still lacks it. */
@@ -81,6 +83,7 @@ export async function createContinuityCheck({
   path,
   readReopeningTime,
   isUndecided,
+  isRehearsal,
   logger,
 }: ContinuityOptions): Promise<ContinuityCheck> {
   const reader = createLogReader(store);
@@ -91,11 +94,11 @@ export async function createContinuityCheck({
   const saveLock = createLock();
   const saveNote = (note: Uint8Array): Promise<void> => saveLock.run(() => replacePrivateFile(path, note));
 
-  function stopRegistration(problem: string, hint = restoreHint): void {
+  function stopRegistration(problem: string, hint = isRehearsal() ? rehearsalHint : restoreHint): void {
     if (refusal !== undefined) return;
     behindReason = problem;
     refusal = new AttestryError("UNAVAILABLE_LOG", `${problem} ${hint}`);
-    logger.error({ err: refusal }, "registration has stopped");
+    logger[hint === rehearsalHint ? "warn" : "error"]({ err: refusal }, "registration has stopped");
   }
 
   async function isConsistentWith(seenHead: SeenHead, head: SeenHead): Promise<boolean> {
@@ -225,3 +228,7 @@ export async function hasSignedHead(
 const restoreHint =
   "This copy is old, or a fork, so registration has stopped. If a newer copy exists, stop the notary and restore the " +
   "newest copy. Otherwise run attestry reopen --decide to go on with a successor log (docs/operate/restore.md#a-successor).";
+
+const rehearsalHint =
+  "That is expected of a rehearsal, since the office has gone on after its backup. To practice, give this copy a name of " +
+  "its own: attestry reopen --decide (docs/operate/backup.md#rehearse-a-recovery).";

@@ -29,6 +29,7 @@ import { readReopeningTime } from "../platform/folder/last-reopening.ts";
 import { warnOfNetworkShare } from "../platform/folder/network-share.ts";
 import { readRetirementReason } from "../platform/folder/restore-markers.ts";
 import { readNotaryKeys } from "../platform/keys/own-keys.ts";
+import { isRehearsalFolder } from "../platform/own-notary/address-note.ts";
 import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";
@@ -100,12 +101,14 @@ async function assembleNotary(
     listRestores: () => restores?.list(),
     isNextIndexTaken: () => continuity.refusal === undefined && getLogSize() < (continuity.missingHead?.size ?? 0),
   });
+  let isRehearsal = (): boolean => isRehearsalFolder(folder.folder); // until the isolation is loaded
   const continuity = await createContinuityCheck({
     store,
     signer,
     path: folder.missingCheckpoint,
     readReopeningTime: () => readReopeningTime(folder.folder),
     isUndecided: pause.isUndecided,
+    isRehearsal: () => isRehearsal(),
     logger,
   });
   if (options.serveOnly === true)
@@ -121,6 +124,7 @@ async function assembleNotary(
   const canRegister = (): boolean => continuity.refusal === undefined;
   const peers = await joinPeers(storage, { ...signingDeps, canTakeDuties: canRegister, serveOnly, times }, resources);
   const isolation = await loadIsolation(folder.folder, peers);
+  isRehearsal = () => isolation.getCode() === "rehearsal";
   const runBy = new Map(options.runBy); // pairings add to it
   const sizeByLedger = new Map<LedgerConfig, number>();
   const anchoring = await createAnchoring({
@@ -265,7 +269,7 @@ async function assembleNotary(
     witnessTimeoutMs,
   });
   const getAgency = (): Notary["agency"] =>
-    isolation.getCode() === "rehearsal" ? { name: signer.origin, ...agency, isRehearsal: true } : agency;
+    isRehearsal() ? { name: signer.origin, ...agency, isRehearsal: true } : agency;
   const pdfDocuments = createNotaryPdfs(
     { prover, entries, listIssuers: listers.listIssuers, getTrust, getAgency, now },
     options,

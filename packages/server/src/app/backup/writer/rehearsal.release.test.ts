@@ -129,6 +129,15 @@ test("a rehearsal's papers say that they are not valid", { skip: noPdfText }, as
   assert.doesNotMatch(await readPaper(), /REHEARSAL/);
 });
 
+test("a rehearsal that is behind the office is not told to restore a newer copy", async (t) => {
+  const { office, location, settings } = await startOffice(t);
+  const data = temporaryFolder(t);
+  await restore({ location, data, isRehearsal: true });
+  const copy = await startOnFolder(t, { ...settings, data });
+  await checkPaper(copy, await handOutPaper(office));
+  await assert.rejects(copy.notary.checkReady(), /expected of a rehearsal.* attestry reopen --decide /);
+});
+
 test("after a crash, a reopened copy takes over by itself, unless it sees only a copy of the backup", async (t) => {
   const { office, location, settings, store } = await startOffice(t);
   await office.close();

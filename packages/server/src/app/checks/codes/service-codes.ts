@@ -51,7 +51,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ]),
   "takeover-rehearsal": fail("this copy is a rehearsal", () => [
     `This copy is a rehearsal. ${isolationText}`,
-    `Stop it and delete it when you are done. If the old notary is gone, ${takeoverAdvice}`,
+    `Stop it and delete it when you are done. If it is to be the office, with all that was done on it, and the old notary is gone, ${takeoverAdvice}`,
   ]),
   "takeover-replaced": fail(
     "another copy has taken over",
