@@ -126,6 +126,25 @@ test("a deed reaches the backup while videos are on their way", { skip: skipUnle
   await server.close();
 });
 
+test("no further segment goes to a location that has not taken an increment", async (t) => {
+  const { s3, place, release, countUploads, countSegments } = await startSlowBucket(t);
+  const server = await startTestServer(t);
+  const options = { ...place, data: server.data, isFollowed: true };
+  await backUp(options);
+  const { id } = await store(server, videoBytes);
+  await server.close();
+  using writer = openIncrementWriter(options, 1);
+  assert.equal((await writer.write()).pendingCount, 1);
+  await waitUntil(() => countUploads(`${id}.2`) > 0);
+
+  s3.intercept = ({ key }) => (key.includes("increments") ? refuse(403, "AccessDenied") : undefined);
+  await assert.rejects(writer.write());
+  release();
+  await waitUntil(() => countSegments(id) >= 3);
+  await assert.rejects(writer.write());
+  assert.equal(countUploads(`${id}.3`), 0);
+});
+
 test("the only stored file is refused by the backup's storage", async (t) => {
   const { s3, place, release } = await startSlowBucket(t);
   release();
