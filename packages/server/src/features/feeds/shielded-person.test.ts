@@ -81,6 +81,20 @@ test("shielding a person in a followed register", async (t) => {
     },
   );
 
+  await t.test("an extract's proof file has no masked value", async () => {
+    const files = browardExport([...kept.slice(0, 2), { number: "104", grantor: "CONFIDENTIAL" }, { number: "105" }]);
+    const table = String(files["night-cfn.txt"]).replace("PINE GLEN LOT 1|50104", "REDACTED|50104");
+    await deliver(register, { ...files, "night-cfn.txt": table });
+    const alarms = await registrar.listAlarms(register, { state: "open" });
+    const id = alarms.find(({ number }) => number === "104")?.id ?? assert.fail();
+    await registrar.decide(register, id, "accepted", "Asked");
+    const text = Buffer.from((await staff.extract(register, "104")).proof).toString("latin1");
+    assert.deepEqual(
+      ["REDACTED", "PINE GLEN"].filter((value) => text.includes(value)),
+      ["REDACTED"],
+    );
+  });
+
   await t.test("a credential has no shielded name", async () => {
     const data = createRegisterDataClient({ url: server.url, token: registrarToken });
     const [, ...disclosures] = (await data.credential(register, "101")).credential.split("~");

@@ -1,6 +1,6 @@
 /** Extracts and credentials are passed on. So those of an instrument lack what the office has shielded or masked. */
 import type { RegisterRecord, StepChange } from "@attestry/core/client";
-import { hasCounterSteps } from "@attestry/core/internal/register";
+import { hasCounterSteps, isTypedField } from "@attestry/core/internal/register";
 import type { History, Rules } from "@attestry/core/register";
 import { protectedField } from "../../fields/protected-field.ts";
 import { isPlaceholder } from "../audience/withdrawals.ts";
@@ -47,5 +47,14 @@ export function withoutHiddenValues(
 ): History["values"] {
   if (!hasCounterSteps(rules)) return values;
   const masked = listMaskedNames(record);
-  return values.filter(({ field, value }) => field !== protectedField && !masked.has(value));
+  const placeholders = values.filter(({ value }) => isPlaceholder(value));
+  const maskedFields = record.fields.filter(
+    ({ name }) => isTypedField(name) && placeholders.some(({ field }) => field === name),
+  );
+  return values.filter(
+    ({ field, value }) =>
+      field !== protectedField &&
+      !masked.has(value) &&
+      !maskedFields.some((current) => current.name === field && current.value !== value),
+  );
 }
