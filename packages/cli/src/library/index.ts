@@ -8,7 +8,7 @@
 import { AttestryError, type Signer } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { asAttestryError } from "../file-errors.ts";
-import { copyOptions } from "./copy-options.ts";
+import { copyItems, copyOptions } from "./copy-options.ts";
 import type {
   Application,
   ApproveOptions,
@@ -151,7 +151,10 @@ export function readContractProof(
  * that nobody vouched for raises an alarm.
  */
 export function vouch(changes: readonly VouchedChange[], options: VouchOptions): Promise<void> {
-  return runLibraryCall(options, async (copy) => (await import("./vouch.ts")).vouch(changes, copy));
+  return runLibraryCall(options, async (copy) => {
+    const copiedChanges = copyItems(changes);
+    return (await import("./vouch.ts")).vouch(copiedChanges, copy);
+  });
 }
 
 /** Whatever goes wrong, the promise is rejected with an `AttestryError`. */

@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { parseProofFile } from "@attestry/core";
 import { paper } from "../../../server/test-kit/registers/counter.ts";
 import { run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
-import { loadKey, notarize, revoke, seal, verifyFile } from "./index.ts";
+import { loadKey, notarize, revoke, seal, verifyFile, vouch } from "./index.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const user = { server: notary.url, data: join(home, "user") };
@@ -67,6 +67,19 @@ for (const [name, options] of Object.entries(signers)) {
     assert.equal((await verifyFile(pdf, user)).verdict, "revoked");
   });
 }
+
+test("a voucher has the changes as they were when the call was made", async (t) => {
+  const send = t.mock.method(globalThis, "fetch", async () => new Response("{}"));
+  const values = { owner: "Ana" };
+  const changes = [{ table: "deeds", key: 42, values }];
+  const call = vouch(changes, { guard: notary.url, token: "token" });
+  values.owner = "Ben";
+  changes.length = 0;
+  await call;
+  assert.deepEqual(JSON.parse(String(send.mock.calls[0]?.arguments[1]?.body)).changes, [
+    { table: "deeds", key: 42, values: { owner: "Ana" } },
+  ]);
+});
 
 test("replacing or storing a file by its path also ends the earlier file's other entries", async () => {
   const replacers = {
