@@ -277,8 +277,8 @@ export interface ApplicationSummary {
 
 /** Something to check before approval */
 export interface ApplicationWarning {
-  /** DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. UNCOMPARED: the search for duplicates could not cover every record */
-  readonly code: "DUPLICATE" | "REPEATED" | "CHARGE" | "RUNS_OUT" | "LATE" | "IDENTITY" | "REPRESENTED" | "REMAINDER" | "UNCOMPARED";
+  /** DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. SUCCESSOR: a replacement names no other record of the register. UNCOMPARED: the search for duplicates could not cover every record */
+  readonly code: "DUPLICATE" | "REPEATED" | "CHARGE" | "RUNS_OUT" | "LATE" | "IDENTITY" | "REPRESENTED" | "REMAINDER" | "SUCCESSOR" | "UNCOMPARED";
   readonly message: string;
   /** Possible duplicates */
   readonly records?: readonly string[];

@@ -269,6 +269,7 @@ export const terms = {
     REPRESENTED:
       "People without a passkey do not approve this themselves. Check the paper or power of attorney of each.",
     REMAINDER: "Part of the share stays with the person who has died. Check that no heir is missing.",
+    SUCCESSOR: "It names no new record that is in this register. Check the number, since closing cannot be undone.",
     UNCOMPARED: "This could not be compared with every record, so a duplicate is possible. Look again later.",
     RUNS_OUT: "It expires soon. Approvals are missing, and can be given until",
   },

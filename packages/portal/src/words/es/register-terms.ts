@@ -267,6 +267,8 @@ export const terms: typeof en = {
       "Quienes no tienen llave de acceso no lo aprueban en persona. Compruebe el documento firmado o el poder de cada uno.",
     REMAINDER:
       "Parte de la participación sigue a nombre de la persona fallecida. Compruebe que no falta ningún heredero.",
+    SUCCESSOR:
+      "No indica ninguna inscripción nueva que conste en este registro. Compruebe el número, porque el cierre no se puede deshacer.",
     UNCOMPARED:
       "No se pudo comparar con todas las inscripciones, así que puede haber un duplicado. Vuelva a revisar más tarde.",
     RUNS_OUT: "Vence pronto. Faltan aprobaciones, que se pueden dar hasta el",

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApplicationState, RegisterValue } from "@attestry/core/client";
+import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
 import { clockFrom } from "../../../../test-kit/clock.ts";
 import { clientOf, createPerson, hashOf, startRegister } from "../../../../test-kit/register.ts";
@@ -91,4 +92,21 @@ test("an inheritance that leaves a share with the person who has died is pointed
   };
   assert.deepEqual(await warningsOf(3), ["1/3 stays with the holder who has died. Check that no heir is missing."]);
   assert.deepEqual(await warningsOf(2), []);
+});
+
+test("a replacement that names no other birth of the register is pointed out", async (t) => {
+  const { server, registrar, administrator } = await startRegister(t);
+  const judge = createPerson();
+  await administrator.proposeOfficials("births", { court: [judge.party] });
+  const records = ["B1", "B2"].map((number) => ({ number, holders: [], fields: { name: `Child ${number}` } }));
+  await registrar.importRecords("births", { records });
+  const isWarned = async (...successors: string[]): Promise<boolean | undefined> => {
+    const { addLink, values } = createChangeDraft();
+    const change: Change[] = [...successors.map((number) => addLink("successor", number, true)), { verb: "close" }];
+    const request = { about: ["births", "B1", "replace"], change, names: values } as const;
+    const { application } = await countyAt(server).apply(request, judge);
+    return (await registrar.application("births", application)).warnings?.some(({ code }) => code === "SUCCESSOR");
+  };
+  assert.equal(await isWarned("B2"), false);
+  for (const successors of [["B22"], ["B1"], []]) assert.equal(await isWarned(...successors), true, String(successors));
 });

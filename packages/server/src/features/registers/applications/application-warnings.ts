@@ -6,6 +6,7 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
   type Decision,
+  hidesLink,
   isRepresented,
   type RecordState,
   type Rules,
@@ -55,6 +56,7 @@ const finders: Readonly<Record<WarningCode, WarningFinder>> = {
   IDENTITY: findIdentityWarnings,
   REPRESENTED: findRepresentationWarnings,
   REMAINDER: findRemainderWarnings,
+  SUCCESSOR: findSuccessorWarnings,
   CHARGE: findChargeWarnings,
   RUNS_OUT: findDeadlineWarnings,
 };
@@ -208,6 +210,26 @@ async function findRemainderWarnings({ rules, step, readRecord }: WarningInput):
     code: "REMAINDER",
     message: `${share.join("/")} stays with the holder who has died. Check that no heir is missing.`,
   }));
+}
+
+/** Warns of a replacement whose new record is missing, as after a mistyped number. No step opens the old record again. */
+async function findSuccessorWarnings(input: WarningInput): Promise<ApplicationWarning[]> {
+  const { applicationNumber, rules, step, readRecord, secrets } = input;
+  const rule = rules.steps[step.name];
+  if (rule === undefined || !hidesLink(rule)) return [];
+  const links = step.change.filter((change) => change.verb === "link");
+  const findOpening = await (await secrets()).decryptAll(
+    links.flatMap(({ digest }) => digest ?? []),
+    { register: step.register, number: applicationNumber },
+  );
+  for (const { record, digest } of links) {
+    const number = digest === undefined ? record : findOpening(digest)?.value;
+    if (number === undefined) return []; // the applicant has kept it from the notary too
+    const successor = number === step.record ? undefined : await readRecord(number);
+    if (successor !== undefined && !isSealed(rules, successor)) return [];
+  }
+  const message = "It names no new record that is in this register. Check the number, since closing cannot be undone.";
+  return [{ code: "SUCCESSOR", message }];
 }
 
 /** Warns of each charge that stays on the record in a transfer, since the buyer takes it over. */

@@ -151,11 +151,22 @@ const summaryProperties = {
     Type.Array(
       defineResource("ApplicationWarning", "Something to check before approval", {
         code: Type.Enum(
-          ["DUPLICATE", "REPEATED", "CHARGE", "RUNS_OUT", "LATE", "IDENTITY", "REPRESENTED", "REMAINDER", "UNCOMPARED"],
+          [
+            "DUPLICATE",
+            "REPEATED",
+            "CHARGE",
+            "RUNS_OUT",
+            "LATE",
+            "IDENTITY",
+            "REPRESENTED",
+            "REMAINDER",
+            "SUCCESSOR",
+            "UNCOMPARED",
+          ],
           {
             type: "string",
             description:
-              "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. UNCOMPARED: the search for duplicates could not cover every record",
+              "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. SUCCESSOR: a replacement names no other record of the register. UNCOMPARED: the search for duplicates could not cover every record",
           },
         ),
         message: Type.String(),

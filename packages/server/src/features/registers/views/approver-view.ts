@@ -48,6 +48,8 @@ export function listVisibleWarningCodes(
     // These warnings name other applications, or reveal something about a value, so only examiners get them.
     REPEATED: isExamining && isGranted(grants, "application"),
     LATE: isExamining && isGranted(grants, "application"),
+    // As for a duplicate, this one confirms a guess: that a record exists.
+    SUCCESSOR: isExamining && isGranted(grants, "application") && (isGranted(grants, "field") || state !== "received"),
     IDENTITY: isExamining,
     REPRESENTED: isExamining || isParty,
     REMAINDER: isExamining || isParty,
