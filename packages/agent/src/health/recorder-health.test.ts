@@ -23,6 +23,15 @@ function listProblems(deps: Partial<HealthDeps>): string[] {
   return readHealth({ ...quiet, ...deps }).problems.filter((problem) => !problem.startsWith("The disk"));
 }
 
+test("a dock's signed files that no upload awaits are a problem", () => {
+  const problemsWith = (notUploaded: number): string[] => {
+    const files = { waiting: 0, passedOver: 0, alarms: [], notUploaded };
+    return listProblems({ running: [{ name: "dock", device: { status: () => status }, trouble: undefined, files }] });
+  };
+  assert.deepEqual(problemsWith(0), []);
+  assert.match(problemsWith(2).join(), /^dock: Signed files that this recorder has not uploaded: 2\./);
+});
+
 const header: SourceChunk = { bytes: Buffer.from("header"), isHeader: true };
 const picture: SourceChunk = { bytes: Buffer.from("fragment") };
 const message: SourceChunk = { bytes: Buffer.from("{}\n") };

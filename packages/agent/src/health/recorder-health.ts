@@ -7,7 +7,7 @@ import type { Device } from "../device.ts";
 import type { UploadQueue } from "../upload/upload-queue.ts";
 import type { InputProgress, InputWatch } from "./input-watch.ts";
 
-/** The files of a watched folder that have no proof. */
+/** The files of a watched folder that have no proof, or no upload. */
 export interface FolderHealth {
   /** The number of files that are not complete yet, or have not been compared with their proofs yet. */
   readonly waiting: number;
@@ -15,6 +15,8 @@ export interface FolderHealth {
   readonly passedOver: number;
   /** Files that were edited or cannot be signed, one message each. */
   readonly alarms: readonly string[];
+  /** The number of files that were signed while the folder was not stored. Absent if there are none. */
+  readonly notUploaded?: number | undefined;
 }
 
 export interface SourceHealth {
@@ -95,6 +97,7 @@ export function readHealth({ folder, running, uploads, isDiskFull, clockError }:
   const problems = [
     ...sources.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [`${name} is not recording: ${trouble}.`])),
     ...sources.flatMap(({ name, files }) => files?.alarms.map((alarm) => `${name}: ${alarm}`) ?? []),
+    ...running.flatMap(describeNotUploaded),
     ...running.flatMap(describeResumeProblem),
     ...(longestWaitSeconds > maxWaitSeconds || registrationError?.facts.retry === false // a refusal does not go away by itself
       ? [`Nothing was registered for ${formatDuration(longestWaitSeconds)}. ${registrationError?.message ?? ""}`.trim()]
@@ -107,6 +110,13 @@ export function readHealth({ folder, running, uploads, isDiskFull, clockError }:
       : [`The clock is ${clockAhead > 0 ? "ahead" : "behind"} by ${formatDuration(Math.abs(clockAhead))}.`]),
   ];
   return { problems, sources, uploads: { recordings, bytes, waitedFor }, disk, clockAhead };
+}
+
+function describeNotUploaded({ name, files }: RunningSource): string[] {
+  if (!files?.notUploaded) return [];
+  return [
+    `${name}: Signed files that this recorder has not uploaded: ${files.notUploaded}. They may date from before --store. To upload them, rename them or their folder. Remove those that are already stored, or were erased.`,
+  ];
 }
 
 function describeResumeProblem({ name, device }: RunningSource): string[] {

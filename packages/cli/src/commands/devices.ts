@@ -231,7 +231,7 @@ function describeBacklog(report: DeviceReport, health: DeviceState["health"]): s
   const isRegistered = waiting === 0 || waitedFor < usualWaitSeconds;
   const pending = isRegistered ? undefined : `${waiting} segments pending for ${formatDuration(waitedFor)}`;
   const unstored = uploads === 0 ? undefined : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`;
-  if (health !== "away" && health !== "silent") return [pending ?? "all registered", unstored ?? "all stored"];
+  if (health !== "away" && health !== "silent") return [pending ?? "all registered", unstored ?? "no upload waits"];
   // No report has the file that was open when the power was cut, or what is recorded out of reach.
   const known = [pending, unstored].filter((text) => text !== undefined);
   return known.length > 0 ? known : ["backlog unknown"];

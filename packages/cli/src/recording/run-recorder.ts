@@ -35,8 +35,8 @@ import { isLiveSource, loadTools, recordSource } from "./record-source.ts";
 import { createRecorderReporter, type RecorderReporter, writeRecordingProof } from "./recorder-reporter.ts";
 import type { RecorderSettings, SourceSettings } from "./recorder-settings.ts";
 import { type RestoreWatch, watchForRestores } from "./restore-watch.ts";
-import { pictureOutage } from "./source-context.ts";
-import { createUploadTarget } from "./upload-target.ts";
+import { pictureOutage, type SourceContext } from "./source-context.ts";
+import { createUploadedCheck, createUploadTarget } from "./upload-target.ts";
 import { watchInput } from "./watch-input.ts";
 
 export interface RecorderTarget {
@@ -50,7 +50,7 @@ export interface RecorderTarget {
 }
 
 /** A source with its device, and the error that currently stops it from recording. */
-interface ActiveSource extends SourceSettings {
+interface ActiveSource extends SourceSettings, Pick<SourceContext, "wasUploaded"> {
   readonly device: Device;
   trouble: string | undefined;
   errorPages?: number;
@@ -104,6 +104,7 @@ export async function runRecorder(
       activeSources.push({
         ...source,
         trouble: undefined,
+        wasUploaded: source.shouldStore ? createUploadedCheck(target.data, target.server) : undefined,
         device: settings.isService ? openOrRecover(tryOpen, output) : tryOpen(),
       });
     }
@@ -291,6 +292,7 @@ async function drainAndReport(
     "edited or unreadable, and not signed": refusedCount,
     "passed over": sumOver(({ passedOver }) => passedOver),
     "left for the next start": sumOver(({ waiting }) => waiting),
+    "signed, but not uploaded by this recorder": sumOver(({ notUploaded = 0 }) => notUploaded),
     "not in the vault yet": uploads?.waiting().recordings ?? 0,
   });
   for (const [label, fileCount] of unfinishedCounts)

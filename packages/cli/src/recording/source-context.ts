@@ -24,6 +24,8 @@ export interface SourceContext extends SourceSettings {
   readonly isService: boolean;
   /** Set if the source is an MQTT topic. */
   readonly mqtt: MqttLibrary | undefined;
+  /** Whether this recorder has uploaded from that path, or that content. Only if the source is stored. */
+  readonly wasUploaded?: ((path: string, digest: Uint8Array) => boolean) | undefined;
   note(text: string): void;
   /** Called with the reason for an outage, and with undefined on recovery. */
   onOutage(reason: string | undefined): void;

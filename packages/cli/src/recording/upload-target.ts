@@ -23,6 +23,18 @@ interface UploadTargetOptions {
 /** The notary's copy is damaged or of other content. That file is kept, but must not hold up the others. */
 const concernsOneFile = hasCode("VERIFY_DIGEST", "UNAVAILABLE_MISMATCH");
 
+/** Returns a function that says whether the journal has an upload from that path, or one of that content. */
+export function createUploadedCheck(data: string, server: string): (path: string, digest: Uint8Array) => boolean {
+  const journal = createUploadJournal(data, server);
+  // The folder or the notary may have moved, so earlier runs' uploads are also known by their content.
+  let storedHashes: ReadonlySet<string | undefined> | undefined;
+  return (path, digest) => {
+    if (journal.find(path)?.stored !== undefined) return true;
+    storedHashes ??= new Set(journal.listAll().map(({ stored }) => stored));
+    return storedHashes.has(encodeHex(digest));
+  };
+}
+
 export function createUploadTarget(
   { data, server, folder }: UploadTargetOptions,
   connect: () => Promise<VaultConnection>,

@@ -14,7 +14,7 @@ type NamedFile = Pick<WatchedFile, "path" | "name">;
 
 export type SignedComparison =
   /** The file is already signed with that version, and has a proof. */
-  | { readonly kind: "signed"; readonly version: number }
+  | { readonly kind: "signed"; readonly version: number; readonly digest: Uint8Array; readonly isRegistered: boolean }
   /**
    * `grown`: an earlier version is a prefix of the file. `unknown`: the proof of an earlier version is damaged, so the
    * file may be that one or an edit of it. `version`: the next free version number.
@@ -34,8 +34,10 @@ export async function compareWithSigned({ path, name }: WatchedFile, folder: str
   const { digest } = await hashFile(path);
   const proofs = paths.flatMap((proofPath) => tryReadProof(proofPath) ?? []).reverse();
   const matchingProof = proofs.find(({ statement }) => equalBytes(statement.digest, digest));
-  if (matchingProof !== undefined)
-    return { kind: "signed", version: parseFileSubject(matchingProof.statement.subject)?.version ?? 1 };
+  if (matchingProof !== undefined) {
+    const signedVersion = parseFileSubject(matchingProof.statement.subject)?.version ?? 1;
+    return { kind: "signed", version: signedVersion, digest, isRegistered: matchingProof.receipts.length > 0 };
+  }
   for (const proof of proofs) {
     const relation = await findRelation(path, digest, proof);
     if (relation !== undefined) return { ...relation, version };

@@ -1,12 +1,13 @@
 // A dock with a real device that is offline, and a clock that runs fast.
 import assert from "node:assert/strict";
-import { appendFileSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import fsPromises from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { noAttester, openDevice, systemClock } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
+import { testLog } from "../../../../core/test-kit/log.ts";
 import { createIssuer } from "../../../../server/test-kit/notary.ts";
 import { temporaryHome } from "../../../test-kit/program.ts";
 import { readProof } from "../../files/read-proof.ts";
@@ -17,12 +18,17 @@ import { stalledAfterMs } from "./file-completeness.ts";
 import { recordFolder } from "./record-folder.ts";
 
 /** Runs a dock. Each step changes its folder, and is followed by scans until nothing waits. */
-async function runDock(t: TestContext, steps: readonly ((card: string) => void)[]) {
-  const [card, folder] = [temporaryHome(t), temporaryHome(t)];
+async function runDock(
+  t: TestContext,
+  steps: readonly ((card: string) => void)[],
+  earlier?: { readonly card: string; readonly folder: string } & Pick<SourceContext, "wasUploaded">,
+) {
+  const { card, folder } = earlier ?? { card: temporaryHome(t), folder: temporaryHome(t) };
   const { signer } = createIssuer();
   const device = openDevice({
     name: "unit",
     folder,
+    stateFolder: temporaryHome(t),
     identity: () => ({ signer, issuer: "unit" }),
     signedNameOf: (file) => file,
     attester: noAttester,
@@ -41,11 +47,13 @@ async function runDock(t: TestContext, steps: readonly ((card: string) => void)[
   t.mock.method(performance, "now", () => nowMs);
   const stop = new AbortController();
   const alarmsByStep: (readonly string[])[] = [];
-  const onFolderScan: SourceContext["onFolderScan"] = ({ waiting, alarms }) => {
+  const notUploadedByStep: number[] = [];
+  const onFolderScan: SourceContext["onFolderScan"] = ({ waiting, alarms, notUploaded = 0 }) => {
     nowMs += stalledAfterMs;
     idleScans = waiting === 0 ? idleScans + 1 : 0;
     if (idleScans < 3) return;
     idleScans = 0;
+    notUploadedByStep.push(notUploaded);
     (steps[alarmsByStep.push(alarms)] ?? (() => stop.abort()))(card);
   };
   steps[0]?.(card);
@@ -55,6 +63,7 @@ async function runDock(t: TestContext, steps: readonly ((card: string) => void)[
     onFolderScan,
     stop: stop.signal,
     note() {},
+    wasUploaded: earlier?.wasUploaded,
     segmentSize: { unit: "bytes", size: 1e6 },
   };
   await recordFolder(card, context as unknown as SourceContext).finally(device.close);
@@ -63,6 +72,7 @@ async function runDock(t: TestContext, steps: readonly ((card: string) => void)[
     card,
     folder,
     alarmsByStep,
+    notUploadedByStep,
     subjects: proofs.sort().map((name) => readProof(join(folder, name)).statement.subject),
   };
 }
@@ -103,6 +113,20 @@ test("a file that grew and was signed again stands for its earlier version, but 
     isSuperseded({ path: join(card, name), name }, folder, join(folder, `${name}.proof`)),
   );
   assert.deepEqual(answers, [true, false, false]);
+});
+
+test("a signed file that was never queued for upload is counted until it is gone", async (t) => {
+  const first = await runDock(t, [copy({ "LEFT.LOG": "one", "SENT.LOG": "two" })]);
+  const wasUploaded = (path: string): boolean => path.endsWith("SENT.LOG");
+  const earlier = { ...first, wasUploaded };
+  assert.deepEqual((await runDock(t, [() => {}], earlier)).notUploadedByStep, [0], "they wait for their registration");
+  for (const name of ["LEFT.LOG", "SENT.LOG"]) {
+    const path = join(first.folder, `${name}.proof`);
+    const log = testLog("log.example.gov/1", Math.floor(Date.now() / 1000));
+    writeFileSync(path, await log.proof(log.append(readProof(path).statement.entry)));
+  }
+  const steps = [copy({ "NEW.LOG": "three" }), (card: string) => rmSync(join(card, "LEFT.LOG"))];
+  assert.deepEqual((await runDock(t, steps, earlier)).notUploadedByStep, [1, 0]);
 });
 
 test("a folder that cannot be listed is an alarm until it can, unless it is the file system's own", async (t) => {

@@ -37,6 +37,8 @@ interface TrackedFile {
   alarm?: string | undefined;
   /** The recording beside which this sidecar counts as edited. If that is replaced, both may be another card's. */
   editedBeside?: WatchedFile;
+  /** The hash of a file that was found registered, until it is known to be queued or uploaded. */
+  unsentDigest?: Uint8Array | undefined;
 }
 
 /**
@@ -50,6 +52,7 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
   let skippedFiles: ReadonlyMap<string, string> = new Map();
   /** Since when each has been unreadable. A folder may be closed to others while it is copied. */
   let unreadableSinceMs: ReadonlyMap<string, number> = new Map();
+  let notUploaded = 0;
   const reportHealth = (): void => {
     const entries = [...trackedFiles.values()];
     const waitingCount = entries.filter(({ isDone }) => !isDone).length;
@@ -59,6 +62,7 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
     context.onFolderScan({
       waiting: waitingCount,
       passedOver: skippedFiles.size,
+      ...(notUploaded > 0 && { notUploaded }),
       alarms: [...entries.flatMap(({ alarm }) => alarm ?? []), ...unreadableAlarms],
     });
   };
@@ -76,6 +80,7 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
     trackedFiles = new Map(
       scan.files.map((file) => [file.name, updateTracked(file, trackedFiles.get(file.name), scan.files)]),
     );
+    notUploaded = countNotUploaded([...trackedFiles.values()], context);
     const intervalMs = Math.max(minScanIntervalMs, 20 * (performance.now() - startedAt)); // a full card takes long to scan
     reportHealth();
     // After a restart, every file that is already signed is hashed again. New files must not wait for that.
@@ -91,6 +96,22 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
     }
     return startedAt + intervalMs - performance.now();
   }, stop);
+}
+
+/**
+ * Counts the files that were signed without being queued for upload. They are not queued now: somebody may have stored
+ * them in another way, and what was erased since must not come back.
+ */
+function countNotUploaded(files: readonly TrackedFile[], { device, wasUploaded }: SourceContext): number {
+  const candidates = files.filter(({ unsentDigest }) => unsentDigest !== undefined);
+  if (wasUploaded === undefined || candidates.length === 0) return 0;
+  const queuedPaths = new Set(device.uploads().map(({ path }) => path));
+  for (const tracked of candidates) {
+    const { file, unsentDigest } = tracked;
+    if (unsentDigest !== undefined && (queuedPaths.has(file.path) || wasUploaded(file.path, unsentDigest)))
+      tracked.unsentDigest = undefined;
+  }
+  return candidates.filter(({ unsentDigest }) => unsentDigest !== undefined).length;
 }
 
 function updateTracked(
@@ -139,6 +160,7 @@ async function signIfDue(
   [tracked.isDone, tracked.wasSignedWhileGrowing] = [isComplete, !isComplete];
   if (comparison.kind === "signed") {
     tracked.version = comparison.version;
+    if (comparison.isRegistered) tracked.unsentDigest = comparison.digest; // any other is queued with its registration
     return true;
   }
   if (comparison.kind === "edited" && !wasSignedWhileGrowing)
