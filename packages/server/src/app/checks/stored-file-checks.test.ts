@@ -30,6 +30,21 @@ test("an erasure fails a check for as long as the storage keeps the content", as
   assert.deepEqual(await check(), []);
 });
 
+test("a disposal that keeps failing no longer fails the check once its approval is taken back", async (t) => {
+  const vault = await openTestVault(t, { clock: { now: Date.now() - 9 * 86_400_000 } });
+  const check = () => runChecks(storedFileChecks, { vault, registers: undefined, ownersUpgrade: undefined });
+  const { id } = await vault.store(sampleContent(50), { subject: "report 7" });
+  await vault.approveDisposal(id, access);
+  vault.clock.now += 8 * 86_400_000;
+  using db = new DatabaseSync(join(vault.folder, "vault.db"));
+  db.exec("CREATE TRIGGER full BEFORE INSERT ON vault_custody BEGIN SELECT raise(abort, 'disk full'); END");
+  assert.deepEqual([await vault.disposeApproved(), await vault.disposeApproved()], [0, 0]);
+  assert.partialDeepStrictEqual(await check(), [{ result: "fail", code: "erasure-failed", names: [id] }]);
+  db.exec("DROP TRIGGER full");
+  await vault.stopDisposal(id, access);
+  assert.deepEqual(await check(), []);
+});
+
 for (const way of ["order", "disposal"])
   test(`an erasure by ${way} that breaks off after the recording is finished, except for what was kept since`, async (t) => {
     let vault = await openTestVault(t, { clock: { now: Date.now() - 9 * 86_400_000 } });
@@ -53,6 +68,8 @@ for (const way of ["order", "disposal"])
     refuseEventsOf(video);
     await erase();
     assert.deepEqual(await check(), [], "nothing follows from an erasure that is not in the log");
+    await erase();
+    assert.deepEqual(await check(), way === "order" ? [] : ["fail erasure-failed dock/K.MP4"], "it keeps failing");
     refuseEventsOf(left);
     await erase();
     await vault.hold(held, "suit 7", access);

@@ -96,7 +96,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const custodyActions = createCustodyActions(deps, custody);
   const caseDeps = { ...deps, ...custodyActions, custody, exhibits, caseFiles, caseMembers, labels };
   const { finishFiling, ...cases } = createCases(caseDeps);
-  const disposal = createDisposal(caseDeps);
+  const { listFailingDisposals, ...disposal } = createDisposal(caseDeps);
   await eventLogger.recover();
   upgrade?.onOpened?.({ ...caseDeps, binding });
   const runUpgrade = async () => upgrade?.run(caseDeps);
@@ -137,7 +137,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     papers: deps.papers,
     async finishErasures() {
       const leftParts = await finishPartErasures({ ...caseDeps, binding });
-      const failures = [...leftParts, ...(await eventLogger.finishErasures())];
+      const failures = [...(await listFailingDisposals()), ...leftParts, ...(await eventLogger.finishErasures())];
       return [...new Map(failures.map((failure) => [failure.id, failure])).values()];
     },
     addLabel: labels.addLabel,

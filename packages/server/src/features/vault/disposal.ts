@@ -8,7 +8,7 @@ import { disposalApprovalOf, disposalApprovalOrder, disposalApprovalPrefix } fro
 import { type CustodyOperations, unerasedObjectsOf } from "./custody-actions.ts";
 import { checkNotPaper, isUnerased } from "./exhibits.ts";
 import { checkNotErased } from "./object-lookup.ts";
-import type { Actor, DisposalActions } from "./vault.ts";
+import type { Actor, DisposalActions, UnfinishedEvent } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
 export interface DisposalDeps extends VaultDeps {
@@ -26,8 +26,15 @@ const restoreActor: Actor = {
   purpose: "a backup was restored, so the disposal must be approved again",
 };
 
-export function createDisposal(deps: DisposalDeps): DisposalActions {
+interface Disposal extends DisposalActions {
+  /** The approved disposals whose last two attempts by this process have failed. A single failure may be a busy lock. */
+  listFailingDisposals(): Promise<UnfinishedEvent[]>;
+}
+
+export function createDisposal(deps: DisposalDeps): Disposal {
   const { custody, reader, lookup, now, unconfirmedSeconds, restoredEntryCount = 0, logger } = deps;
+  /** Those of the last run, by the object's id. */
+  let failures: ReadonlyMap<string, { readonly error: unknown; readonly isRepeated: boolean }> = new Map();
 
   /** Returns whether the object was erased. */
   async function disposeIfDue(id: string): Promise<boolean> {
@@ -80,6 +87,7 @@ export function createDisposal(deps: DisposalDeps): DisposalActions {
     async disposeApproved() {
       let erasedCount: number = 0;
       let cursor: number | undefined;
+      const errors = new Map<string, unknown>();
       do {
         const page = await reader.find({
           state: "whole",
@@ -90,11 +98,25 @@ export function createDisposal(deps: DisposalDeps): DisposalActions {
         for (const { id } of page.objects)
           await disposeIfDue(id).then(
             (isErased) => (erasedCount += Number(isErased)),
-            (err: unknown) => logger.error({ err, id }, "an approved disposal was not carried out"),
+            (err: unknown) => {
+              errors.set(id, err);
+              logger.error({ err, id }, "an approved disposal was not carried out");
+            },
           );
         cursor = page.next;
       } while (cursor !== undefined);
+      failures = new Map([...errors].map(([id, error]) => [id, { error, isRepeated: failures.has(id) }]));
       return erasedCount;
+    },
+
+    async listFailingDisposals() {
+      const failing: UnfinishedEvent[] = [];
+      for (const [id, { error, isRepeated }] of failures) {
+        const object = isRepeated ? await reader.readObject(id) : undefined;
+        if (object !== undefined && isUnerased(object) && disposalApprovalOf(object) !== undefined)
+          failing.push({ id, error });
+      }
+      return failing;
     },
   };
 }

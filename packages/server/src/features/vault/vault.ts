@@ -306,7 +306,7 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   erasePaper(ref: string, order: string, actor: Actor, logForRecord?: () => Promise<void>): Promise<VaultObject>;
   /** @throws POLICY_RETAINED if anything keeps the paper, or one of its redacted copies */
   checkPaperErasable(id: string): Promise<void>;
-  /** Tries to complete the erasures that are in the log, and returns those that still fail. */
+  /** Tries to complete the erasures that are in the log, and returns those that still fail, and the disposals that keep failing. */
   finishErasures(): Promise<UnfinishedEvent[]>;
   /** Calls the listener with the id of each object that this notary erases. It must not reject. */
   onErased(listener: (id: string) => Promise<void>): void;
