@@ -258,7 +258,7 @@ export interface Notary
    */
   certificate(
     index: number,
-    options: Pick<CertificateOptions, "language" | "base" | "judgment">,
+    options: Pick<CertificateOptions, "language" | "base" | "judgment" | "isOriginalWithdrawn">,
     anonymousNetwork?: string,
   ): Promise<Uint8Array>;
   /** The PDF with the agency's signature; unchanged if the notary has no certificate for that. @throws UNAVAILABLE_KEYS */

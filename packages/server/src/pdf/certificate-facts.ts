@@ -40,7 +40,8 @@ export interface CertificateFacts {
   readonly verdict: Verdict;
   /** Set if the signer's enrollment was revoked. */
   readonly issuerRevocation: Withdrawal | undefined;
-  /** The agency's name, if the notary itself signed the statement. */
+  readonly isSignedByNotary: boolean;
+  /** The agency's name, if it has one and the notary itself signed the statement. */
   readonly signingAgency: string | undefined;
   /** Set if it signed a copy of somebody else's paper. */
   readonly copy: Pick<IssuedBy, "instrument"> | undefined;
@@ -155,6 +156,7 @@ export async function readCertificateFacts({
   return {
     verdict,
     issuerRevocation,
+    isSignedByNotary: report.issuedBy?.role === "notary",
     signingAgency: report.issuedBy?.role === "notary" ? report.issuedBy.name : undefined,
     copy: report.issuedBy?.capacity === "copy" ? report.issuedBy : undefined,
     standing,

@@ -39,7 +39,7 @@ import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../../core/test-kit/log.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../../core/test-kit/time-stamps.ts";
-import { bytesOf, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { bytesOf, createIssuer, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
 import { createCertificateSealer } from "../notary/certificate-sealer.ts";
 import { createCertificate } from "./certificate.ts";
 import { createPrinter } from "./printer.ts";
@@ -347,6 +347,28 @@ test("over HTTP an entry's certificate is a PDF with a link to the public addres
   assert.match(pdf, /\/URI \(https:\/\/notary\.example\.gov\/entry\/0\?lang=es\)/);
   assert.equal((await server.fetch("/v1/entries/9/certificate.pdf")).status, 404);
   assert.equal((await server.fetch("/v1/entries/0/certificate.pdf?lang=fr")).status, 400);
+});
+
+test("a redacted copy's certificate names the notary, and falls with the original", { skip: noPoppler }, async (t) => {
+  const server = await startTestServer(t);
+  const { notary, access } = server;
+  const camera = createIssuer();
+  const { id } = await notary.issuers.addKey(camera.signer.publicKey);
+  const subject = "cam/A.MP4";
+  await server.batch([await camera.statement({ subject })]);
+  const [original] = (await notary.find({ subject, limit: 1 })).entries;
+  assert.ok(original !== undefined);
+  await server.batch([await server.issuer.statement({ subject })]);
+  const { name, signer, submit } = access.notaryIssuer;
+  const redaction = { source: original.leafHash, subject };
+  const claims = { issuer: name, issuedAt: original.registeredAt, digest, subject: "copy.mp4", redaction };
+  const { index } = await submit(await signStatement(claims, signer));
+  const read = async () => textOf(await bytesOf(await server.fetch(`/v1/entries/${index}/certificate.pdf`)));
+  assertInOrder(await read(), ["In force", "Signed by", "This office’s records system"]);
+  await notary.issuers.revoke(id, "stolen", original.registeredAt - 1);
+  const text = await read();
+  assert.match(text, /Its original is no longer in force/);
+  assert.doesNotMatch(text, /In force/);
 });
 
 test("without a public address a certificate links to the request's Host, and an invalid Host is refused", async (t) => {

@@ -25,6 +25,8 @@ export interface CertificateOptions extends EntryToCertify, TimeStyle {
   readonly agency?: Letterhead | undefined;
   /** For a register's paper: what the registers, and the sealed documents that it names, add to its proof. */
   readonly judgment?: Pick<JudgedContent, "standing" | "seals"> | undefined;
+  /** For a redacted copy: whether its original is known not to be in force. */
+  readonly isOriginalWithdrawn?: boolean | undefined;
 }
 
 /** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify; UNAVAILABLE_FONT */
@@ -86,7 +88,7 @@ interface CertificateFormatters {
 function buildNotices(
   facts: CertificateFacts,
   { messages, formatTime }: CertificateFormatters,
-  { now, language, judgment }: CertificateOptions,
+  { now, language, judgment, isOriginalWithdrawn }: CertificateOptions,
 ): PaperNotice[] {
   const { relation } = facts.statement;
   const signersStatements = facts.laterStatements.filter(({ ending }) => ending === undefined);
@@ -108,6 +110,8 @@ function buildNotices(
       heading,
       text: text(formatTime(Date.parse(issuerRevocation.at) / 1000), issuerRevocation.reason),
     });
+  } else if (isOriginalWithdrawn === true) {
+    boxes.push({ tone: "bad", ...messages.originalWithdrawn });
   } else if (boxes.length === 0 && relation?.kind !== "revokes") {
     if (judgment?.seals?.some(({ decides, verdict }) => decides && verdict !== "incomplete"))
       boxes.push({ tone: "bad", ...messages.sourceWithdrawn });
@@ -155,15 +159,21 @@ function nameForPeople(issuer: string, { summary }: CertificateMessages): string
   return isIdentifier(issuer) ? summary.unnamedSigner : shortenName(issuer);
 }
 
+function signerNameOf(facts: CertificateFacts, messages: CertificateMessages): string {
+  const name = facts.signingAgency ?? facts.statement.issuer;
+  const isUnnamedNotary = facts.isSignedByNotary && name !== storedFileIssuer && isIdentifier(name);
+  return isUnnamedNotary ? messages.summary.ownSigner : nameForPeople(name, messages);
+}
+
 /** What the first page says: the facts that a lay reader can use. */
 function summaryRows(facts: CertificateFacts, { messages, formatTime }: CertificateFormatters): LabeledRow[] {
-  const { statement, signingAgency, copy, registeredAt, notAfter } = facts;
+  const { statement, copy, registeredAt, notAfter } = facts;
   const { summary, record, signer, time } = messages;
   const number = statement.subject.replace(/^register:[^/]+\//, "");
   const timeBasis = notAfter.source === "log" ? summary.byOwnClock : summary.confirmedBy(notAfter.names.join(", "));
   return [
     ...(isIdentifier(number) ? [] : [{ label: record.subject, value: number }]),
-    { label: summary.signedBy, value: nameForPeople(signingAgency ?? statement.issuer, messages) },
+    { label: summary.signedBy, value: signerNameOf(facts, messages) },
     ...(copy === undefined ? [] : [{ label: signer.capacity, value: signer.copy(copy.instrument) }]),
     { label: time.registered, value: formatTime(registeredAt), note: summary.byOwnClock },
     { label: time.notAfter, value: formatTime(notAfter.time), note: timeBasis },

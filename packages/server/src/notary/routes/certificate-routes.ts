@@ -5,6 +5,7 @@ import { printQueueLimits } from "../../pdf/printer.ts";
 import { networkOf } from "../../platform/http/rate-limit.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
+import { isOriginalWithdrawn } from "../original-status.ts";
 import { certificateQuerySchema, indexParamsSchema } from "./entry-schemas.ts";
 import { judgeAsCaller } from "./judge-as-caller.ts";
 import { notaryLimits } from "./notary-limits.ts";
@@ -55,6 +56,7 @@ export async function certificateRoutes(
         language: request.query.lang ?? "en",
         base,
         judgment: await judgeRegisterPaper(index, request, base),
+        isOriginalWithdrawn: await isOriginalWithdrawn(notary, index),
       };
       const pdf = await notary.certificate(index, options, anonymousNetwork);
       reply.type("application/pdf").header("cache-control", "no-cache");

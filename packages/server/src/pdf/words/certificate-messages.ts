@@ -14,6 +14,7 @@ export interface CertificateMessages {
   readonly notKnown: { readonly heading: string; readonly text: string };
   readonly stored: { readonly heading: string; readonly text: string };
   readonly sourceWithdrawn: { readonly heading: string; readonly text: string };
+  readonly originalWithdrawn: { readonly heading: string; readonly text: string };
   readonly issuerRevoked: { readonly heading: string; readonly text: (time: string, reason: string) => string };
   readonly revoked: { readonly heading: string; readonly text: LaterStatementText };
   readonly superseded: { readonly heading: string; readonly text: LaterStatementText };
@@ -22,6 +23,7 @@ export interface CertificateMessages {
   readonly certifies: (agency: string) => string;
   readonly summary: {
     readonly signedBy: string;
+    readonly ownSigner: string;
     readonly storedSigner: string;
     readonly unnamedSigner: string;
     readonly byOwnClock: string;

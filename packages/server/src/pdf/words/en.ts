@@ -43,6 +43,10 @@ export const en: CertificateMessages = {
     heading: "Its original is no longer in force",
     text: "This is a copy of a certified document that was revoked or replaced, or whose signer is no longer accepted. The QR code shows which.",
   },
+  originalWithdrawn: {
+    heading: "Its original is no longer in force",
+    text: "This is a redacted copy of a record that was revoked or replaced, or whose signer is no longer accepted. Checking the file with its proof shows which.",
+  },
   issuerRevoked: {
     heading: "Signer no longer accepted",
     text: (time, reason) =>
@@ -64,6 +68,7 @@ export const en: CertificateMessages = {
     `${agency} certifies that its records hold this registration, as described above. The technical details at the end identify the file exactly.`,
   summary: {
     signedBy: "Signed by",
+    ownSigner: "This office’s records system",
     storedSigner: "This office’s system, which only stored it",
     unnamedSigner: "A signer without a name on file",
     byOwnClock: "by this office’s own clock",

@@ -46,6 +46,10 @@ export const es: CertificateMessages = {
     heading: "Su original ya no está vigente",
     text: "Es una copia de un documento certificado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. El código QR muestra qué ocurrió.",
   },
+  originalWithdrawn: {
+    heading: "Su original ya no está vigente",
+    text: "Es una copia con partes ocultas de un documento que fue revocado o reemplazado, o cuyo firmante ya no se acepta. Al comprobar el archivo con su prueba se ve qué ocurrió.",
+  },
   issuerRevoked: {
     heading: "Firmante ya no aceptado",
     text: (time, reason) =>
@@ -67,6 +71,7 @@ export const es: CertificateMessages = {
     `${agency} certifica que esta entrada consta en sus registros tal como se describe arriba. Los detalles técnicos del final identifican el archivo con exactitud.`,
   summary: {
     signedBy: "Firmado por",
+    ownSigner: "El sistema de registros de esta oficina",
     storedSigner: "El sistema de esta oficina, que solo lo guardó",
     unnamedSigner: "Un firmante cuyo nombre no consta",
     byOwnClock: "según el reloj de esta oficina",

@@ -215,7 +215,7 @@ test("a package", async (t) => {
       ]);
   });
 
-  await t.test("warns of a redacted copy whose original's signer is no longer accepted", async (t) => {
+  await t.test("warns of a redacted copy whose original is no longer in force", async (t) => {
     const [original, copy] = [await store(), await store()];
     await vault.fileWithSource(copy.id, original.id, actor);
     const { entry, statusesOf } = notary;
@@ -225,14 +225,20 @@ test("a package", async (t) => {
       const claims = index === copy.entryIndex && { redaction: { source, subject: statement.subject } };
       return { ...found, statement: Object.assign({ ...found.statement }, claims) };
     });
+    let originalStatus = "in_force";
     t.mock.method(notary, "statusesOf", async (...args: Parameters<typeof statusesOf>) =>
-      args[0][0]?.index === original.entryIndex ? ["issuer_revoked"] : statusesOf(...args),
+      args[0][0]?.index === original.entryIndex ? [originalStatus] : statusesOf(...args),
     );
-    const paper = await readPapers([copy]);
-    const { exhibits }: ExhibitList = JSON.parse(await paper("exhibits.json"));
-    assert.equal(exhibits[0]?.files[0]?.standing, "issuer_revoked");
-    for (const name of ["index.html", "declaration.html"])
-      assert.match(await paper(name), /Warning\|Its original was registered after/);
+    for (const [status, warning] of [
+      ["issuer_revoked", /Warning\|Its original was registered after/],
+      ["revoked", /Warning\|Its original’s registration was revoked/],
+    ] as const) {
+      originalStatus = status;
+      const paper = await readPapers([copy]);
+      const { exhibits }: ExhibitList = JSON.parse(await paper("exhibits.json"));
+      assert.equal(exhibits[0]?.files[0]?.standing, status);
+      for (const name of ["index.html", "declaration.html"]) assert.match(await paper(name), warning);
+    }
   });
 });
 

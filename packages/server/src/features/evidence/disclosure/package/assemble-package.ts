@@ -33,7 +33,7 @@ import { renderDeclaration } from "./declaration.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
 import type { InspectedExhibit, PackageRequest } from "./inspect-exhibits.ts";
 import { allowRequestsTo, awaitWitnesses, checkOwnPart, findMissingWitnesses } from "./missing-confirmations.ts";
-import { packageMessages } from "./package-messages.ts";
+import { inheritedStandings, packageMessages } from "./package-messages.ts";
 import { type DescribedExhibit, type PackageDescription, renderCustodyReport, renderIndex } from "./package-pages.ts";
 import type { PackageScope } from "./package-scope.ts";
 
@@ -209,17 +209,15 @@ async function describeExhibit(
     const original = statement.redaction && (await findOriginal(vault, file.object.id, statement.redaction));
     const redactedFrom = statement.redaction && nameOriginal(original, statement.redaction);
     // As in its verdict, a copy is no better than its original, whose device may have been revoked.
-    const isOriginalRefused =
-      entryStatus === "in_force" &&
-      original !== undefined &&
-      (await readStatus(notary, await notary.entry(original.entryIndex))) === "issuer_revoked";
-    const redactionFields = { redactedFrom, redactedBy: statement.recipe?.by, isOriginalRefused };
+    const originalStatus = original && (await readStatus(notary, await notary.entry(original.entryIndex)));
+    const originalEnding = inheritedStandings.find((status) => entryStatus === "in_force" && status === originalStatus);
+    const redactionFields = { redactedFrom, redactedBy: statement.recipe?.by, originalEnding };
     return {
       ...file,
       ...redactionFields,
       path,
       hash,
-      standing: isOriginalRefused ? "issuer_revoked" : entryStatus,
+      standing: originalEnding ?? entryStatus,
       isOnlyStored: isOnlyStored(statement) || undefined,
       registeredAt,
       signer: statement.issuer,

@@ -8,6 +8,7 @@ import { crc32 } from "node:zlib";
 import { AttestryError, equalBytes, maxProofFileLength, type ProofFile, parseProofFile } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { mergeProofs } from "@attestry/core/internal/merge-proofs";
+import { isOriginalWithdrawn } from "../../../../notary/original-status.ts";
 import type { VaultObject } from "../../../vault/vault.ts";
 import type { DisclosureDeps, Language } from "../disclosure-deps.ts";
 import { exhibitTitleOf } from "./exhibit-title.ts";
@@ -129,7 +130,11 @@ export async function inspectExhibits(
         proof: await buildProof(fileObject, storedProofs),
       })),
       objectIds: [...files, ...proofs].map(({ id }) => id),
-      certificate: await notary.certificate(object.entryIndex, { language, base: page }),
+      certificate: await notary.certificate(object.entryIndex, {
+        language,
+        base: page,
+        isOriginalWithdrawn: await isOriginalWithdrawn(notary, object.entryIndex),
+      }),
     };
   });
 }

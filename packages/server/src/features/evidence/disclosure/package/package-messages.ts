@@ -8,7 +8,11 @@ type Label =
   | ("index" | "custody" | "custodyNote" | "withheld" | "withheldNote" | "certificate" | "verify" | "declaration")
   | ("agency" | "package" | "made" | "by" | "purpose" | "log" | "officer")
   | ("file" | "size" | "record" | "signer" | "registered" | "warning" | "redactedFrom" | "redactedBy")
-  | ("note" | "onlyStored" | "originalRefused" | "when" | "recipient" | "order" | "recordClass");
+  | ("note" | "onlyStored" | "when" | "recipient" | "order" | "recordClass");
+
+/** The standings that a redacted copy takes over from its original. */
+export const inheritedStandings = ["revoked", "superseded", "issuer_revoked"] as const;
+export type InheritedStanding = (typeof inheritedStandings)[number];
 
 interface PackageMessages extends Readonly<Record<Label, string>> {
   exhibit(number: number): string;
@@ -17,6 +21,7 @@ interface PackageMessages extends Readonly<Record<Label, string>> {
   ownKey(agency: string): string;
   readonly untitled: Readonly<Record<"scan" | "video" | "audio" | "image" | "other", string>>;
   readonly actions: Readonly<Record<CustodyAct["action"] | NonNullable<ReturnType<typeof vaultActionOf>>, string>>;
+  readonly originalWarnings: Readonly<Record<InheritedStanding, string>>;
   readonly statusWarnings: Readonly<Record<Exclude<ExhibitFile["standing"], "in_force">, string>>;
   readonly trust: Readonly<Record<"heading" | "hash" | "ownFile", string>> & { readonly paragraphs: readonly string[] };
 }
@@ -84,8 +89,12 @@ const en: PackageMessages = {
     approved: "Disposal approved",
     stopped: "Disposal stopped",
   },
-  originalRefused:
-    "Its original was registered after the time from which the agency no longer accepts the original’s signer.",
+  originalWarnings: {
+    revoked: "Its original’s registration was revoked.",
+    superseded: "A later registration has replaced its original.",
+    issuer_revoked:
+      "Its original was registered after the time from which the agency no longer accepts the original’s signer.",
+  },
   statusWarnings: {
     revoked: "Its registration was revoked.",
     superseded: "A later registration has replaced it.",
@@ -166,8 +175,12 @@ const es: PackageMessages = {
     approved: "Eliminación aprobada",
     stopped: "Eliminación detenida",
   },
-  originalRefused:
-    "Su original se inscribió después del momento desde el cual la agencia ya no acepta al firmante del original.",
+  originalWarnings: {
+    revoked: "La inscripción de su original fue revocada.",
+    superseded: "Una inscripción posterior sustituyó a su original.",
+    issuer_revoked:
+      "Su original se inscribió después del momento desde el cual la agencia ya no acepta al firmante del original.",
+  },
   statusWarnings: {
     revoked: "Su inscripción fue revocada.",
     superseded: "Una inscripción posterior lo sustituyó.",

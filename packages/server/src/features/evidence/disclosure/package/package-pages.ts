@@ -10,7 +10,7 @@ import type { CustodyRecord } from "../../../vault/custody-record.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
 import { type Html, html, type PageText, renderLabelTable, renderPage } from "./html.ts";
 import type { InspectedExhibit, InspectedFile, PackageRequest } from "./inspect-exhibits.ts";
-import { packageMessages } from "./package-messages.ts";
+import { type InheritedStanding, packageMessages } from "./package-messages.ts";
 
 interface DescribedFile extends InspectedFile, Omit<ExhibitFile, "size"> {
   readonly registeredAt: number;
@@ -20,8 +20,8 @@ interface DescribedFile extends InspectedFile, Omit<ExhibitFile, "size"> {
   /** For a redacted copy, as its statement says: the original's record number, and the person who made it. */
   readonly redactedFrom: string | undefined;
   readonly redactedBy: string | undefined;
-  /** Whether its standing is `issuer_revoked` only because that of its original is. */
-  readonly isOriginalRefused: boolean;
+  /** Its standing, if it has that only from its original. */
+  readonly originalEnding: InheritedStanding | undefined;
   readonly custody: readonly (CustodyRecord & { readonly isWithheld: boolean })[];
 }
 
@@ -68,7 +68,7 @@ export function renderFileDetails(
     [
       messages.warning,
       file.standing !== "in_force" &&
-        html`<span class="warning">${file.isOriginalRefused ? messages.originalRefused : messages.statusWarnings[file.standing]}</span>`,
+        html`<span class="warning">${file.originalEnding ? messages.originalWarnings[file.originalEnding] : messages.statusWarnings[file.standing]}</span>`,
     ],
   );
 }
