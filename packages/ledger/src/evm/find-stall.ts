@@ -1,6 +1,6 @@
 /** Tells a node that answers, but gets no new blocks: too few validators run, or it is cut off from them. */
 import { waitFor } from "@attestry/core/internal/every";
-import type { EvmConnection } from "./finality.ts";
+import { type EvmConnection, readFinalBlock } from "./finality.ts";
 import { toQuantity } from "./rpc-client.ts";
 import { blockSchema, callRpc, countSchema, readBlock } from "./rpc-results.ts";
 
@@ -26,12 +26,12 @@ export async function findStall(
   const parent = await readBlock(rpc, blockSchema, toQuantity(Math.max(number - 1, 0)));
   if (ageSeconds <= 3 * Math.min(timestamp - parent.timestamp, maxBlockPeriodSeconds)) return undefined;
   // A chain whose blocks are final at once needs no empty ones.
-  if (finality === 0) {
+  if (finality === 0 || (await readFinalBlock(rpc, finality)) === number) {
     const countTransactions = (block: string) => callRpc(rpc, countSchema, "eth_getTransactionCount", account, block);
     if ((await countTransactions("pending")) <= (await countTransactions("latest"))) return undefined;
   }
   const hasNewBlock = async (): Promise<boolean> => (await callRpc(rpc, countSchema, "eth_blockNumber")) > number;
   if (await waitFor(hasNewBlock, patienceMs, pollIntervalMs)) return undefined;
   const since = new Date(1000 * timestamp).toISOString();
-  return `The node at ${rpc.node} has had no new block since ${since}: too few validators run, or it cannot reach them.`;
+  return `The node at ${rpc.node} has had no new block since ${since}: too few validators run, it cannot reach them, or this machine's clock is ahead.`;
 }
