@@ -7,7 +7,7 @@ import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
 import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
-import { isRecordParty, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { holdsOffice, isRecordParty, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
 import { applyRemovals } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
@@ -66,6 +66,7 @@ export async function findAlert(
     // People expect the step that follows their own, such as the registration of a birth, so they are not warned of it.
     if (view.rules.steps[step.name]?.from.every((state) => awaitsOffice(state))) return undefined;
   }
+  if (news?.type === "refused" && hasSignedAsCourt(view, application)) return alertWithPage("refused");
   // Other events go only to the people whom the step names, or who now have a right in its records. So officials get
   // only requests for approval, and a former owner gets no more mail about the title.
   const isNamedInStep = namesAnyParty(step, mailbox.parties);
@@ -77,6 +78,11 @@ export async function findAlert(
   const isInHistory =
     item.state === "registered" && isGranted(viewerGrantsOf(view.rules, view.viewer, records), "step", step.name);
   return isInHistory ? { kind: isFeedChange ? "changed" : "registered", canOpenApplication: false } : undefined;
+}
+
+/** The notary applies for what a court orders, so the step does not name the court. A ledger may refuse it much later. */
+function hasSignedAsCourt({ rules, viewer }: RegisterView, { approvals }: RegisterApplication): boolean {
+  return holdsOffice(rules, viewer, "court") && signersOf(approvals).some((party) => viewer.parties.includes(party));
 }
 
 function registeredKindOf(rules: Rules, { name }: Step, awaitsOffice: (state?: string) => boolean): AlertKind {

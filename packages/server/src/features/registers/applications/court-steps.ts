@@ -109,16 +109,27 @@ export async function applyCourtStep(tx: WriteLock, courtStep: CourtStep): Promi
 async function keepFreeze(tx: WriteLock, order: RecordState, record: RecordState): Promise<CourtEffect> {
   const { register, number } = record;
   const isFrozen = freezesBy(order, record).length > 0;
-  for (const application of isFrozen ? await listFreezeApplications(tx, order, record) : [])
+  const releases = isFrozen ? await listFreezeApplications(tx, order, record) : [];
+  for (const application of releases.filter((release) => !isSent(release)))
     await tx.putApplication(application, {
       state: "refused",
       code: "WITHDRAWN",
       message: `The order ${order.number} was reinstated.`,
     });
-  const result = isFrozen
-    ? "stays frozen."
-    : "is not frozen. To freeze it again, name it in an amendment of the order.";
+  const sentRelease = releases.find(isSent);
+  let result = isFrozen ? "stays frozen." : "is not frozen. To freeze it again, name it in an amendment of the order.";
+  if (sentRelease !== undefined)
+    result = `will be released: ${describeSent(sentRelease)} Once it is registered, name the record in an amendment of the order to freeze it again.`;
   return { register, number, newStep: undefined, message: `${register} ${number} ${result}` };
+}
+
+/** The ledger may have such a step already. If it were refused or replaced here, the record would differ there for good. */
+function isSent({ state }: RegisterApplication): boolean {
+  return state === "submitted";
+}
+
+function describeSent({ number }: RegisterApplication): string {
+  return `application ${number} was sent to the ledger, and cannot be taken back.`;
 }
 
 /** The pending applications that would set up the order's freeze on the record, or end it. */
@@ -135,18 +146,18 @@ async function listFreezeApplications(
 async function refuseFreezes(tx: WriteLock, order: RecordState, record: RecordState): Promise<CourtEffect[]> {
   const { register, number } = record;
   const waiting = await listFreezeApplications(tx, order, record);
-  for (const application of waiting)
+  for (const application of waiting.filter((freeze) => !isSent(freeze)))
     await tx.putApplication(application, {
       state: "refused",
       code: "ORDER_ENDED",
       message: `The order ${order.number} has ended.`,
     });
-  return waiting.map(() => ({
-    register,
-    number,
-    newStep: undefined,
-    message: `${register} ${number} was never frozen.`,
-  }));
+  return waiting.map((application) => {
+    const result = isSent(application)
+      ? `will be frozen: ${describeSent(application)} Once it is registered, release the record with attestry register order.`
+      : "was never frozen.";
+    return { register, number, newStep: undefined, message: `${register} ${number} ${result}` };
+  });
 }
 
 async function applyOrderedStep(
@@ -158,8 +169,14 @@ async function applyOrderedStep(
   const { issuer, notaryParty } = tx;
   const { rules } = await tx.beginRegister(register);
   const evaluator = createEvaluator(tx, rules);
-  const existingArrival = await findExistingArrival(tx, register, number, change);
-  const at = existingArrival ?? { number: await tx.nextApplicationNumber(register), time: tx.now() };
+  const title = `${register} ${number}`;
+  const resultLabel = name === "freeze" ? "frozen" : "free again";
+  const existing = await findExistingApplication(tx, register, number, change);
+  if (existing !== undefined && isSent(existing)) {
+    const message = `${title} is not ${resultLabel} yet: application ${existing.number} waits for the ledger.`;
+    return { register, number, newStep: undefined, message };
+  }
+  const at = existing?.step.at ?? { number: await tx.nextApplicationNumber(register), time: tx.now() };
   const instruments = [stepHashOf(courtStep.application), ...courtStep.application.step.instruments.slice(0, 255)];
   const draft = {
     register,
@@ -189,8 +206,6 @@ async function applyOrderedStep(
       ? { state: "waiting", code: "ALLOWED", message: "" }
       : { state: isRefused ? "refused" : "waiting", code: decision.reason, message: decision.message };
   const stored = await tx.putApplication({ ...application, approvals: [writeApproval(approval)] }, status);
-  const title = `${register} ${number}`;
-  const resultLabel = name === "freeze" ? "frozen" : "free again";
   if (decision.decision !== "register") {
     const explanation = isRefused
       ? decision.message
@@ -203,14 +218,17 @@ async function applyOrderedStep(
   return { register, number, newStep, message: `${title} is ${resultLabel}.` };
 }
 
-/** Finds the notary's pending application for this change, left by a crash, so that it can be reused. */
-async function findExistingArrival(
+/** Finds the notary's pending application for this change, such as one left by a crash, so that it can be reused. */
+async function findExistingApplication(
   { reader, notaryParty }: ReadContext,
   register: string,
   record: string,
   change: Step["change"],
-): Promise<Step["at"] | undefined> {
+): Promise<RegisterApplication | undefined> {
   const expectedHash = changeHash(change);
-  const steps = (await reader.listWaiting(register, [record])).map((application) => application.step);
-  return steps.find((step) => step.applicant === notaryParty && changeHash(step.change) === expectedHash)?.at;
+  const waiting = await reader.listWaiting(register, [record]);
+  const matches = waiting.filter(
+    ({ step }) => step.applicant === notaryParty && changeHash(step.change) === expectedHash,
+  );
+  return matches.find(isSent) ?? matches[0];
 }

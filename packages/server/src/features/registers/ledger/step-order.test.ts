@@ -4,12 +4,14 @@ import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { clientOf, createPerson, fillOffices } from "../../../../test-kit/register.ts";
 import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
 
 test("of a sale and a freeze, the one that was complete first takes effect", async (t) => {
-  const data = temporaryFolder(t);
+  const [data, smtp] = [temporaryFolder(t), await startMailServer(t)];
+  smtp.configure(data, { alerts: true });
   const { server, options, node, votes } = await startOnLedger(t, data);
   const { administrator, anybody, officer, senior, judge, apply, approve, ownTitle } = await fillOffices(server);
   const [owner, buyer] = [createPerson(), createPerson()];
@@ -43,6 +45,9 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
     const made = await anybody.order("land", { order, approvals: [await judge.sign(orderHash(order))], steps });
     return approve(made.applications[0] ?? assert.fail(), judge);
   }
+  await clientOf(server, judge).followByMail("land", "judge@example.org");
+  const confirmation = await smtp.mailTo("judge@example.org", /#confirm=/);
+  await anybody.confirmMail(/#confirm=(\S+)/.exec(confirmation.body)?.[1] ?? assert.fail());
   const [lateSale, earlySale] = [await sell("1"), await sell("2")];
 
   node.isDown = true;
@@ -89,5 +94,53 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
       [[lateFreeze.application, "refused"]],
     );
     assert.match(lateFreeze.message, new RegExp(`Application ${earlySale.application} on the same record`));
+    const mail = await eventually(
+      async () => smtp.received.find(({ body }) => body.includes("It was refused")),
+      (found) => found !== undefined,
+    );
+    assert.match(mail?.body ?? "", new RegExp(`Application ${lateFreeze.application} on record 2`));
   });
+});
+
+test("the court's own register leaves a freeze or release alone once it is sent", async (t) => {
+  const { server, node } = await startOnLedger(t);
+  const { administrator, anybody, judge, apply, approve, ownTitle } = await fillOffices(server);
+  await eventually(
+    () => anybody.proposals("land"),
+    ({ length }) => length === 0,
+  );
+  await administrator.proposeOfficials("court-orders", { judge: [judge.party] });
+  const decide = (record: string, name: string, ...change: Change[]) =>
+    apply({ register: "court-orders", record, name, change }, judge);
+  async function signPending(record: string): Promise<number> {
+    const [pending] = (await anybody.record("land", record)).applications;
+    const application = await anybody.application("land", pending?.application ?? assert.fail());
+    return (await approve(application, judge)).application;
+  }
+  for (const record of ["1", "2"]) {
+    await ownTitle(record, createPerson());
+    await decide(
+      record,
+      "make",
+      { verb: "open", holders: [] },
+      { verb: "link", kind: "freeze", record: `land/${record}` },
+    );
+  }
+  await signPending("2");
+  await decide("2", "set-aside");
+  node.isDown = true;
+  const [freeze, release] = [await signPending("1"), await signPending("2")];
+
+  for (const [record, name, number, expected] of [
+    ["1", "set-aside", freeze, /land 1 will be frozen.*release/],
+    ["2", "reinstate", release, /land 2 will be released.*amendment/],
+    ["2", "set-aside", release, /land 2 is not free again yet.*ledger/],
+  ] as const)
+    await t.test(`${name} of order ${record}`, async () => {
+      const { step } = await anybody.application("land", number);
+      const { message } = await decide(record, name);
+      const after = await anybody.application("land", number);
+      assert.deepEqual([after.state, after.missing, after.step], ["waiting", undefined, step]);
+      assert.match(message, expected);
+    });
 });
