@@ -3,7 +3,7 @@ import type { OldRecord } from "@attestry/core/client";
 import { accessOfRecord, type Profile } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import { withProtectedNames } from "../../registers/counter/protect-record.ts";
-import type { StoredScan } from "./stored-files.ts";
+import type { StoredScan } from "../model/stored-papers.ts";
 
 export interface CounterPolicy {
   readonly rules: Rules;

@@ -8,9 +8,10 @@ import { accountViewerFor, type Viewer } from "../../registers/records/audience/
 import type { Registers } from "../../registers/registers.ts";
 import { createRegisterView } from "../../registers/views/register-view.ts";
 import type { FeedTarget, Insight, ItemToWrite } from "../model/feed-target.ts";
+import { parseStoredFiles } from "../model/stored-papers.ts";
 import { approvesFeed, withFeedSteps } from "./feed-rules.ts";
 import { hasFeedStep, isFromOutside, reviewItems } from "./review-items.ts";
-import { claimsOf, createFileStore, parseStoredFiles } from "./stored-files.ts";
+import { claimsOf, createFileStore } from "./stored-files.ts";
 import { addBacklog, addRecord, changeRecord, type Writer } from "./write-records.ts";
 
 export interface RegisterTargets {

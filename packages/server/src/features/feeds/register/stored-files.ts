@@ -10,33 +10,15 @@ import { type DocumentVault, storeMimeWrapped } from "../../registers/applicatio
 import { createPdfWorker } from "../../registers/counter/pdf-worker.ts";
 import { createScanMemory, type ScanMemory } from "../../registers/counter/scan-memory.ts";
 import { createScanStore, type ScanStore } from "../../registers/counter/scan-store.ts";
-import { computeScanHashes, scanSubjectOf, setsScan } from "../../registers/records/scan-hashes.ts";
+import { computeScanHashes, setsScan } from "../../registers/records/scan-hashes.ts";
 import type { Registers } from "../../registers/registers.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
 import type { NewClaim } from "../../vault/papers/vault-papers.ts";
 import type { ExportFile, FeedItem, FeedTarget, ItemToWrite, StoreResult } from "../model/feed-target.ts";
+import { papersOf, parseStoredFiles, type StoredFiles } from "../model/stored-papers.ts";
 import { feedPrincipal } from "../store/feed-store.ts";
-
-export interface StoredScan {
-  readonly id: Hash;
-  /** Undefined if they cannot be counted. */
-  readonly pages?: number | undefined;
-}
-
-interface StoredFiles {
-  readonly scan?: StoredScan;
-  readonly documents?: readonly { readonly hash: Hash; readonly size: number; readonly object: string }[];
-}
-
-export const parseStoredFiles = ({ storedFiles = "{}" }: Pick<ItemToWrite, "storedFiles">): StoredFiles =>
-  JSON.parse(storedFiles);
-
-export function papersOf(register: string, item: Pick<ItemToWrite, "storedFiles">): NewClaim["paper"][] {
-  const { scan, documents = [] } = parseStoredFiles(item);
-  return scan ? [{ subject: scanSubjectOf(register, scan.id) }] : documents.map(({ object }) => ({ id: object }));
-}
 
 /** The claims of the item's record on its stored files. */
 export function claimsOf(register: string, item: ItemToWrite): NewClaim[] {

@@ -27,11 +27,12 @@ import { hasMaskedValue } from "../../registers/records/audience/withdrawals.ts"
 import type { ApplicationNote } from "../../registers/store/register-store.ts";
 import type { RegisterContext, WriteLock } from "../../registers/store/state/register-context.ts";
 import type { ItemToWrite, TargetChange } from "../model/feed-target.ts";
+import { parseStoredFiles } from "../model/stored-papers.ts";
 import { adoptionStepName, completeAdoption } from "./adoption.ts";
 import { draftMoves, withoutSealNames } from "./compare-record.ts";
 import { type CounterPolicy, isRestricted, withCounterValues } from "./counter-values.ts";
 import { reviewItems, stepNameFor, toRefusal } from "./review-items.ts";
-import { listFileHashes, mayBeRewrite, parseStoredFiles } from "./stored-files.ts";
+import { listFileHashes, mayBeRewrite } from "./stored-files.ts";
 import { masksValue } from "./withdrawn-parts.ts";
 
 export interface Writer {

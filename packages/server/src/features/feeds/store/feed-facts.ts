@@ -2,7 +2,7 @@
 import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
 import { batchCalls } from "../../../platform/system/batch-calls.ts";
 import type { FeedFacts } from "../../registers/store/state/register-context.ts";
-import { papersOf } from "../register/stored-files.ts";
+import { papersOf } from "../model/stored-papers.ts";
 import { isRestored } from "./alarm-state.ts";
 import { type FeedPast, readFeedPast } from "./feed-past.ts";
 import { type FeedStore, listSampleIds, recordKeyOf } from "./feed-store.ts";
