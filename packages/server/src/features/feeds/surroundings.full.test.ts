@@ -17,11 +17,12 @@ import {
 import { waitFor } from "@attestry/core/internal/every";
 import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../../test-kit/feeds.ts";
 import { startMailServer } from "../../../test-kit/mail.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { openCourt } from "../../../test-kit/registers/court.ts";
 import { startRestored } from "../../../test-kit/reopening.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { backUp } from "../../app/backup/backup.ts";
+import { replaceRegistersKey } from "../../app/keys/replace-registers-key.ts";
 import type { ExportPart } from "../export/export-page.ts";
 
 const register = "instruments";
@@ -218,4 +219,24 @@ test("a damaged feed does not keep a restored office closed", async (t) => {
   const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });
   await copy.client.decide();
   assert.equal((await copy.client.confirm("all")).closed, undefined);
+});
+
+test("with new keys for the registers, a record stays under review, and an unchanged one is unchanged", async (t) => {
+  const { server, root, setUp, deliver } = await startFeedOffice(t);
+  const changed = [{ number: "101", grantor: "CONFIDENTIAL" }, { number: "102" }];
+  await setUp(register, browardMapping);
+  await deliver(register, browardExport([{ number: "101" }, { number: "102" }]));
+  await deliver(register, browardExport(changed));
+  await server.close();
+  const { data } = server;
+  await replaceRegistersKey({ data });
+  await replaceRegistersKey({ data });
+
+  const { url, token } = await startTestServer(t, { data, registers: [register], feedsFolder: root });
+  assert.equal((await createRegisterClient({ url }).record(register, "101")).isUnderReview, true);
+  writeExport(join(root, register, "night-3"), browardExport([...changed, { number: "103" }]));
+  const feeds = createFeedClient({ url, token });
+  let feed = await feeds.takeNow(register);
+  while (feed.lastNight?.state === "running") feed = await feeds.takeNow(register);
+  assert.partialDeepStrictEqual(feed, { openAlarms: 1, lastNight: { counts: { added: 1, unchanged: 1 } } });
 });

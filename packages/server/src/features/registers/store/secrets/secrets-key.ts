@@ -9,7 +9,7 @@ import type { FeatureKeyring, SharedKeyrings } from "../../../vault/keys/shared-
 import { openLocalKeyring } from "../../../vault/load-vault-keys.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { putWrappedKey, readWrappedKey, replaceKey } from "../tables/secret-queries.ts";
-import { createSecrets, type KeyedSecrets, type Secrets } from "./secrets.ts";
+import { createSecrets, type KeyedSecrets, readEncryptedIdKey, type Secrets } from "./secrets.ts";
 
 export interface RegistersLocation {
   readonly folder: DataFolder;
@@ -82,7 +82,7 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
     const count = await replaceKey(store, {
       wrappedKey: await keyring.wrap(dataKey, wrapContext),
       reencrypt: (digest, ciphertext) => newSecrets.encryptAs(digest, oldSecrets.decryptValue(digest, ciphertext)),
-      extraSecrets: webhookSecrets,
+      extraSecrets: [...webhookSecrets, oldSecrets.encryptIdKeyFor(newSecrets)],
     });
     return { keyring, count };
   };
@@ -120,7 +120,7 @@ async function loadKey(
   const position = keyring.keys.findIndex(({ id }) => id === wrapperIdOf(wrappedKey));
   if (position < 0)
     throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${hint}`);
-  const secrets = createSecrets(store, await keyring.unwrap(wrappedKey, wrapContext));
+  const secrets = createSecrets(store, await keyring.unwrap(wrappedKey, wrapContext), await readEncryptedIdKey(store));
   // The folder of a notary that missed a replacement by an earlier version brings the replaced key back.
   if (sharedKeyrings !== undefined && position > 0) await keyring.retire(new Set([wrapperIdOf(wrappedKey)]));
   return { keyring, wrappedKey, secrets };

@@ -3,7 +3,7 @@
  * Erasing a value removes the personal data and leaves the history provable.
  */
 
-import { randomBytes } from "node:crypto";
+import { createHmac, randomBytes } from "node:crypto";
 import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import { createThreadPool } from "@attestry/files/internal/threads";
@@ -47,6 +47,12 @@ export interface Secrets extends Omit<ValueCipher, "encryptAs" | "decryptValue">
    * when that key is replaced.
    */
   webhookSecretOf(id: string): Promise<Uint8Array>;
+  /**
+   * The id of a stored document's message. A document always gets the same one, and it looks random. The log has such
+   * ids, so their key outlasts a replacement of the registers' key.
+   * @throws FATAL_CORRUPT
+   */
+  messageIdOf(document: string): Hash;
 }
 
 /** The operations needed to rotate the key. */
@@ -55,6 +61,8 @@ export interface KeyedSecrets extends Secrets {
   decryptValue(digest: Uint8Array, ciphertext: Uint8Array): ValueOpening;
   readonly encryptAs: ValueCipher["encryptAs"];
   encryptWebhookSecret(id: string, secret: Uint8Array): EncryptedSecret;
+  /** The key of `messageIdOf`, encrypted for those secrets. @throws FATAL_CORRUPT */
+  encryptIdKeyFor(next: Pick<KeyedSecrets, "encryptAs">): EncryptedSecret;
 }
 
 /**
@@ -65,7 +73,17 @@ const webhookSecretDigestOf = (id: string): Uint8Array => sha256(encodeUtf8(`fol
 
 const noSalt = new Uint8Array();
 
-export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedSecrets {
+/** The digest under which the key of `messageIdOf` is stored. It is short for the same reason. */
+const idKeyDigest = sha256(encodeUtf8("key of ids")).subarray(0, 20);
+
+/** Undefined until the registers' key is replaced. */
+export async function readEncryptedIdKey(store: RegisterStore): Promise<Uint8Array | undefined> {
+  const digest = encodeHex(idKeyDigest);
+  return (await readSecrets(store, [digest])).get(digest);
+}
+
+/** @param encryptedIdKey from `readEncryptedIdKey` */
+export function createSecrets(store: RegisterStore, dataKey: Uint8Array, encryptedIdKey?: Uint8Array): KeyedSecrets {
   const cipher = createValueCipher(dataKey);
   const { encryptAs } = cipher;
   const module = new URL("./sealing-thread.ts", import.meta.url);
@@ -84,8 +102,18 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     };
   };
 
+  // Decrypted on first use, so that an audit and a repair can run if it is damaged.
+  let idKey = encryptedIdKey === undefined ? deriveKey(dataKey, "register documents") : undefined;
+  function getIdKey(): Uint8Array {
+    idKey ??= decodeHex(decryptValue(idKeyDigest, encryptedIdKey ?? new Uint8Array()).value);
+    return idKey;
+  }
+
   return {
     ...cipher,
+    messageIdOf: (document) => createHmac("sha256", getIdKey()).update(document).digest("hex"),
+    encryptIdKeyFor: (next) =>
+      next.encryptAs(idKeyDigest, { salt: noSalt, field: "secret", value: encodeHex(getIdKey()) }),
     async encryptMany(values) {
       const parts = unpackValues(await thread.run(values));
       return values.map((_, index) => {

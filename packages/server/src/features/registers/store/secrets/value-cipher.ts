@@ -55,8 +55,6 @@ export interface ValueCipher {
   readonly indexKey: KeyObject;
   /** A made-up hash for a missing item. An item always gets the same one, and it cannot be told from a real hash. */
   decoyHashOf(item: string): Hash;
-  /** The id of a stored document's message. A document always gets the same one, and it looks random. */
-  messageIdOf(document: string): Hash;
 }
 
 /** Search keys, other than the one that it would get now, under which a name may be stored. */
@@ -105,8 +103,6 @@ export function createValueCipher(dataKey: Uint8Array): ValueCipher {
     // The number changes with the index's keys. Earlier files then cannot be opened, and are made again.
     indexKey: createSecretKey(deriveKey(dataKey, "register index 4")),
     decoyHashOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),
-    messageIdOf: (document) =>
-      createHmac("sha256", deriveKey(dataKey, "register documents")).update(document).digest("hex"),
   };
 }
 
