@@ -21,7 +21,7 @@ export function fetchLogOrigins(choice: ServerChoice): Promise<LogOrigins> {
   answerByServer.set(url, answer);
   origins.then(
     () => (answer.expiresAt = performance.now() + maxAnswerAgeMs),
-    () => answerByServer.delete(url), // the callers get the error
+    () => answerByServer.delete(url), // harmless: reported; the callers get the error
   );
   return origins;
 }
