@@ -6,7 +6,7 @@ import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/r
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { startMailServer } from "../../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { clientOf, createPerson, fillOffices } from "../../../../test-kit/register.ts";
+import { clientOf, createPerson, fillOffices, hashOf } from "../../../../test-kit/register.ts";
 import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
 
 test("of a sale and a freeze, the one that was complete first takes effect", async (t) => {
@@ -99,6 +99,20 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
       (found) => found !== undefined,
     );
     assert.match(mail?.body ?? "", new RegExp(`Application ${lateFreeze.application} on record 2`));
+  });
+
+  await t.test("the refusal is no longer listed once another application has carried the order out", async () => {
+    const { hash: rules } = await client.rules("land");
+    const about = { register: "land", rules, record: "2", version: 3, applicant: judge.party, name: "freeze" };
+    const change: Change[] = [{ verb: "add", kind: "freeze" }];
+    const step = encodeStep({ ...about, change, instruments: ["1".repeat(64)], at: { number: 0, time: 0 } });
+    const lodged = await client.apply("land", step, []);
+    await client.approve("land", lodged.application, await judge.sign(hashOf(lodged)));
+    await eventually(
+      () => client.record("land", "2"),
+      ({ version }) => version === 4,
+    );
+    assert.deepEqual((await clientOf(restarted, judge).readOrder("land", "2")).applications, []);
   });
 });
 

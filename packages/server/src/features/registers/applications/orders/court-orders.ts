@@ -123,7 +123,15 @@ export async function listUnregisteredApplications(
       .filter((application) => application !== undefined)
       .map((application) => [`${changeHash(application.step.change)} ${application.record}`, application]),
   );
-  return [...newestByChange.values()].filter(({ state }) => state !== "registered");
+  const unregistered = [...newestByChange.values()].filter(({ state }) => state !== "registered");
+  // Somebody else may have applied for the same change, and so carried the order out.
+  const isCarriedOut = await Promise.all(
+    unregistered.map(async ({ record, step }) => {
+      const { reliances = [] } = (await context.reader.readRecord(register, record)) ?? {};
+      return reliances.some(({ order, change }) => order === number && change === changeHash(step.change));
+    }),
+  );
+  return unregistered.filter((_, index) => !isCarriedOut[index]);
 }
 
 /**
