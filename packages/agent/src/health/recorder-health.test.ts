@@ -26,7 +26,8 @@ function listProblems(deps: Partial<HealthDeps>): string[] {
 test("a dock's signed files that no upload awaits are a problem", () => {
   const problemsWith = (notUploaded: number): string[] => {
     const files = { waiting: 0, passedOver: 0, alarms: [], notUploaded };
-    return listProblems({ running: [{ name: "dock", device: { status: () => status }, trouble: undefined, files }] });
+    const device = { status: () => ({ ...status, lastError: undefined }) };
+    return listProblems({ running: [{ name: "dock", device, trouble: undefined, files }] });
   };
   assert.deepEqual(problemsWith(0), []);
   assert.match(problemsWith(2).join(), /^dock: Signed files that this recorder has not uploaded: 2\./);
