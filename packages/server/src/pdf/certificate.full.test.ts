@@ -40,6 +40,7 @@ import { type TestLog, testLog, testSigner, testWitness } from "../../../core/te
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../../core/test-kit/time-stamps.ts";
 import { bytesOf, createIssuer, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import type { AccessControl } from "../access/access-control.ts";
 import { createCertificateSealer } from "../notary/certificate-sealer.ts";
 import { createCertificate } from "./certificate.ts";
 import { createPrinter } from "./printer.ts";
@@ -359,7 +360,7 @@ test("a redacted copy's certificate names the notary, and falls with the origina
   const [original] = (await notary.find({ subject, limit: 1 })).entries;
   assert.ok(original !== undefined);
   await server.batch([await server.issuer.statement({ subject })]);
-  const { name, signer, submit } = access.notaryIssuer;
+  const { name, signer, submit } = (access as AccessControl).notaryIssuer;
   const redaction = { source: original.leafHash, subject };
   const claims = { issuer: name, issuedAt: original.registeredAt, digest, subject: "copy.mp4", redaction };
   const { index } = await submit(await signStatement(claims, signer));
