@@ -71,7 +71,7 @@ export const es: CertificateMessages = {
     `${agency} certifica que esta entrada consta en sus registros tal como se describe arriba. Los detalles técnicos del final identifican el archivo con exactitud.`,
   summary: {
     signedBy: "Firmado por",
-    ownSigner: "El sistema de registros de esta oficina",
+    ownSigner: "El sistema de esta oficina",
     storedSigner: "El sistema de esta oficina, que solo lo guardó",
     unnamedSigner: "Un firmante cuyo nombre no consta",
     byOwnClock: "según el reloj de esta oficina",
