@@ -90,12 +90,9 @@ export const scenes: Readonly<Record<string, Scene>> = {
 
   async notarize(page) {
     await page.getByRole("button", { name: "Certify a file" }).click(); // as the administrator, who may enroll a key
-    await page.getByLabel("Name in your statements").fill("Denise Harmon");
+    await page.getByLabel("Name in your statements").fill("Larkspur County Clerk");
     await page.getByRole("button", { name: "Enroll this key" }).click();
     await page.locator(".file-drop").waitFor();
-    await page.goto("/tour");
-    await enterDoor(page, "evidence custodian");
-    await page.goto("/notarize");
     await page.getByText("Each file’s own name, without its extension").click();
     await dropFiles(page, await Promise.all(["report-1190", "report-1191"].map(createReport)));
     await page.getByText("2 of 2 registered").waitFor();
