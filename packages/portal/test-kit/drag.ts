@@ -4,14 +4,17 @@ import type { Locator } from "playwright-core";
 export async function dropPaths(target: Locator, paths: readonly string[]): Promise<void> {
   const page = target.page();
   await target.scrollIntoViewIfNeeded();
-  const box = await target.boundingBox();
-  if (box === null) throw new Error("there is nothing to drop on");
-  const x = box.x + box.width / 2;
-  const y = box.y + box.height / 2;
+  // A page may still be scrolling to the result of an earlier drop. A child that fills the window cannot be missed.
+  const cover = await target.evaluateHandle((element) => {
+    const child = element.appendChild(element.ownerDocument.createElement("div"));
+    Object.assign(child.style, { position: "fixed", inset: "0", zIndex: "1000" });
+    return child;
+  });
   const session = await page.context().newCDPSession(page);
   const data = { items: [], files: [...paths], dragOperationsMask: 1 };
   for (const type of ["dragEnter", "dragOver", "drop"] as const) {
-    await session.send("Input.dispatchDragEvent", { type, x, y, data });
+    await session.send("Input.dispatchDragEvent", { type, x: 100, y: 100, data });
   }
   await session.detach();
+  await cover.evaluate((child) => child.remove());
 }
