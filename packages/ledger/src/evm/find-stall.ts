@@ -12,13 +12,13 @@ const pollIntervalMs = 500;
 /**
  * Describes the stall, if there is one.
  * @param account the sender whose transactions may be waiting
- * @param patienceMs how long a chain that makes blocks on demand may take for one
+ * @param maxBlockWaitMs how long a chain that makes blocks on demand may take for one
  * @throws UNAVAILABLE_LEDGER
  */
 export async function findStall(
   { rpc, finality }: Pick<EvmConnection, "rpc" | "finality">,
   account: string,
-  patienceMs = 5000,
+  maxBlockWaitMs = 5000,
 ): Promise<string | undefined> {
   const { number, timestamp } = await readBlock(rpc, blockSchema);
   const ageSeconds = Date.now() / 1000 - timestamp;
@@ -31,7 +31,7 @@ export async function findStall(
     if ((await countTransactions("pending")) <= (await countTransactions("latest"))) return undefined;
   }
   const hasNewBlock = async (): Promise<boolean> => (await callRpc(rpc, countSchema, "eth_blockNumber")) > number;
-  if (await waitFor(hasNewBlock, patienceMs, pollIntervalMs)) return undefined;
+  if (await waitFor(hasNewBlock, maxBlockWaitMs, pollIntervalMs)) return undefined;
   const since = new Date(1000 * timestamp).toISOString();
   return `The node at ${rpc.node} has had no new block since ${since}: too few validators run, it cannot reach them, or this machine's clock is ahead.`;
 }
