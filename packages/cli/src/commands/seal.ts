@@ -1,9 +1,10 @@
 /** `attestry seal`: notarizes PDFs, and writes a copy of each with its proof inside. */
 
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
-import { AttestryError, encodeHex, tidyText } from "@attestry/core";
-import { checkClock } from "@attestry/core/client";
+import { AttestryError, encodeHex, equalBytes, keyThumbprint, tidyText } from "@attestry/core";
+import { checkClock, createNotaryClient } from "@attestry/core/client";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -18,12 +19,18 @@ import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createPdfAdditions } from "../notarize/pdf-additions.ts";
 import { listLogOrigins } from "../notarize/proof-status.ts";
 import { isFatalForRun } from "../notarize/register-statements.ts";
-import { replacesInputError, type SealResult, sealedPathOf, sealFile } from "../notarize/seal-file.ts";
+import {
+  replacesInputError,
+  type SealFileOptions,
+  type SealResult,
+  sealedPathOf,
+  sealFile,
+} from "../notarize/seal-file.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { addSettings } from "../settings/folder-settings.ts";
-import { addIdentityOptions, type IdentityOptions, loadIdentity } from "../settings/identity.ts";
+import { addIdentityOptions, type IdentityOptions, issuerKeyPath, loadIdentity } from "../settings/identity.ts";
 import { loadPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
 import { findInnerSealWarnings } from "../verify/inner-seals.ts";
@@ -103,8 +110,10 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
   const connect = (): Promise<IssuerConnection> => (connection ??= openConnection(options, output));
   const isIssuerExplicit = (options.key ?? options.issuer ?? options.chain) !== undefined;
   const additions = await createPdfAdditions(await loadPdfCertificate(options), options);
-  const fetchLogOrigins = isIssuerExplicit ? async () => (await connect()).logOrigins : undefined;
-  const sealOptions = { ...options, connect, fetchLogOrigins, isIssuerExplicit, additions };
+  const reuse = isIssuerExplicit
+    ? { fetchLogOrigins: async () => (await connect()).logOrigins }
+    : reuseWithDefaultKey(options, connect, output);
+  const sealOptions = { ...options, ...reuse, connect, isIssuerExplicit, additions };
   for (const file of files) {
     try {
       const out = outputPathOf(file);
@@ -120,6 +129,30 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
     }
   }
   return Math.max(0, ...new Set(exitCodes)) as ExitCode;
+}
+
+/** Putting somebody else's proof into its PDF needs neither a key nor a notary, so neither is demanded for it. */
+function reuseWithDefaultKey(
+  options: Options,
+  connect: () => Promise<IssuerConnection>,
+  output: Output,
+): Pick<SealFileOptions, "fetchLogOrigins" | "isOwnKey"> {
+  if (!existsSync(issuerKeyPath(dataFolder(options.data)))) return {};
+  const url = serverUrl(options.server);
+  async function askNotary(): Promise<readonly string[] | undefined> {
+    try {
+      return listLogOrigins(await createNotaryClient({ url }).status());
+    } catch (error) {
+      if (!hasCode("UNAVAILABLE_SERVER", "UNAVAILABLE_TIMEOUT")(error)) throw error;
+      output.note(`${url} does not answer, so existing proofs are used without a check of which notary made them.`);
+      return undefined;
+    }
+  }
+  let logOrigins: ReturnType<typeof askNotary> | undefined;
+  return {
+    fetchLogOrigins: () => (logOrigins ??= askNotary()),
+    isOwnKey: async (thumbprint) => equalBytes(thumbprint, keyThumbprint((await connect()).identity.signer.publicKey)),
+  };
 }
 
 /** The returned function throws CONFLICT_EXISTS if two files get the same output path, even with --force. */

@@ -7,7 +7,7 @@ import { openSealedPdf, parseProofFile } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { testMail, testZip } from "../../../core/test-kit/containers.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
-import { type Json, runJson, startSuite } from "../../test-kit/program.ts";
+import { type Json, run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const at = (name: string): string => join(home, name);
@@ -181,4 +181,31 @@ test("seal refuses a sealed PDF that was changed, or has another record number",
   writeFileSync(at("changed.pdf"), sealed.fill("X", sealed.indexOf("Numbered"), sealed.indexOf("Numbered") + 1));
   for (const args of [["changed.pdf"], ["numbered.sealed.pdf", "--subject", "N-2"]])
     assert.equal((await online("seal", ...args)).values[0].error.code, "CONFLICT_EXISTS");
+});
+
+test("without --key, seal reuses none of its key's proofs from another notary, but still those of others", async (t) => {
+  const trial = await startNotary(t, temporaryHome(t), ["--no-ledger"]);
+  const asTrial = ["--server", trial.url, "--data", trial.data];
+  const withOwnKeyAtTrial = ["--server", trial.url, "--data", notary.data];
+  const ownKey = join(notary.data, "keys", "issuer.pem");
+  await run(["issuer", "add", "--key", ownKey, "--name", "county", ...asTrial], { home });
+  for (const name of ["tried", "tried-beside", "received", "received-later"])
+    writeFileSync(at(`${name}.pdf`), testPdf(name));
+  await run(["seal", "tried.pdf", ...withOwnKeyAtTrial], { home });
+  await run(["notarize", "tried-beside.pdf", ...withOwnKeyAtTrial], { home });
+  await run(["notarize", "received.pdf", "received-later.pdf", ...asTrial], { home });
+  const before = await treeSize();
+
+  const { values } = await online("seal", "tried.pdf", "tried-beside.pdf", "received.pdf");
+  assert.deepEqual(
+    values.map(({ status, error }) => error?.code ?? status),
+    ["CONFLICT_EXISTS", "sealed", "sealed"],
+  );
+  assert.equal(await treeSize(), before + 1);
+  assert.equal((await offline("tried-beside.sealed.pdf")).verdict, "verified");
+
+  await trial.stop();
+  const alone = await run(["seal", "received-later.pdf", ...asTrial], { home });
+  assert.equal(alone.code, 0, alone.stderr);
+  assert.match(alone.stderr, /does not answer.*which notary/);
 });

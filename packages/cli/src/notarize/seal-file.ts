@@ -34,6 +34,8 @@ export interface SealFileOptions {
   readonly register?: ((digest: Uint8Array, subject: string | undefined) => Promise<Uint8Array>) | undefined;
   /** As `listLogOrigins`. If given, another notary's proof of the original is not reused. */
   readonly fetchLogOrigins?: (() => Promise<readonly string[] | undefined>) | undefined;
+  /** If given, another notary's proof is still reused unless this says that the user's key signed it. */
+  readonly isOwnKey?: ((thumbprint: Uint8Array) => Promise<boolean>) | undefined;
   readonly subject?: string | undefined;
   /** Whether the user chose the key or the issuer. If so, an existing proof by another issuer is not reused. */
   readonly isIssuerExplicit: boolean;
@@ -202,7 +204,8 @@ async function matchesOptions(proof: Uint8Array, digest: Uint8Array, options: Se
   if (statement.relation?.kind === "revokes" || (options.subject ?? statement.subject) !== statement.subject)
     return false;
   const logOrigins = await options.fetchLogOrigins?.();
-  if (logOrigins !== undefined && findOtherLog(parseProofFile(proof), { logOrigins }) !== undefined) return false;
+  const isOfOtherLog = logOrigins !== undefined && findOtherLog(parseProofFile(proof), { logOrigins }) !== undefined;
+  if (isOfOtherLog && ((await options.isOwnKey?.(statement.keyThumbprint)) ?? true)) return false;
   return !options.isIssuerExplicit || statement.issuer === (await options.connect?.())?.identity.issuer;
 }
 
