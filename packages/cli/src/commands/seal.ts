@@ -3,8 +3,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, equalBytes, keyThumbprint, tidyText } from "@attestry/core";
-import { checkClock, createNotaryClient } from "@attestry/core/client";
-import { hasCode } from "@attestry/core/internal/fallback";
+import { checkClock } from "@attestry/core/client";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -15,6 +14,7 @@ import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
 import { type FoundFile, walkFiles } from "../files/walk-files.ts";
 import { fileIdentity } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createPdfAdditions } from "../notarize/pdf-additions.ts";
 import { listLogOrigins } from "../notarize/proof-status.ts";
@@ -138,19 +138,8 @@ function reuseWithDefaultKey(
   output: Output,
 ): Pick<SealFileOptions, "fetchLogOrigins" | "isOwnKey"> {
   if (!existsSync(issuerKeyPath(dataFolder(options.data)))) return {};
-  const url = serverUrl(options.server);
-  async function askNotary(): Promise<readonly string[] | undefined> {
-    try {
-      return listLogOrigins(await createNotaryClient({ url }).status());
-    } catch (error) {
-      if (!hasCode("UNAVAILABLE_SERVER", "UNAVAILABLE_TIMEOUT")(error)) throw error;
-      output.note(`${url} does not answer, so existing proofs are used without a check of which notary made them.`);
-      return undefined;
-    }
-  }
-  let logOrigins: ReturnType<typeof askNotary> | undefined;
   return {
-    fetchLogOrigins: () => (logOrigins ??= askNotary()),
+    fetchLogOrigins: askLogOriginsOnce(serverUrl(options.server), output),
     isOwnKey: async (thumbprint) => equalBytes(thumbprint, keyThumbprint((await connect()).identity.signer.publicKey)),
   };
 }

@@ -9,6 +9,7 @@ import { withFileErrors } from "../file-errors.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
 import { addExamplesHelp } from "../help.ts";
+import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { listLogOrigins } from "../notarize/proof-status.ts";
 import { createRunSummary } from "../notarize/run-summary.ts";
@@ -76,6 +77,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
       exclude,
       stopWhenDone: options.once === true,
       connect,
+      fetchLogOrigins: askLogOriginsOnce(server, output),
       signal,
       ...(out === undefined ? {} : { out }),
     },

@@ -117,9 +117,14 @@ test("a proof from a trial's notary does not count as registered at another one"
   const folder = join(home, "watched");
   mkdirSync(folder);
   writeFileSync(join(folder, "scan.txt"), "scan");
-  await notarize(join(folder, "scan.txt"), { ...signers.key, server: trial.url });
-  const watched = await run(["watch", folder, "--once", "--settle", "1", ...notaryArgs], { home });
-  assert.match(watched.stderr, /another notary/);
+  const watchAt = ({ url }: { url: string }) =>
+    run(["watch", folder, "--once", "--settle", "1", "--server", url, "--data", notary.data], { home });
+  assert.equal((await watchAt(trial)).code, 0); // signs a second after the file's last change, as with most files
+  assert.match((await watchAt(notary)).stderr, /another notary/);
+  assert.deepEqual(await watchAt(trial).then(({ code, stdout }) => [code, stdout]), [
+    0,
+    "There is no file to notarize.\n",
+  ]);
   const { out } = await seal(path, { ...signers.key, force: true });
   assert.equal((await verifyFile(out, { ...user, data: notary.data })).standing.state, "in_force");
 });

@@ -5,12 +5,13 @@
 
 import { readFileSync, watch as watchFolder } from "node:fs";
 import { basename } from "node:path";
-import { type AttestryError, decodeSavedProof, isAttestryError, parseProofFile } from "@attestry/core";
+import { type AttestryError, decodeSavedProof, isAttestryError, type ProofFile, parseProofFile } from "@attestry/core";
 import { repeatUntilDone } from "@attestry/core/internal/every";
 import { backOff } from "@attestry/core/retry";
 import { createStabilityTracker, type FileStamp, stampKey } from "../files/stability-tracker.ts";
 import { type FoundFile, statIfExists, type WalkEvents, walkFiles } from "../files/walk-files.ts";
 import { type IssuerConnection, type NotarizeEvents, notarizeFiles } from "./notarize-files.ts";
+import { findOtherLog } from "./proof-status.ts";
 import { proofPathFor } from "./sign-file.ts";
 
 export interface WatchOptions {
@@ -22,6 +23,8 @@ export interface WatchOptions {
   /** Stop once every present file is complete and notarized. */
   readonly stopWhenDone: boolean;
   connect(): Promise<IssuerConnection>;
+  /** As `listLogOrigins`. Called for each proof that was there before this run. */
+  fetchLogOrigins(): Promise<readonly string[] | undefined>;
   readonly signal: AbortSignal;
 }
 
@@ -102,19 +105,26 @@ interface Scanner {
   takeError(): AttestryError | undefined;
 }
 
-function createScanner({ folder, out, quietMs, exclude }: WatchOptions, walkEvents: WalkEvents): Scanner {
+function createScanner(options: WatchOptions, walkEvents: WalkEvents): Scanner {
+  const { folder, out, quietMs, exclude } = options;
   const stability = createStabilityTracker(quietMs);
   const currentStamps = new Map<string, string>();
   const finishedStamps = new Map<string, string>();
   const events = deduplicateEvents(walkEvents);
   let lastError: AttestryError | undefined;
-  const isNew = (file: FoundFile, stamp: FileStamp): boolean => {
+  /** A file with another notary's proof is read after all, since it matters whose key has signed that. */
+  async function isProvenHere(file: FoundFile, stamp: FileStamp): Promise<boolean> {
+    const proof = readProofSince(proofPathFor(file, out), stamp);
+    if (proof === undefined) return false;
+    const logOrigins = await options.fetchLogOrigins();
+    return logOrigins === undefined || findOtherLog(proof, { logOrigins }) === undefined;
+  }
+  const isNew = async (file: FoundFile, stamp: FileStamp): Promise<boolean> => {
     const key = stampKey(stamp);
     currentStamps.set(file.path, key);
     // Rely on the proof's time only for a file that has no result in this run yet. A file that has one may have changed
     // between hashing and signing, so its proof can be newer than a change that it does not cover.
-    if (!finishedStamps.has(file.path) && isProvenSince(proofPathFor(file, out), stamp))
-      finishedStamps.set(file.path, key);
+    if (!finishedStamps.has(file.path) && (await isProvenHere(file, stamp))) finishedStamps.set(file.path, key);
     return finishedStamps.get(file.path) !== key;
   };
   return {
@@ -126,7 +136,7 @@ function createScanner({ folder, out, quietMs, exclude }: WatchOptions, walkEven
         const stamp = await statIfExists(file.path, events);
         if (stamp === undefined || basename(file.path).startsWith(".")) continue;
         presentPaths.add(file.path);
-        if (!isNew(file, stamp)) continue;
+        if (!(await isNew(file, stamp))) continue;
         if (stability.isStable(file.path, stamp, performance.now())) readyFiles.push(file);
         else hasUnstableFiles = true;
       }
@@ -156,16 +166,14 @@ function createScanner({ folder, out, quietMs, exclude }: WatchOptions, walkEven
   };
 }
 
-/**
- * Whether the existing proof was signed in a later second than the file's last change, and so is of its current
- * content.
- */
-function isProvenSince(proofPath: string, { mtimeMs, ctimeMs }: FileStamp): boolean {
+/** The existing proof, if it was signed in a later second than the file's last change, and so is of its current content. */
+function readProofSince(proofPath: string, { mtimeMs, ctimeMs }: FileStamp): ProofFile | undefined {
   try {
-    const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
-    return receipts.length > 0 && Math.max(mtimeMs, ctimeMs) < (statement.issuedAt ?? 0) * 1000;
+    const proof = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
+    const isLater = Math.max(mtimeMs, ctimeMs) < (proof.statement.issuedAt ?? 0) * 1000;
+    return proof.receipts.length > 0 && isLater ? proof : undefined;
   } catch {
-    return false; // harmless: tried again; missing or unreadable: the file's content decides
+    return undefined; // harmless: tried again; missing or unreadable: the file's content decides
   }
 }
 
