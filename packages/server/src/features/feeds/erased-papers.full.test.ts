@@ -64,6 +64,25 @@ test("erasing all of a record's papers takes the scans of its alarms, unless ano
   assert.deepEqual(keptFor, ["3"]);
 });
 
+test("no record takes a scan that was erased with another record while its alarm waited", async (t) => {
+  const office = await startRecorder(t);
+  const { send, registrar } = office;
+  await send({ 1: {}, 2: {}, 3: {} });
+  const rows = { 1: { image: "misfiled" }, 2: { image: "misfiled" }, 3: { image: "its own" } };
+  await send(rows);
+  await (await createEraser(office, register))("1");
+  assert.deepEqual(await listObstacles(office, register), { 1: "erased", 2: "erased", 3: undefined });
+  const alarm = (await registrar.listAlarms(register, { state: "open" })).find(({ number }) => number === "2");
+  await assert.rejects(registrar.decide(register, alarm?.id ?? "", "accepted", "I asked"), {
+    code: /^(POLICY|CONFLICT)/,
+  });
+  await send(rows);
+  assert.equal((await office.staff.record(register, "2")).version, 1);
+
+  await send({ ...rows, 2: { image: "scanned anew" } });
+  assert.equal((await listObstacles(office, register))[2], undefined, "its own scan was not erased");
+});
+
 test("a feed does not bring an erased document back", async (t) => {
   const name = "court-orders";
   const office = await startFeedOffice(t, { registers: [name] });

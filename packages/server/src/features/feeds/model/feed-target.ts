@@ -137,7 +137,7 @@ export interface FeedTarget {
   /** The numbers of the imported records that the feed has never written. Its exports need not cover them. */
   listImportedNumbers?(): AsyncIterable<string>;
   /** One answer for each item. It changes nothing. */
-  compare(items: readonly FeedItem[]): Promise<Comparison[]>;
+  compare(items: readonly ItemToWrite[]): Promise<Comparison[]>;
   /**
    * Stores an item's files, where they count for nothing until `add` or `change` names them. Many calls run at once.
    * @param read throws if the content is not that of the file's hash

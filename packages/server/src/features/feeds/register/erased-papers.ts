@@ -6,10 +6,13 @@ import { findRecordedScan } from "../../registers/records/record-scans.ts";
 import { scanSubjectOf, setsScan } from "../../registers/records/scan-hashes.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import type { NewClaim } from "../../vault/papers/vault-papers.ts";
+import type { ItemToWrite } from "../model/feed-target.ts";
+import { papersOf } from "../model/stored-papers.ts";
 import { readDocumentIds } from "./stored-files.ts";
 
-async function hasErasedAlarmScan(context: ReadContext, { register, number }: RecordState): Promise<boolean> {
-  for (const paper of (await context.feedFacts?.listAlarmPapers(register, number)) ?? [])
+async function hasErasedScan(context: ReadContext, papers: readonly NewClaim["paper"][]): Promise<boolean> {
+  for (const paper of papers)
     if ("subject" in paper && (await context.vaultPapers?.find(paper.subject))?.state === "erased") return true;
   return false;
 }
@@ -21,7 +24,8 @@ async function mayRestoreScan(
   hashes: readonly Hash[],
 ): Promise<boolean> {
   const steps = history.filter(({ parsedStep }) => setsScan(parsedStep));
-  if (steps.length === 0) return hasErasedAlarmScan(context, record);
+  if (steps.length === 0)
+    return hasErasedScan(context, (await context.feedFacts?.listAlarmPapers(record.register, record.number)) ?? []);
   for (const step of steps) {
     if (step !== steps.at(-1) && !hashes.some((hash) => step.parsedStep.instruments.includes(hash))) continue;
     const id = await readValueSetBy(context, record, [step], "counter-scan");
@@ -63,4 +67,9 @@ export function mayRestoreErasedPaper(
   hashes: readonly Hash[],
 ): Promise<boolean> {
   return (hasCounterSteps(rules) ? mayRestoreScan : mayRestoreDocument)(context, record, history, hashes);
+}
+
+/** Several records may get the same scan, so another's erasure can take it while the item's alarm waits. */
+export function hasLostScan(context: ReadContext, register: string, item: ItemToWrite): Promise<boolean> {
+  return hasErasedScan(context, papersOf(register, item));
 }

@@ -23,7 +23,7 @@ import { decryptNames } from "../../registers/records/describe-record.ts";
 import { setsScan } from "../../registers/records/scan-hashes.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
-import type { Comparison, FeedItem } from "../model/feed-target.ts";
+import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
 import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
 import { mayUndoCorrection } from "./clerk-corrections.ts";
 import {
@@ -35,7 +35,7 @@ import {
   withMappedParts,
 } from "./compare-record.ts";
 import { endsOrderEarly } from "./early-ending.ts";
-import { mayRestoreErasedPaper } from "./erased-papers.ts";
+import { hasLostScan, mayRestoreErasedPaper } from "./erased-papers.ts";
 import { allowsFeedStep, defaultStateOf } from "./feed-rules.ts";
 import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
@@ -62,7 +62,7 @@ export const hasFeedStep = (history: readonly HistoryStep[]): boolean =>
 /** The name of the step that gives a record the item's state. The rules may lack it. */
 export function stepNameFor(
   rules: Rules,
-  item: FeedItem,
+  item: ItemToWrite,
   kind: "entry" | "correction" | "change",
   state?: string,
 ): string {
@@ -131,7 +131,7 @@ async function reviewOwn(
     history,
     mappedFields,
   }: { stored: StoredRecord; history: readonly HistoryStep[]; mappedFields: readonly string[] },
-  item: FeedItem,
+  item: ItemToWrite,
 ): Promise<Review> {
   const { reader } = context;
   const { register, number, state } = stored.record;
@@ -183,6 +183,7 @@ async function reviewOwn(
   if (hasSealedFile || (await repeatsOriginal(context, sealedSteps, differences))) obstacle ??= "erased";
   if (hasOtherFiles && (await mayRestoreErasedPaper(context, rules, stored.record, history, hashes)))
     obstacle ??= "erased";
+  if (hasOtherFiles && (await hasLostScan(context, register, item))) obstacle ??= "erased";
   const isWithdrawing = await mayWithdraw(context, rules, stored, differences);
   // Which parts differ could tell what was erased or sealed.
   if (obstacle !== undefined && differences.length > 0) differences.splice(0, differences.length, { part: "record" });
@@ -234,7 +235,7 @@ async function reviewOwn(
 export async function reviewItems(
   context: ReadContext,
   rules: Rules,
-  items: readonly FeedItem[],
+  items: readonly ItemToWrite[],
   isLocked = false,
 ): Promise<Review[]> {
   const { reader } = context;
@@ -248,7 +249,7 @@ export async function reviewItems(
   const namesOf = await decryptNames(await context.loadSecrets(), found);
   const comparisons = await readComparisons(context, rules);
 
-  async function review(item: FeedItem): Promise<Review> {
+  async function review(item: ItemToWrite): Promise<Review> {
     const record = records.get(item.record.number);
     const findFault = (): FeedRefusal | undefined => {
       const fault = item.isRemoved ? undefined : findRecordFault(context, rules, comparisons, item.record);
