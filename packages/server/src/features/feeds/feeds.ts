@@ -371,9 +371,10 @@ export function createFeeds(deps: FeedsDeps): Feeds {
         .list()
         .flatMap(({ id, isAccessConfirmed }) => (isAccessConfirmed ? [] : id));
       if (ids.length === 0) return;
-      // If an action on the feeds is lost, no feed runs, and the checks say so.
-      const feeds = await store.listLoggedFeeds().catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), []));
-      for (const feed of feeds) await noteRestoreOf(feed, ids);
+      const feeds = await store.listLoggedFeeds().catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+      // If an action on the feeds is lost, no feed runs until the repair.
+      if (feeds === undefined) await store.deferRestoreNote(undefined);
+      for (const feed of feeds ?? []) await noteRestoreOf(feed, ids);
     },
     start() {
       if (stopping.signal.aborted) return;

@@ -15,14 +15,16 @@ import {
   type RegisterNews,
 } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../../test-kit/feeds.ts";
 import { startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { openCourt } from "../../../test-kit/registers/court.ts";
-import { startRestored } from "../../../test-kit/reopening.ts";
+import { startOnFolder, startRestored } from "../../../test-kit/reopening.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { backUp } from "../../app/backup/backup.ts";
 import { replaceRegistersKey } from "../../app/keys/replace-registers-key.ts";
+import { repair } from "../../app/repair/repair.ts";
 import type { ExportPart } from "../export/export-page.ts";
 
 const register = "instruments";
@@ -219,6 +221,31 @@ test("a damaged feed does not keep a restored office closed", async (t) => {
   const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });
   await copy.client.decide();
   assert.equal((await copy.client.confirm("all")).closed, undefined);
+});
+
+test("a feed whose logged actions were damaged at the reopening warns of lost exports after the repair", async (t) => {
+  const { server, root, setUp, deliver } = await startFeedOffice(t);
+  const [whole, damaged] = [temporaryFolder(t), temporaryFolder(t)];
+  await setUp(register, { ...browardMapping, scope: "changes" });
+  await deliver(register, browardExport([{ number: "101" }]));
+  await backUp({ data: server.data, location: whole });
+  edit(join(server.data, "access.db"), "DELETE FROM actions WHERE instr(event, CAST('feed-proposed' AS BLOB))");
+  await backUp({ data: server.data, location: damaged });
+  await server.close();
+
+  const options = { registers: [register], feedsFolder: root };
+  const copy = await startRestored(t, damaged, options);
+  await copy.client.decide();
+  await copy.client.confirm("all").catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+  await copy.close();
+  await repair({ data: copy.data, from: { location: whole } });
+  const repaired = await startOnFolder(t, { ...options, data: copy.data });
+  assert.equal((await repaired.client.confirm("all")).closed, undefined);
+  const feeds = createFeedClient({ url: repaired.url, token: repaired.token });
+  writeExport(join(root, register, "night-103"), browardExport([{ number: "103" }]));
+  let feed = await feeds.takeNow(register);
+  while (feed.lastNight?.state === "running") feed = await feeds.takeNow(register);
+  assert.equal(feed.openRefusals, 1);
 });
 
 test("with new keys for the registers, a record stays under review, and an unchanged one is unchanged", async (t) => {

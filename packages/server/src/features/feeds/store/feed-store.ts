@@ -183,8 +183,8 @@ export interface FeedStore {
   ): Promise<void>;
   /** @param night with its `refusals`, which now say that later exports may be lost */
   putRestoreNote(feed: string, night: StoredNight): Promise<void>;
-  /** Leaves it to the feed's next night to say that exports may be lost. */
-  deferRestoreNote(feed: string): Promise<void>;
+  /** Leaves it to the feed's next night to say that exports may be lost. @param feed undefined for every feed */
+  deferRestoreNote(feed: string | undefined): Promise<void>;
   /** The log's entry of the last `deferRestoreNote`. */
   findDeferredRestoreNote(feed: string): Promise<number | undefined>;
   /** Oldest first. */
@@ -321,10 +321,12 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       perform(feedPrincipal, "feed-restore-noted", { feed, night: night.id }, () =>
         nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) }),
       ),
-    deferRestoreNote: (feed) => access.actions.record(feedPrincipal, "feed-restore-noted", { feed }),
+    deferRestoreNote: (feed) =>
+      access.actions.record(feedPrincipal, "feed-restore-noted", feed === undefined ? {} : { feed }),
     findDeferredRestoreNote: async (feed) =>
       (await access.sources.readHistory()).actions.findLast(
-        ({ action, facts }) => action === "feed-restore-noted" && facts["feed"] === feed && !("night" in facts),
+        ({ action, facts }) =>
+          action === "feed-restore-noted" && (facts["feed"] ?? feed) === feed && !("night" in facts),
       )?.entryIndex,
     listAlarms: async (feed) =>
       parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
