@@ -33,7 +33,8 @@ export interface County extends StaffedOffice {
 export const countySettings: Partial<ServerOptions> = {
   registers: countyRegisters,
   clock: () => Date.now(),
-  noticeTimes: { gatherDelayMs: 0, minIntervalMs: 0, retryDelayMs: 0 },
+  // An isolated copy refuses its mail at once, so retries without a delay would leave no turn to anything else.
+  noticeTimes: { gatherDelayMs: 0, minIntervalMs: 20, retryDelayMs: 20 },
 };
 
 /** Its offices are vacant until `appointHolders`. */
