@@ -41,6 +41,7 @@ import { createMarkerWriter } from "../../src/platform/keys/marker-file.ts";
 import { createBrowser } from "../access/browser.ts";
 import { storedAnchor } from "../anchoring.ts";
 import type { Stored } from "../backup.ts";
+import { wellReport } from "../device-report.ts";
 import { randomContent } from "../http/vault.ts";
 import { claimsOf, createIssuer, postJson, signerOf, type TestServer, temporaryFolder, trustIn } from "../notary.ts";
 import { answer, createPerson, hashOf, type Person, type RegisterStage, startRegister } from "../register.ts";
@@ -112,7 +113,7 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   const vault = await fillVault(server, time);
   const access = await fillAccess(server);
   await fillCollections(server, tables);
-  await notary.peers?.notes.write("device spare", { at: time });
+  await notary.peers?.notes.write("device spare", { at: time, report: wellReport });
   const { files, root } = await fillLog(server, time);
   await checkStatusProof(server, files[0], witnessKeys);
   await stopWithAnchors(server, anchors, time);
