@@ -206,7 +206,12 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
       {readResult.isText && (
         <details open={readResult.columns.length === 1 || mapping.positions !== undefined}>
           <summary>{mappingWords.positions.summary}</summary>
-          <PositionsField words={mappingWords} positions={mapping.positions} onChange={setPositions} />
+          <PositionsField
+            words={mappingWords}
+            tableName="import"
+            positions={mapping.positions}
+            onChange={setPositions}
+          />
         </details>
       )}
     </>

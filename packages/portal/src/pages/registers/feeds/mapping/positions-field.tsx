@@ -1,26 +1,38 @@
 /** The columns of a table with fixed widths, as a person copies them from the layout's document. */
 import { type ColumnPositions, formatPositions, parsePositions } from "@attestry/intake/feed";
 import type { VNode } from "preact";
-import { useId, useState } from "preact/hooks";
+import { useEffect, useId, useState } from "preact/hooks";
 import { TextField } from "../../../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../../../use-draft.ts";
 import type { MappingWords } from "../mapping-target.ts";
 
 interface PositionsFieldProps {
   readonly words: MappingWords;
+  /** Tells the field's draft from that of another table on the page. */
+  readonly tableName: string;
   readonly positions: ColumnPositions | undefined;
   /** Is called when the person leaves the field, unless a line is wrong. */
   onChange(positions: ColumnPositions | undefined): void;
 }
 
-export function PositionsField({ words, positions, onChange }: PositionsFieldProps): VNode {
-  const [text, setText] = useState(formatPositions(positions));
+export function PositionsField({ words, tableName, positions, onChange }: PositionsFieldProps): VNode {
+  // The form around it has only the positions that were right when the person left the field.
+  const [typedText, setTypedText] = useDraftState<string | undefined>(
+    useDraft(`positions ${tableName}`),
+    "text",
+    undefined,
+  );
   const [isWrong, setWrong] = useState(false);
   function commit(): void {
-    const next = parsePositions(text);
-    const isValid = next !== undefined || text.trim() === "";
+    if (typedText === undefined) return;
+    const next = parsePositions(typedText);
+    const isValid = next !== undefined || typedText.trim() === "";
     setWrong(!isValid);
-    if (isValid) onChange(next);
+    if (!isValid) return;
+    setTypedText(undefined);
+    onChange(next);
   }
+  useEffect(commit, []);
   return (
     <div onChange={commit}>
       <TextField
@@ -29,8 +41,8 @@ export function PositionsField({ words, positions, onChange }: PositionsFieldPro
         hint={words.positions.hint}
         error={isWrong ? words.positions.wrong : undefined}
         isMultiline
-        value={text}
-        onInput={setText}
+        value={typedText ?? formatPositions(positions)}
+        onInput={setTypedText}
       />
     </div>
   );

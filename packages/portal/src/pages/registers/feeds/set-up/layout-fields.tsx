@@ -93,6 +93,7 @@ export function LayoutFields({
           />
           <PositionsField
             words={mapping}
+            tableName={layout.file}
             positions={positions}
             onChange={(next) => onChange({ ...withoutPositions, ...(next && { positions: next }) })}
           />
