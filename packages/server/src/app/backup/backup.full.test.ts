@@ -14,6 +14,10 @@ import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { replaceLogKeys } from "../keys/replace-log-keys.ts";
 import { startServer } from "../server.ts";
 import { backUp } from "./backup.ts";
+import { isKeyFile } from "./backup-files.ts";
+import { isEssentialFile } from "./own-files.ts";
+import { openRepository } from "./repository/repository.ts";
+import { readSnapshot } from "./repository/snapshot.ts";
 import { restore } from "./restore.ts";
 
 const holders = [{ name: "B. Okafor", share: [1, 1] as const }];
@@ -93,7 +97,10 @@ test("the backups of one notary", async (t) => {
     const options = { location, data: at("damaged") };
     flipBit(segments(deed.id)[0] ?? "");
     assert.match(String((await restore({ ...options, prepare: true })).problems), new RegExp(deed.id));
-    const [first = "", second = ""] = globSync(`${location}/keys/chunks/*`);
+    const { files = [] } = (await readSnapshot(await openRepository({ location }, "read"), 3)) ?? {};
+    const [first = "", second = ""] = files
+      .filter(({ path }) => isKeyFile(path) && isEssentialFile(path))
+      .map(({ chunks: [chunk = ""] }) => join(location, chunk));
     cpSync(first, second);
     await assert.rejects(restore(options), { code: "FATAL_CORRUPT" });
     await assert.rejects(startServer({ data: options.data, port: 0 }), /is not finished/);
