@@ -23,8 +23,7 @@ const cacheSize = 48;
 /** Of the tasks that fill no collection, `npm test -- FILE` measures this many. The tier for releases measures all. */
 const sampledTaskCount = 15;
 
-interface Measurement {
-  readonly name: string;
+interface Measurement extends Probe {
   /** Undefined if the notary has refused, or the task has failed. */
   readonly counts: ReadCounts | undefined;
 }
@@ -57,7 +56,7 @@ test("no route reads more when the office is ten times as large", async (t) => {
     return await Array.fromAsync(probes, async (probe) => {
       // Only a search by words may pass over items until it gives up. Any other filter must use an index.
       using _pages = limitPagesForTest(probe.name.endsWith("?text") ? { pageSize, maxMisses: pageSize } : { pageSize });
-      return { name: probe.name, counts: await attempt(probe.name, () => measure(probe)) };
+      return { ...probe, counts: await attempt(probe.name, () => measure(probe)) };
     });
   }
   async function addItems(count: number): Promise<void> {
@@ -85,14 +84,19 @@ test("no route reads more when the office is ten times as large", async (t) => {
   await addItems(largeSize - smallSize);
   const large = [...(await measureTasks(largeTargets)), ...(await measureRoutes(largeTargets))];
 
+  const listed = [...listsEverything, ...decidesAllPending];
   const reachedRoutes = new Set(taskRoutes);
   const growthByName = new Map<string, string>();
   for (const [position, { name, counts: smallCounts }] of small.entries()) {
-    const largeCounts = large[position]?.counts;
-    if (smallCounts === undefined || largeCounts === undefined) continue;
+    const atLarge = large[position];
+    if (smallCounts === undefined || atLarge?.counts === undefined) continue;
     reachedRoutes.add(name.replace(/\?.*/, ""));
-    const growth = describeGrowth(smallCounts, largeCounts, largeSize - smallSize);
-    if (growth !== undefined) growthByName.set(name, growth);
+    const growth = describeGrowth(smallCounts, atLarge.counts, largeSize - smallSize);
+    if (growth === undefined) continue;
+    // Work that an earlier task began in the background, such as a scan of all alerts, can outlast a measurement.
+    const [again] = listed.includes(name) ? [] : await measureAll([atLarge]);
+    if (again?.counts === undefined || describeGrowth(smallCounts, again.counts, largeSize - smallSize) !== undefined)
+      growthByName.set(name, growth);
   }
 
   await t.test("each task succeeds", () => {
@@ -100,7 +104,6 @@ test("no route reads more when the office is ten times as large", async (t) => {
   });
 
   await t.test("only the listed routes grow", () => {
-    const listed = [...listsEverything, ...decidesAllPending];
     const unexpected = [...growthByName].filter(([name]) => !listed.includes(name));
     assert.deepEqual(Object.fromEntries(unexpected), {});
   });

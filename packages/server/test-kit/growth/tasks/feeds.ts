@@ -73,12 +73,11 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
       },
       async "dismiss a refused row"() {
         const { version } = await uncounted(async () => {
-          const name = `night-${lastDocument}-refused`;
-          writeExport(
-            join(feedsFolder, fedRegister, name),
-            browardExport([{ number: `9${lastDocument}`, day: "never", image: "" }]),
+          const number = `9000${newNumber()}`;
+          await takeExport(
+            `night-${lastDocument}-refused-${number}`,
+            browardExport([{ number, day: "never", image: "" }]),
           );
-          await admin.takeNow(fedRegister);
           return registrar.listRefusals(fedRegister);
         });
         await registrar.dismiss(fedRegister, { version }, "A test row");
