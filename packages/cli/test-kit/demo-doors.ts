@@ -71,8 +71,9 @@ async function beCustodian(page: Page, width: string): Promise<void> {
   await page.getByText("The link was sent to nadia.brooks@defender.example.gov").waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await page.getByRole("link", { name: "Sent mail" }).click();
-  const newestMail = page.locator(".mail").first();
-  await newestMail.getByText("To nadia.brooks@defender.example.gov").waitFor();
+  // After the insider's edit, an alarm's mail may be newer.
+  const newestMail = page.locator(".mail", { hasText: "To nadia.brooks@defender.example.gov" }).first();
+  await newestMail.waitFor();
   await look(page, `mail-${width}`);
   const link = await newestMail.locator('a[href*="/receive"]').getAttribute("href");
   await page.goto(link ?? "");
