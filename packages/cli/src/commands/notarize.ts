@@ -25,7 +25,7 @@ import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
-import { addIdentityOptions, type IdentityOptions, loadIdentity } from "../settings/identity.ts";
+import { addIdentityOptions, type IdentityOptions, isIdentityNamed, loadIdentity } from "../settings/identity.ts";
 import { writeStdout } from "../terminal/output.ts";
 import { countTotalsInBackground, createProgress } from "../terminal/progress.ts";
 
@@ -202,7 +202,7 @@ function toNotarizeOptions(
   return {
     connection,
     ...omitUndefined({ out, subject, contentType, relation, force }),
-    ...((options.key ?? options.issuer ?? options.chain) === undefined ? {} : { isIssuerNamed: true }),
+    isIssuerNamed: isIdentityNamed(options),
   };
 }
 

@@ -4,6 +4,7 @@ import { existsSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, equalBytes, keyThumbprint, tidyText } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -30,7 +31,13 @@ import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { addSettings } from "../settings/folder-settings.ts";
-import { addIdentityOptions, type IdentityOptions, issuerKeyPath, loadIdentity } from "../settings/identity.ts";
+import {
+  addIdentityOptions,
+  type IdentityOptions,
+  isIdentityNamed,
+  issuerKeyPath,
+  loadIdentity,
+} from "../settings/identity.ts";
 import { loadPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
 import { findInnerSealWarnings } from "../verify/inner-seals.ts";
@@ -63,8 +70,8 @@ export function configure(command: Command): void {
     .description(
       "Notarizes each PDF, and writes NAME.sealed.pdf: the original, byte for byte, with its proof inside. " +
         "That one file is all that a verifier needs. The original is not changed, and never leaves this machine.\n\n" +
-        "A PDF with a proof file beside it gets that proof, and is not registered again. In folders, only " +
-        "files named *.pdf are taken.\n\n" +
+        "A PDF with a proof file beside it gets that proof, and is not registered again, unless you made that proof " +
+        "at another notary. In folders, only files named *.pdf are taken.\n\n" +
         "With --pdf-certificate the copy also gets a PAdES signature, which PDF readers show. Such a copy, and one " +
         "with a printed address, is always registered anew.",
     )
@@ -108,7 +115,7 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
   };
   let connection: Promise<IssuerConnection> | undefined;
   const connect = (): Promise<IssuerConnection> => (connection ??= openConnection(options, output));
-  const isIssuerExplicit = (options.key ?? options.issuer ?? options.chain) !== undefined;
+  const isIssuerExplicit = isIdentityNamed(options);
   const additions = await createPdfAdditions(await loadPdfCertificate(options), options);
   const reuse = isIssuerExplicit
     ? { fetchLogOrigins: async () => (await connect()).logOrigins }
@@ -138,9 +145,20 @@ function reuseWithDefaultKey(
   output: Output,
 ): Pick<SealFileOptions, "fetchLogOrigins" | "isOwnKey"> {
   if (!existsSync(issuerKeyPath(dataFolder(options.data)))) return {};
+  async function readOwnThumbprint(): Promise<Uint8Array | undefined> {
+    const connection = await connect().catch(fallbackIf(hasCode("USAGE_PASSPHRASE"), undefined));
+    if (connection === undefined)
+      output.note("Your key is locked, so another notary's proofs count without a check of who signed them.");
+    return connection && keyThumbprint(connection.identity.signer.publicKey);
+  }
+  let ownThumbprint: ReturnType<typeof readOwnThumbprint> | undefined;
   return {
     fetchLogOrigins: askLogOriginsOnce(serverUrl(options.server), output),
-    isOwnKey: async (thumbprint) => equalBytes(thumbprint, keyThumbprint((await connect()).identity.signer.publicKey)),
+    async isOwnKey(thumbprint) {
+      ownThumbprint ??= readOwnThumbprint();
+      const own = await ownThumbprint;
+      return own !== undefined && equalBytes(thumbprint, own);
+    },
   };
 }
 

@@ -17,7 +17,7 @@ import { watchAndNotarize } from "../notarize/watch-and-notarize.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
-import { addIdentityOptions, type IdentityOptions, loadIdentity } from "../settings/identity.ts";
+import { addIdentityOptions, type IdentityOptions, isIdentityNamed, loadIdentity } from "../settings/identity.ts";
 import { sanitize } from "../terminal/output.ts";
 import { createProgress, formatDuration } from "../terminal/progress.ts";
 
@@ -76,6 +76,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
       quietMs,
       exclude,
       stopWhenDone: options.once === true,
+      refusesOtherNotaries: isIdentityNamed(options),
       connect,
       fetchLogOrigins: askLogOriginsOnce(server, output),
       signal,

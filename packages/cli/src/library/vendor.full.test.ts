@@ -14,6 +14,7 @@ const user = { server: notary.url, data: join(home, "user") };
 const { token } = (await runJson(["token", "add", "Permits", "--role", "issuer", ...notaryArgs], { home })).values[0];
 const signers = { token: { ...user, token }, key: { ...user, key: await loadKey(undefined, { data: notary.data }) } };
 const reason = "issued in error";
+const passphrase = "correct horse battery staple 9";
 
 for (const [name, options] of Object.entries(signers)) {
   test(`with a ${name}, bytes are notarized, replaced, verified and revoked`, async () => {
@@ -117,10 +118,14 @@ test("a proof from a trial's notary does not count as registered at another one"
   const folder = join(home, "watched");
   mkdirSync(folder);
   writeFileSync(join(folder, "scan.txt"), "scan");
-  const watchAt = ({ url }: { url: string }) =>
-    run(["watch", folder, "--once", "--settle", "1", "--server", url, "--data", notary.data], { home });
+  const watchAt = ({ url }: { url: string }, ...args: string[]) =>
+    run(["watch", folder, "--once", "--settle", "1", "--server", url, "--data", notary.data, ...args], { home });
   assert.equal((await watchAt(trial)).code, 0); // signs a second after the file's last change, as with most files
   assert.match((await watchAt(notary)).stderr, /another notary/);
+  await run(["key", "new", "--data", join(home, "new")], { home, env: { ATTESTRY_PASSPHRASE: passphrase } });
+  writeFileSync(join(home, "passphrase"), passphrase);
+  const newKeyArgs = ["--key", join(home, "new", "keys", "issuer.pem"), "--passphrase-file", join(home, "passphrase")];
+  assert.match((await watchAt(notary, ...newKeyArgs)).stderr, /another notary.*attestry notarize \S+ --force/);
   assert.deepEqual(await watchAt(trial).then(({ code, stdout }) => [code, stdout]), [
     0,
     "There is no file to notarize.\n",

@@ -189,11 +189,11 @@ test("without --key, seal reuses none of its key's proofs from another notary, b
   const withOwnKeyAtTrial = ["--server", trial.url, "--data", notary.data];
   const ownKey = join(notary.data, "keys", "issuer.pem");
   await run(["issuer", "add", "--key", ownKey, "--name", "county", ...asTrial], { home });
-  for (const name of ["tried", "tried-beside", "received", "received-later"])
+  for (const name of ["tried", "tried-beside", "received", "received-locked", "received-later"])
     writeFileSync(at(`${name}.pdf`), testPdf(name));
   await run(["seal", "tried.pdf", ...withOwnKeyAtTrial], { home });
   await run(["notarize", "tried-beside.pdf", ...withOwnKeyAtTrial], { home });
-  await run(["notarize", "received.pdf", "received-later.pdf", ...asTrial], { home });
+  await run(["notarize", "received.pdf", "received-locked.pdf", "received-later.pdf", ...asTrial], { home });
   const before = await treeSize();
 
   const { values } = await online("seal", "tried.pdf", "tried-beside.pdf", "received.pdf");
@@ -203,6 +203,12 @@ test("without --key, seal reuses none of its key's proofs from another notary, b
   );
   assert.equal(await treeSize(), before + 1);
   assert.equal((await offline("tried-beside.sealed.pdf")).verdict, "verified");
+
+  const env = { ATTESTRY_PASSPHRASE: "correct horse battery staple 9" };
+  await run(["key", "new", "--data", at("locked")], { home, env });
+  const locked = await run(["seal", "received-locked.pdf", "--server", notary.url, "--data", at("locked")], { home });
+  assert.equal(locked.code, 0, locked.stderr);
+  assert.match(locked.stderr, /key is locked/);
 
   await trial.stop();
   const alone = await run(["seal", "received-later.pdf", ...asTrial], { home });

@@ -36,6 +36,8 @@ export interface StatementOptions {
   readonly renewChanged?: boolean;
   /** Whether the user chose the issuer. If so, an existing proof by another issuer is not accepted. */
   readonly isIssuerNamed?: boolean;
+  /** Whether another notary's proof is refused whoever has signed it, as it is with `isIssuerNamed`. */
+  readonly refusesOtherNotaries?: boolean;
 }
 
 /**
@@ -94,11 +96,12 @@ export function requestedClaimsOf(
   options: StatementOptions,
   { identity: { issuer, signer }, logOrigins }: StatementContext,
 ): RequestedClaims {
-  const { subject, contentType, isIssuerNamed } = options;
+  const { subject, contentType, isIssuerNamed, refusesOtherNotaries } = options;
   return {
     ...(subject !== undefined && { subject }),
     ...(contentType !== undefined && { contentType }),
-    ...(isIssuerNamed ? { issuer } : { ownKey: signer.publicKey }),
+    ...(isIssuerNamed && { issuer }),
+    ...(!isIssuerNamed && !refusesOtherNotaries && { ownKey: signer.publicKey }),
     ...(logOrigins && { logOrigins }),
   };
 }

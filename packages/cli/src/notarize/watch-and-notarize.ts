@@ -22,6 +22,8 @@ export interface WatchOptions {
   readonly quietMs: number;
   /** Stop once every present file is complete and notarized. */
   readonly stopWhenDone: boolean;
+  /** As in `StatementOptions`. */
+  readonly refusesOtherNotaries: boolean;
   connect(): Promise<IssuerConnection>;
   /** As `listLogOrigins`. Called for each proof that was there before this run. */
   fetchLogOrigins(): Promise<readonly string[] | undefined>;
@@ -50,7 +52,8 @@ const maxRetryDelayMs = 60_000;
 /** Runs until it is stopped, or with `once` until nothing is left to do. @throws errors that are not temporary */
 export async function watchAndNotarize(options: WatchOptions, events: WatchEvents): Promise<void> {
   const scanner = createScanner(options, events.walkEvents);
-  const outOption = options.out === undefined ? {} : { out: options.out };
+  const { out, refusesOtherNotaries } = options;
+  const statementOptions = { renewChanged: true, refusesOtherNotaries, ...(out !== undefined && { out }) };
   let connection: IssuerConnection | undefined;
   let outageCount = 0;
   let hasChanged = false;
@@ -63,7 +66,7 @@ export async function watchAndNotarize(options: WatchOptions, events: WatchEvent
     try {
       if (readyFiles.length > 0) {
         connection ??= await options.connect();
-        const notarizeOptions = { connection: Promise.resolve(connection), renewChanged: true, ...outOption };
+        const notarizeOptions = { connection: Promise.resolve(connection), ...statementOptions };
         const stopError = await notarizeFiles(
           untilStopped(readyFiles, options.signal),
           notarizeOptions,

@@ -47,6 +47,10 @@ export function addIdentityOptions(command: Command): Command {
     .option("--chain <file>", "certificates of the key, up to its root (PEM, DER or PKCS #7)");
 }
 
+export function isIdentityNamed({ key, issuer, chain }: IdentityOptions): boolean {
+  return (key ?? issuer ?? chain) !== undefined;
+}
+
 export function issuerKeyPath(dataFolder: string): string {
   return join(dataFolder, "keys", "issuer.pem");
 }
