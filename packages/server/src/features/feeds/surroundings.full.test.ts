@@ -239,13 +239,22 @@ test("a feed whose logged actions were damaged at the reopening warns of lost ex
   await copy.client.confirm("all").catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
   await copy.close();
   await repair({ data: copy.data, from: { location: whole } });
-  const repaired = await startOnFolder(t, { ...options, data: copy.data });
+  const later = "court-orders";
+  const repaired = await startOnFolder(t, { ...options, registers: [register, later], data: copy.data });
   assert.equal((await repaired.client.confirm("all")).closed, undefined);
   const feeds = createFeedClient({ url: repaired.url, token: repaired.token });
+  async function hasLostExports(name: string): Promise<boolean> {
+    let feed = await feeds.takeNow(name);
+    while (feed.lastNight?.state === "running") feed = await feeds.takeNow(name);
+    return JSON.stringify(await feeds.listRefusals(name)).includes("export_lost");
+  }
   writeExport(join(root, register, "night-103"), browardExport([{ number: "103" }]));
-  let feed = await feeds.takeNow(register);
-  while (feed.lastNight?.state === "running") feed = await feeds.takeNow(register);
-  assert.equal(feed.openRefusals, 1);
+  assert.equal(await hasLostExports(register), true);
+
+  const mapping = { scope: "changes", tables: [{ file: "orders.csv", number: "{No}" }] } as const;
+  await feeds.propose(later, { target: "register", folder: later, mapping });
+  writeExport(join(root, later, "night-1"), { "orders.csv": "No\nA-1\n" });
+  assert.equal(await hasLostExports(later), false);
 });
 
 test("with new keys for the registers, a record stays under review, and an unchanged one is unchanged", async (t) => {

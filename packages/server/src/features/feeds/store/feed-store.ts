@@ -323,11 +323,16 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       ),
     deferRestoreNote: (feed) =>
       access.actions.record(feedPrincipal, "feed-restore-noted", feed === undefined ? {} : { feed }),
-    findDeferredRestoreNote: async (feed) =>
-      (await access.sources.readHistory()).actions.findLast(
-        ({ action, facts }) =>
-          action === "feed-restore-noted" && (facts["feed"] ?? feed) === feed && !("night" in facts),
-      )?.entryIndex,
+    async findDeferredRestoreNote(feed) {
+      const { actions } = await access.sources.readHistory();
+      const proposal = actions.findIndex(({ action, facts }) => action === "feed-proposed" && facts["feed"] === feed);
+      return actions.findLast(
+        ({ action, facts }, index) =>
+          action === "feed-restore-noted" &&
+          !("night" in facts) &&
+          ("feed" in facts ? facts["feed"] === feed : index > proposal),
+      )?.entryIndex;
+    },
     listAlarms: async (feed) =>
       parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
     countAlarmChanges: async () => (await alarms.countChanges()) + (await nights.countChanges()),
