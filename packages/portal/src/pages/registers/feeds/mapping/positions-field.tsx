@@ -17,11 +17,8 @@ interface PositionsFieldProps {
 
 export function PositionsField({ words, tableName, positions, onChange }: PositionsFieldProps): VNode {
   // The form around it has only the positions that were right when the person left the field.
-  const [typedText, setTypedText] = useDraftState<string | undefined>(
-    useDraft(`positions ${tableName}`),
-    "text",
-    undefined,
-  );
+  const draft = useDraft(`positions ${tableName}`);
+  const [typedText, setTypedText] = useDraftState<string | undefined>(draft, "text", undefined);
   const [isWrong, setWrong] = useState(false);
   function commit(): void {
     if (typedText === undefined) return;
@@ -29,6 +26,7 @@ export function PositionsField({ words, tableName, positions, onChange }: Positi
     const isValid = next !== undefined || typedText.trim() === "";
     setWrong(!isValid);
     if (!isValid) return;
+    draft.discard();
     setTypedText(undefined);
     onChange(next);
   }

@@ -72,4 +72,18 @@ test("offices' layouts in the browser", async (t) => {
     await page.getByText("KIM", { exact: true }).waitFor();
     await page.getByText("NA", { exact: true }).waitFor({ state: "detached" });
   });
+
+  await t.test("positions outlast a reload, and are not applied to the next file", async () => {
+    const session = await sessionOf(server, "Rosa", "registrar");
+    const page = (await openPage(t, `${server.url}/registers/births/import`, session)) ?? assert.fail();
+    const fileField = page.locator("input[type=file]").first();
+    await fileField.setInputFiles(filesOf("IJE"));
+    await page.getByLabel(words.positions.label).fill(positions);
+    await page.reload();
+    await page.getByRole("button", { name: "The column No" }).click();
+    await page.getByRole("heading", { name: "Record 000001" }).waitFor();
+    await fileField.setInputFiles(testFile("other.csv", Buffer.from("Number,First name,Last name\nB-1,Ann,Miller\n")));
+    await page.getByRole("heading", { name: "Record B-1" }).waitFor();
+    assert.equal(await page.getByLabel(words.positions.label).inputValue(), "");
+  });
 });
