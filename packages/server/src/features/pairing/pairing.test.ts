@@ -38,7 +38,8 @@ test("two offices pair, confirm each other's proofs, and those proofs outlast th
   await birch.client.end(id);
   await waitUntil(() => alder.notary.status.witnesses.length === 0);
   assert.deepEqual(await alder.findings(), ["witness-missing", "partner-ended"]);
-  assert.equal((await alder.newest()).comparison, "agrees");
+  // Of several notaries, only the one that has run the checks has compared so far.
+  await waitUntil(async () => (await alder.newest()).comparison === "agrees");
   assert.equal((await readTrust(alder)).quorum, 0);
   assert.equal(await isConfirmed(), true);
   const formerWitness = { url: `${birch.url}/witness`, verifierKeys: alder.notary.status.formerWitnessKeys };
