@@ -78,4 +78,11 @@ export const leftOutCases: Readonly<Record<string, Readonly<Record<string, strin
     "news that was planted": opensSqlite,
     "an application whose news was deleted": opensSqlite,
   },
+  "features/staff/kept-tokens.test.ts": {
+    "does not save the tokens that it made": "It makes a write fail in the first notary, while another may answer.",
+  },
+  "features/staff/official-session.test.ts": { "a session's row that is edited": opensSqlite },
+  "features/vault/repeated-commit.test.ts": {
+    "a repeated commit does not vouch": "It deletes an object from the data folder, where three notaries keep none.",
+  },
 };
