@@ -125,7 +125,7 @@ test("a proof from a trial's notary does not count as registered at another one"
   await run(["key", "new", "--data", join(home, "new")], { home, env: { ATTESTRY_PASSPHRASE: passphrase } });
   writeFileSync(join(home, "passphrase"), passphrase);
   const newKeyArgs = ["--key", join(home, "new", "keys", "issuer.pem"), "--passphrase-file", join(home, "passphrase")];
-  assert.match((await watchAt(notary, ...newKeyArgs)).stderr, /another notary.*attestry notarize \S+ --force/);
+  assert.match((await watchAt(notary, ...newKeyArgs)).stderr, /another notary.*--force to attestry notarize/);
   assert.deepEqual(await watchAt(trial).then(({ code, stdout }) => [code, stdout]), [
     0,
     "There is no file to notarize.\n",
