@@ -288,13 +288,18 @@ test("a recorder's entries outlast what others save meanwhile", async (t) => {
     await screenshot(ada, "certifying-sentences", { fullPage: false });
   });
 
-  await t.test("a corrected field keeps its wrong value, struck through", async () => {
+  await t.test("a corrected field keeps its wrong value, struck through, for the register's staff only", async () => {
     const values = { kind: "deed", book: "12/7" };
     const { number } = await office.record(await paper("DEED"), "deed", "OAK, BEN", "ASH, CY", { values });
     await office.clerk.correct(number, { version: 1, note: "Misread", values: { ...values, book: "12/1" } });
-    await ben.goto(`${server.url}/registers/instruments/records/${number}`);
-    await ben.getByText("12/1", { exact: true }).waitFor();
-    assert.deepEqual(await ben.locator("del").allInnerTexts(), ["12/7"]);
+    async function readStruck(name: string, role: "registrar" | "administrator"): Promise<string[]> {
+      const url = `${server.url}/registers/instruments/records/${number}`;
+      const page = (await openPage(t, url, await sessionOf(server, name, role))) ?? assert.fail();
+      await page.getByRole("definition").getByText("12/1", { exact: true }).waitFor();
+      return page.locator("del").allInnerTexts();
+    }
+    assert.deepEqual(await readStruck("Rita", "registrar"), ["12/7"]);
+    assert.deepEqual(await readStruck("Cy", "administrator"), []);
   });
 
   await t.test("the daily report names the time zone as people do", async () => {
