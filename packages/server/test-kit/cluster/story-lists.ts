@@ -51,6 +51,8 @@ const copiesFolder = "It takes a copy of the data folder for a copy of the whole
 export const leftOutFiles: Readonly<Record<string, string>> = {
   "features/evidence/disclosure/package/missing-confirmations.test.ts":
     "It stops the partner from within the first notary, while another may make the package.",
+  "features/registers/rules/ledger-connection.test.ts":
+    "It counts the deployed contracts, and notaries that deploy at the same moment leave unused ones.",
   "features/registers/views/find-neighbours.test.ts": opensSqlite,
   "features/feeds/tampering.test.ts": opensSqlite,
   "features/feeds/refusals.test.ts": opensSqlite,
