@@ -26,7 +26,7 @@ public class Client {
     expect(Verdict.VerdictEnum.REVOKED, programs.verify(new VerifyRequest().sha256(draft)).getVerdict());
     var files = new NotarizeBatchRequest().addFilesItem(new NotarizeRequest().sha256(draft).subject("guard:x"));
     expect("POLICY_AUTHORITY", programs.notarizeBatch(files, null).getResults().get(0).getError().getCode());
-    expect((byte) 0xd2, Files.readAllBytes(entries.getProof(first).toPath())[0]);
+    expect((byte) 0xd2, Files.readAllBytes(entries.getProof(first, null).toPath())[0]);
     expect(true, new StatusApi(client).getStatus().getTreeSize() > first);
     expect(false, new RegistersApi(client).getRegisters().getRegisters().isEmpty());
     expect(false, new IssuersApi(client).getIssuers().getIssuers().isEmpty());
