@@ -1,0 +1,74 @@
+/** What a clerk has asked for, as the model-based test of files remembers it. Nothing here calls the product. */
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+
+/** One content of a file. */
+export interface Version {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  state: "unregistered" | "in force" | "withdrawn";
+  storage: "none" | "stored" | "erased";
+  number: string | undefined;
+  /** What people were given of it, besides the bare file. */
+  copies: Copy[];
+  /** The version that replaced it, unless it was put back in force since. */
+  successor?: Version | undefined;
+}
+
+/** A file with its proof, or a sealed PDF, which has its proof inside. */
+export interface Copy {
+  readonly bytes: Uint8Array;
+  readonly proof?: Uint8Array;
+  isInForce: boolean;
+}
+
+export interface ModelFile {
+  readonly path: string;
+  version: Version;
+  /** The version whose proof lies beside the file. */
+  proofOf: Version | undefined;
+}
+
+export interface Model {
+  /** Sets this story's contents and record numbers apart from those of other stories at the same server. */
+  readonly id: string;
+  readonly versions: Version[];
+  readonly files: Map<string, ModelFile>;
+  /** For each path, the versions whose proofs were overwritten there. People may still hold those versions. */
+  readonly earlierVersions: Map<string, Set<Version>>;
+}
+
+export function createModel(id: string): Model {
+  return { id, versions: [], files: new Map(), earlierVersions: new Map() };
+}
+
+export function addVersion({ id, versions }: Model): Version {
+  const name = `version ${versions.length + 1}`;
+  const bytes = testPdf(`${name} of ${id}`);
+  const version: Version = { name, bytes, state: "unregistered", storage: "none", number: undefined, copies: [] };
+  versions.push(version);
+  return version;
+}
+
+/** Records that the file got a new proof. A withdrawn version returns to force only on an explicit request. */
+export function noteProof(model: Model, file: ModelFile, proof: Uint8Array, isExplicit: boolean): void {
+  const { version, proofOf, path } = file;
+  if (proofOf !== undefined) model.earlierVersions.set(path, new Set(model.earlierVersions.get(path)).add(proofOf));
+  file.proofOf = version;
+
+  if (version.state === "unregistered" || isExplicit) {
+    version.state = "in force";
+    version.successor = undefined;
+  }
+  version.copies.push({ bytes: version.bytes, proof, isInForce: version.state === "in force" });
+}
+
+/** The versions that a clerk means by revoking or replacing the file's proof. */
+export function listVersionsAt(model: Model, { path, proofOf }: ModelFile): Version[] {
+  return [...(model.earlierVersions.get(path) ?? []), ...(proofOf === undefined ? [] : [proofOf])];
+}
+
+export function withdraw(version: Version): void {
+  if (version.state === "unregistered") return;
+  version.state = "withdrawn";
+  for (const copy of version.copies) copy.isInForce = false;
+}
