@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { sha256 } from "@attestry/core";
+import { leafHash, sha256 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { createNotary, localLedger, startWitness } from "@attestry/server";
 import { startCopy } from "../../../server/test-kit/backup.ts";
 import { createIssuer, postJson } from "../../../server/test-kit/notary.ts";
 import { waitUntil } from "../../../server/test-kit/postgres/until.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
-import { readProof, relationTo } from "../files/read-proof.ts";
+import { readProof } from "../files/read-proof.ts";
 
 test("after a restore from a backup that lacks the newest entries", async (t) => {
   const home = temporaryHome(t);
@@ -77,7 +77,7 @@ test("after a restore from a backup that lacks the newest entries", async (t) =>
       const again = await run(["resubmit", "scans", "--server", url], { home });
       assert.match(again.stdout, /lost.proof: entry 9\n.*1 registered again, 1 there already, 0 refused/);
       const proof = readProof(join(home, "scans/lost"));
-      const relation = relationTo(proof, "revokes", "a mistake");
+      const relation = { kind: "revokes", target: leafHash(proof.statement.entry), reason: "a mistake" } as const;
       await createNotaryClient({ url }).register([await statement({ issuer: "the clerk", relation })]);
       const files = ["scans/kept", "scans/lost", values[0].successor.announcement];
       const verified = await runJson(["verify", ...files, "--server", url], { home });

@@ -1,26 +1,26 @@
 /** `attestry notarize`: hashes and signs files, registers the statements, and writes each proof. */
 
 import { basename, join } from "node:path";
-import { AttestryError, encodeHex, manifestName, type Relation, tidyText } from "@attestry/core";
+import { AttestryError, manifestName, tidyText } from "@attestry/core";
+import { parseScope } from "@attestry/core/internal/versions";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { checkWritable } from "../files/check-writable.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
-import { readProof, relationTo } from "../files/read-proof.ts";
 import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk-files.ts";
-import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { omitUndefined } from "../library/arguments.ts";
-import { checkMayRevoke, revokerHelp } from "../notarize/check-may-revoke.ts";
+import { revokerHelp } from "../notarize/check-may-revoke.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
-import { type IssuerConnection, type NotarizeFilesOptions, notarizeFiles } from "../notarize/notarize-files.ts";
-import { registerStatement } from "../notarize/register-statements.ts";
-import { createRunSummary } from "../notarize/run-summary.ts";
-import { signDigest } from "../notarize/sign-file.ts";
+import type { FileEnding } from "../notarize/end-entries.ts";
+import { withNotes, writeProof } from "../notarize/file-outcome.ts";
+import { type NotarizeFilesOptions, notarizeFiles } from "../notarize/notarize-files.ts";
+import { readEarlierFile } from "../notarize/read-earlier-file.ts";
+import { registerFile } from "../notarize/register-file.ts";
+import { createRunSummary, type RunSummary } from "../notarize/run-summary.ts";
 import { storeFiles } from "../notarize/store-files.ts";
-import { withCopiesOf } from "../notarize/supersede-copies.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
@@ -38,16 +38,18 @@ const flags = {
     parse: tidyText,
   },
   ...excludeFlag,
-  "--manifest": `also notarize a list of the folder's files, ${manifestName}, so that verify misses a removed one`,
+  "--manifest": `also notarize a list of the folder's files, ${manifestName}, so that verify notices a removed file`,
   "--list <file>": 'notarize the files of this table (CSV, .xlsx), with its columns "file" and "record"',
   "--columns <file,record>": "the names of those two columns, if the table has others",
   "--encoding <name>": "code page of a table that is not in Unicode, such as windows-1250",
   "--type <media-type>": "media type of the file (default: by its extension)",
-  "--supersedes <proof>": "declare that this file replaces the one of an earlier proof",
+  "--supersedes <proof>": "replace the file that this earlier proof covers; the record number is kept",
+  "--all": "with --supersedes, also replace its earlier versions and its entries under other record numbers",
+  "--only": "with --supersedes, replace only that proof's entry",
   "--trust <file>": `with --supersedes, ${revokerHelp}`,
-  "--reason <text>": "the reason, shown to everybody who verifies the earlier file or manifest",
-  "--force": "notarize again files that have a proof, even if they changed",
-  "--store": "also store the files at the notary; resumes interrupted uploads",
+  "--reason <text>": "the reason, shown to everyone who verifies the earlier file or manifest",
+  "--force": "notarize files again even if they have a proof, have changed, or were revoked, replaced or erased",
+  "--store": "also store the files on the server, encrypted; resumes interrupted uploads",
   "--record-class <name>": "record class, which sets the retention of the stored files (attestry vault classes)",
   "--purpose <text>": "purpose for the custody record (default: storing)",
   "--token-file <file>":
@@ -60,6 +62,10 @@ type Options = OptionsOf<typeof flags> & IdentityOptions;
 const stdinProofName = "standard-input.proof";
 
 const notes: readonly string[] = [
+  "--force keeps the earlier proof as FILE.proof.1, FILE.proof.2, and so on. It also notarizes a file whose proof " +
+    "differs from your options, and lets a replacement take a new record number.",
+  "In folders, symbolic links, proof files, .git, and temporary files of systems and office programs are skipped.",
+  "In a BagIt bag, the proofs go into the folder attestry-proofs, so that the bag stays valid.",
   "After an interruption, run it again. A file may then be registered twice; both entries are valid.",
   "--list reads a table that is not in Unicode as Windows-1252.",
   "With --manifest, give a --reason if you removed or changed a file. --store does not store the manifest. To start " +
@@ -71,14 +77,10 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   command
     .description(
-      "Hashes each file, signs the hash with your key, registers it at the notary, and writes the " +
-        "proof to FILE.proof. The file itself never leaves this machine, except with --store, which keeps it at the notary, " +
-        "encrypted.\n\n" +
-        "In a BagIt bag the proofs go into its folder attestry-proofs, so that the bag stays valid.\n\n" +
-        "Folders are searched recursively; symbolic links in them, proof files, .git, and temporary files of systems and office programs " +
-        "are skipped. So are files that already have a proof. A file that changed since its proof, " +
-        "or whose proof differs from your options, is reported and not notarized: --force notarizes it again and " +
-        "keeps the earlier proof as FILE.proof.1, FILE.proof.2, …",
+      "Signs each file's hash with your key, registers the hash at the server, and writes the proof to FILE.proof. " +
+        "The file itself stays on this machine, unless you add --store.\n\n" +
+        "Folders are searched recursively. A file is skipped if it already has a proof, or if you have revoked or " +
+        "replaced its content. A file that changed since its proof is reported, and is not notarized.",
     )
     .argument("[path...]", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, flags);
@@ -110,26 +112,28 @@ async function notarize(context: CommandContext, options: Options, paths: readon
   manifestModule?.checkManifestFolder(paths[0] ?? "");
   if (paths[0] === standardInput && options.out !== undefined) checkWritable(join(options.out, stdinProofName));
   await reportUnmatchedExcludes(paths, options.exclude, output);
-  const { supersedes, reason = "" } = options;
-  const supersededProof = supersedes === undefined ? undefined : readProof(supersedes);
-  const relation = supersededProof && relationTo(supersededProof, "supersedes", reason);
+  const replaces = await readReplacedFile(options, paths);
+
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
   let origin = "";
   const tokenOptions = options.store ? requiredTokenOptions(options, "a token with the role creator") : undefined;
-  const connection = connectIssuer({ server, data: dataDir, tokenOptions }, options, relation, (notary) =>
+  const connection = connectIssuer({ server, data: dataDir, tokenOptions }, options, (notary) =>
     loadIdentity(options, { dataDir, server, notary }, output),
   ).then((connected) => {
     origin = connected.origin;
-    if (supersededProof === undefined) return connected;
-    checkMayRevoke(connected.identity, supersededProof.statement, options.trust);
-    return withCopiesOf(connected, supersededProof.statement, reason);
+    return connected;
   });
-  const notarizeOptions = toNotarizeOptions(options, connection, relation);
-  if (paths[0] === standardInput) return notarizeStandardInput(context, options, notarizeOptions);
+  const { out, subject, type: contentType, force } = options;
+  const claims = omitUndefined({ out, subject, contentType, force, replaces });
+  const notarizeOptions = { ...claims, connection, isIssuerNamed: isIdentityNamed(options) };
 
   const progress = createProgress(options.store ? "Storing" : "Notarizing", !output.json);
-  const summary = createRunSummary(output, progress, () => ({ server, origin }));
+  const isNamed = (path: string): boolean =>
+    listedFiles !== undefined || replaces !== undefined || paths.includes(path);
+  const summary = createRunSummary(output, progress, () => ({ server, origin }), { isNamed });
+  if (paths[0] === standardInput) return notarizeStandardInput(notarizeOptions, summary);
+
   async function* walk(events: WalkEvents, onManifest: (file: FoundFile) => void): AsyncGenerator<FoundFile> {
     for await (const file of listedFiles ?? walkFiles(paths, events, options.out, options.exclude))
       if (basename(file.path) === manifestName) onManifest(file);
@@ -189,42 +193,30 @@ function checkUsage(options: Options, paths: readonly string[], isJson: boolean)
   if (!options.manifest && (options.supersedes === undefined) !== (options.reason === undefined))
     failUsage("--supersedes and --reason require each other.");
   if (options.trust !== undefined && options.supersedes === undefined) failUsage("--trust requires --supersedes.");
-  if (options.supersedes !== undefined && paths.length !== 1)
-    failUsage("--supersedes accepts one file: the one that replaces the earlier.");
+  if ((options.all || options.only) && options.supersedes === undefined)
+    failUsage("--all and --only require --supersedes.");
 }
 
-function toNotarizeOptions(
-  options: Options,
-  connection: Promise<IssuerConnection>,
-  relation: Relation | undefined,
-): NotarizeFilesOptions {
-  const { out, subject, type: contentType, force } = options;
-  return {
-    connection,
-    ...omitUndefined({ out, subject, contentType, relation, force }),
-    isIssuerNamed: isIdentityNamed(options),
-  };
+/** @throws USAGE unless the paths name exactly one file, since an entry has only one successor */
+async function readReplacedFile(options: Options, paths: readonly string[]): Promise<FileEnding | undefined> {
+  const { supersedes, reason = "", trust, out, exclude } = options;
+  if (supersedes === undefined) return undefined;
+
+  const ignore = { onProblem() {}, onSkipped() {} }; // the run itself reports these
+  if (paths.length !== 1 || (await Array.fromAsync(walkFiles(paths, ignore, out, exclude))).length > 1)
+    throw new AttestryError("USAGE", "--supersedes accepts one file: the one that replaces the earlier.");
+  return { ...readEarlierFile(supersedes), reason, trust, scope: parseScope(options) };
 }
 
-async function notarizeStandardInput(
-  { output }: CommandContext,
-  options: Options,
-  notarizeOptions: NotarizeFilesOptions,
-): Promise<ExitCode> {
-  const [connection, { digest }] = await Promise.all([notarizeOptions.connection, hashStandardInput()]);
-  const { notary, identity } = connection;
-  const { proof, index } = await registerStatement(
-    identity,
-    notary,
-    await signDigest(digest, connection, notarizeOptions),
-  );
-  await connection.supersedeCopies?.(digest, notarizeOptions);
-  if (options.out === undefined) writeStdout(proof);
-  else {
-    const path = join(options.out, stdinProofName);
-    writeFileAtomic(path, proof);
-    output.line(`${output.style("green", "✓")} standard input → ${path} (entry ${index})`);
-    output.printJson({ file: standardInput, status: "notarized", proof: path, hash: encodeHex(digest), index });
+async function notarizeStandardInput(options: NotarizeFilesOptions, summary: RunSummary): Promise<ExitCode> {
+  const [connection, { digest }] = await Promise.all([options.connection, hashStandardInput()]);
+  const registration = await registerFile(connection, digest, options);
+  if (options.out === undefined) {
+    writeStdout(registration.proof);
+    return 0;
   }
-  return 0;
+
+  const file = { path: standardInput, relativePath: standardInput, proofPath: join(options.out, stdinProofName) };
+  summary.fileEvents.onOutcome(file, withNotes(writeProof(file, options.out, digest, registration), registration));
+  return summary.finish(undefined);
 }

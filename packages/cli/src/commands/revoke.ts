@@ -1,21 +1,27 @@
 /** `attestry revoke`: registers a statement that revokes an earlier one, with a reason that verifiers are shown. */
-import { AttestryError, encodeHex, leafHash, type Statement } from "@attestry/core";
-import { checkClock } from "@attestry/core/client";
+import { parseScope } from "@attestry/core/internal/versions";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
-import { readProof } from "../files/read-proof.ts";
 import { addExamplesHelp } from "../help.ts";
 import { revokerHelp } from "../notarize/check-may-revoke.ts";
-import { revokeEntries } from "../notarize/revoke-entries.ts";
+import { connectIssuer } from "../notarize/connect-issuer.ts";
+import {
+  describeEntry,
+  describeStillInForce,
+  type EndingResult,
+  endEntries,
+  type NamedEntry,
+  nameEntry,
+} from "../notarize/end-entries.ts";
+import { readFileToRevoke } from "../notarize/read-earlier-file.ts";
 import { addOptions, type OptionsOf, required, serverFlag } from "../option-table.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
-import { contactNotary } from "../settings/contact-notary.ts";
 import { addIdentityOptions, type IdentityOptions, loadIdentity } from "../settings/identity.ts";
-import { sanitize } from "../terminal/output.ts";
+import { type Output, sanitize } from "../terminal/output.ts";
 
 const flags = {
-  "--reason <text>": required("the reason, shown to everybody who verifies it; no personal data"),
-  "--all": "also revoke this content under other record numbers",
+  "--reason <text>": required("the reason, shown to everyone who verifies it; no personal data"),
+  "--all": "also revoke the file's earlier versions, and its entries under other record numbers",
   "--only": "revoke only this proof's entry",
   "--trust <file>": revokerHelp,
   ...serverFlag,
@@ -28,11 +34,11 @@ type Options = OptionsOf<typeof flags> & IdentityOptions;
 export function configure(command: Command): void {
   command
     .description(
-      "Registers a statement that revokes a document, including all of its issuer's entries with this content. Nothing is " +
-        "erased: the record remains proven, and whoever verifies it at the notary from now on sees that it was revoked, by whom, " +
-        "and why.",
+      "Revokes a document, together with its sealed copies and your other entries of it. If an earlier version or an " +
+        "entry under another record number would stay in force, the command names it and revokes nothing. Nothing is " +
+        "erased: anyone who verifies the document sees that it was revoked, by whom, and why.",
     )
-    .argument("<proof>", "the proof of what is revoked, or the file beside it");
+    .argument("<proof>", "the document's proof, or the document with its proof beside it");
   addOptions(command, flags);
   addIdentityOptions(command);
   addExamplesHelp(command, {
@@ -44,35 +50,43 @@ export function configure(command: Command): void {
 }
 
 async function revoke({ output }: CommandContext, options: Options, path: string): Promise<ExitCode> {
-  const { reason } = options;
+  const { reason, trust } = options;
   checkText("--reason", reason);
-  if (options.all && options.only) throw new AttestryError("USAGE", "--all and --only exclude each other.");
-  const proof = readProof(path);
+  const scope = parseScope(options);
+  const earlier = await readFileToRevoke(path);
+
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
-  const { notary } = await contactNotary(server, dataDir);
-  await checkClock({ url: server });
-  const identity = await loadIdentity(options, { dataDir, server, notary }, output);
-  const { statement } = proof;
-  const { index, others } = await revokeEntries(notary, identity, { ...options, statement, path });
-  const hashOf = ({ entry }: Statement): string => encodeHex(leafHash(entry));
-  const alsoRevoked = others.flatMap(({ result, ...other }) =>
-    "error" in result ? [] : { other, index: result.index },
+  const connection = await connectIssuer({ server, data: dataDir }, { reason }, (notary) =>
+    loadIdentity(options, { dataDir, server, notary }, output),
   );
+  const result = await endEntries(connection, { ...earlier, reason, scope, trust });
+
+  const { statement, receipts } = earlier.proof;
+  printResult(path, nameEntry(receipts[0]?.index, statement), reason, result, output);
+  return 0;
+}
+
+function printResult(path: string, target: NamedEntry, reason: string, result: EndingResult, output: Output): void {
+  const { index, ended, stillInForce } = result;
+  const others = ended.filter(({ leafHash }) => leafHash !== target.leafHash);
   output.printJson({
-    revoked: hashOf(statement),
+    revoked: target.leafHash,
     index,
     reason,
-    ...(alsoRevoked.length > 0 && {
-      also: alsoRevoked.map((also) => ({ revoked: hashOf(also.other.statement), index: also.index })),
-    }),
+    ...(others.length > 0 && { also: others.map(({ leafHash, by }) => ({ revoked: leafHash, index: by })) }),
+    ...(stillInForce.length > 0 && { stillInForce }),
   });
-  const checkSymbol = output.style("green", "✓");
-  output.line(`${checkSymbol} revoked, by entry ${index}: ${sanitize(reason)}`);
-  for (const also of alsoRevoked)
-    output.line(
-      `${checkSymbol} entry ${also.other.index}, of the same content, is revoked as well, by entry ${also.index}`,
-    );
-  for (const { result } of others) if ("error" in result) throw result.error;
-  return 0;
+
+  const printDone = (text: string): void => output.line(`${output.style("green", "✓")} ${sanitize(text)}`);
+  const isRepeat = others.length === ended.length;
+  printDone(isRepeat ? `revoked already, by entry ${index}` : `revoked, by entry ${index}: ${reason}`);
+  output.line(sanitize(`  ${path}: ${describeEntry(target)}`));
+  for (const other of others) {
+    const kind = other.hash === target.hash ? "of the same content" : "another version or a sealed copy";
+    printDone(`${describeEntry(other)}, ${kind}, is revoked as well, by entry ${other.by}`);
+  }
+
+  const warning = describeStillInForce(stillInForce);
+  if (warning !== undefined) output.note(`! ${sanitize(warning)}`);
 }

@@ -3,7 +3,6 @@
 import { existsSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, equalBytes, keyThumbprint, tidyText } from "@attestry/core";
-import { checkClock } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
@@ -16,9 +15,10 @@ import { type FoundFile, walkFiles } from "../files/walk-files.ts";
 import { fileIdentity } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
+import { connectIssuer } from "../notarize/connect-issuer.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
+import { describeOtherContent } from "../notarize/other-content.ts";
 import { createPdfAdditions } from "../notarize/pdf-additions.ts";
-import { listLogOrigins } from "../notarize/proof-status.ts";
 import { isFatalForRun } from "../notarize/register-statements.ts";
 import {
   replacesInputError,
@@ -29,7 +29,6 @@ import {
 } from "../notarize/seal-file.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
-import { contactNotary } from "../settings/contact-notary.ts";
 import { addSettings } from "../settings/folder-settings.ts";
 import {
   addIdentityOptions,
@@ -71,9 +70,9 @@ export function configure(command: Command): void {
       "Notarizes each PDF, and writes NAME.sealed.pdf: the original, byte for byte, with its proof inside. " +
         "That one file is all that a verifier needs. The original is not changed, and never leaves this machine.\n\n" +
         "A PDF with a proof file beside it gets that proof, and is not registered again, unless you made that proof " +
-        "at another notary. In folders, only files named *.pdf are taken.\n\n" +
+        "at another server. In folders, only files named *.pdf are sealed.\n\n" +
         "With --pdf-certificate the copy also gets a PAdES signature, which PDF readers show. Such a copy, and one " +
-        "with a printed address, is always registered anew.",
+        "with a printed address, always gets its own entry, which ends when the original is revoked or replaced.",
     )
     .argument("<path...>", "PDFs, folders, or quoted globs");
   addOptions(command, flags);
@@ -120,7 +119,7 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
   const reuse = isIssuerExplicit
     ? { fetchLogOrigins: async () => (await connect()).logOrigins }
     : reuseWithDefaultKey(options, connect, output);
-  const sealOptions = { ...options, ...reuse, connect, isIssuerExplicit, additions };
+  const sealOptions = { ...options, ...reuse, server: serverUrl(options.server), connect, isIssuerExplicit, additions };
   for (const file of files) {
     try {
       const out = outputPathOf(file);
@@ -180,27 +179,26 @@ function createOutputNamer(out: string | undefined, isOneFile: boolean): (file: 
   };
 }
 
-async function openConnection(options: Options, output: Output): Promise<IssuerConnection> {
+function openConnection(options: Options, output: Output): Promise<IssuerConnection> {
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
-  const { notary, status } = await contactNotary(server, dataDir);
-  await checkClock({ url: server });
-  const identity = await loadIdentity(options, { dataDir, server, notary }, output);
-  const checkpoint = await notary.newestCheckpoint();
-  return { notary, identity, logOrigins: listLogOrigins(status), ...(checkpoint && { quotedCheckpoint: checkpoint }) };
+  return connectIssuer({ server, data: dataDir }, {}, (notary) =>
+    loadIdentity(options, { dataDir, server, notary }, output),
+  );
 }
 
 function printResult(
   file: string,
-  { status, out, digest, index, hasAddress, obstacle: addressObstacle }: SealResult,
+  { status, out, digest, index, hasAddress, obstacle: addressObstacle, otherContent }: SealResult,
   output: Output,
 ): void {
-  output.printJson({ file, status, out, hash: encodeHex(digest), index, hasAddress });
+  output.printJson({ file, status, out, hash: encodeHex(digest), index, hasAddress, otherContent });
   if (status === "sealed")
     output.line(`${output.style("green", "✓")} ${sanitize(`${file} → ${out}`)} (entry ${index})`);
   else output.line(sanitize(`  ${file} is sealed already${out === file ? "" : `, as ${out}`}`));
   if (addressObstacle !== undefined)
     output.line(`  The address was not printed: a changed page would ${obstacleEffects[addressObstacle]}.`);
+  if (otherContent !== undefined) output.note(`! ${sanitize(describeOtherContent(file, otherContent))}`);
 }
 
 const obstacleEffects: Readonly<Record<NonNullable<SealResult["obstacle"]>, string>> = {

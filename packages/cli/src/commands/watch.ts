@@ -36,10 +36,11 @@ type Options = OptionsOf<typeof flags> & IdentityOptions;
 export function configure(command: Command): void {
   command
     .description(
-      "Notarizes new files in a folder, each once, across restarts. A file is notarized when nothing has written to it for " +
-        "a while. If the notary cannot be reached, the command keeps trying. Ctrl-C stops after the current batch.\n\n" +
-        "Files whose names begin with a dot are ignored. A changed file is notarized again, and its earlier " +
-        "proof is kept as FILE.proof.1, FILE.proof.2, …",
+      "Notarizes each new file in a folder once, also across restarts. A file is notarized when nothing has written to it " +
+        "for a few seconds. If the server cannot be reached, the command keeps trying. Ctrl-C stops after the current batch.\n\n" +
+        "A changed file is notarized again, with a warning: its earlier version stays in force until you replace or revoke " +
+        "it, and that version's proof is kept as FILE.proof.1. Content that you have revoked or replaced is skipped, " +
+        "as are unfinished downloads (.crdownload) and names that begin with a dot.",
     )
     .argument("<folder>", "the folder, including its subfolders");
   addOptions(command, flags);
@@ -67,7 +68,9 @@ async function watch(context: CommandContext, options: Options, folder: string):
     target = { server, origin: status.origin };
     return { notary, identity, logOrigins: listLogOrigins(status) };
   };
-  const summary = createRunSummary(output, createProgress("", false), () => target, Number.POSITIVE_INFINITY);
+  const summary = createRunSummary(output, createProgress("", false), () => target, {
+    maxLines: Number.POSITIVE_INFINITY,
+  });
   output.note(`Watching ${sanitize(folder)}. ${options.once ? "" : "Ctrl-C stops."}`);
   const { out, exclude } = options;
   await watchAndNotarize(

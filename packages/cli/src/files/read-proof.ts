@@ -7,11 +7,9 @@ import {
   type ErrorCode,
   isAttestryError,
   isProofFileName,
-  leafHash,
   maxProofFileLength,
   type ProofFile,
   parseProofFile,
-  type Relation,
 } from "@attestry/core";
 import { fileError } from "../file-errors.ts";
 import { quotePath } from "../terminal/output.ts";
@@ -109,9 +107,4 @@ export function formatRestoreCommand(path: string, knownFile?: string): string {
 
 function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
-}
-
-/** The relation for a later statement about that proof's entry. */
-export function relationTo(proof: ProofFile, kind: Relation["kind"], reason: string): Relation {
-  return { kind, target: leafHash(proof.statement.entry), reason };
 }

@@ -69,7 +69,7 @@ export function verifyFile(file: string | Uint8Array, options: VerifyFileOptions
 
 /**
  * Revokes a file for good, with a key or a token. Give the path of the file or its proof, or the bytes of a proof or a
- * sealed PDF. Your other entries of that content and record number end too.
+ * sealed PDF. Its sealed copies and your other entries of it in the same record end too.
  */
 export function revoke(proof: string | Uint8Array, options: RevokeOptions): Promise<Revoked> {
   return runLibraryCall(options, async (copy) => (await import("./revoke.ts")).revoke(proof, copy));

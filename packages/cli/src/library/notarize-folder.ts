@@ -3,7 +3,8 @@ import { basename } from "node:path";
 import { type AttestryError, manifestName, tidyText } from "@attestry/core";
 import { type FoundFile, walkFiles } from "../files/walk-files.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
-import { type FileOutcome, notarizeFiles } from "../notarize/notarize-files.ts";
+import type { FileOutcome } from "../notarize/file-outcome.ts";
+import { notarizeFiles } from "../notarize/notarize-files.ts";
 import { checkManifestFolder, startManifest } from "../notarize/notarize-manifest.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { checkText, dataFolder } from "../settings/cli-settings.ts";
@@ -22,7 +23,7 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
   checkManifestFolder(folder);
   const server = chooseServer(options);
   const data = dataFolder(options.data);
-  const connection = await connectIssuer({ server, data }, { subject }, undefined, (notary) =>
+  const connection = await connectIssuer({ server, data }, { subject }, (notary) =>
     resolveIdentity(key, { issuer, chain }, notary),
   );
   const notarizeOptions = {
@@ -44,9 +45,17 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
   await notarizeFiles(walkDocuments(), notarizeOptions, manifestRun.fileEvents);
   await manifestRun.finish({ ...notarizeOptions, server, data, reason, exclude });
   if (problems[0] !== undefined) throw problems[0];
-  const files = outcomes.map(([path, outcome]) => ({ path, ...toNotarized(outcome) }));
+
+  const files = outcomes.flatMap(([path, outcome]) =>
+    outcome.status === "withdrawn" ? [] : { path, ...toNotarized(outcome) },
+  );
   const manifest = files.pop() as NotarizedFolder["manifest"]; // `finish` always reports the manifest, as the last file
-  return { manifest, files: files.sort((a, b) => (a.path < b.path ? -1 : 1)) };
+  const withdrawn = outcomes.flatMap(([path, { status }]) => (status === "withdrawn" ? path : [])).sort();
+  return {
+    manifest,
+    files: files.sort((a, b) => (a.path < b.path ? -1 : 1)),
+    ...(withdrawn.length > 0 && { withdrawn }),
+  };
 }
 
 /** @throws USAGE */

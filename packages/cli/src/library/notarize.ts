@@ -2,25 +2,16 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { AttestryError, encodeHex, type Signer, sha256, tidyText } from "@attestry/core";
-import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { withFileErrors } from "../file-errors.ts";
-import { findProofPathProblem } from "../files/check-writable.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { relationTo } from "../files/read-proof.ts";
 import type { FoundFile } from "../files/walk-files.ts";
-import { checkMayRevoke } from "../notarize/check-may-revoke.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
-import {
-  type FileOutcome,
-  type NotarizeEvents,
-  notarizeFiles,
-  withOtherContent,
-  writeProof,
-} from "../notarize/notarize-files.ts";
+import type { FileOutcome } from "../notarize/file-outcome.ts";
+import { type NotarizeEvents, notarizeFiles } from "../notarize/notarize-files.ts";
 import { existingProofError, readProofStatus } from "../notarize/proof-status.ts";
-import { newProofPathFor, proofPathFor } from "../notarize/sign-file.ts";
+import { notarizeOneFile } from "../notarize/register-file.ts";
+import { proofPathFor } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
-import { withCopiesOf } from "../notarize/supersede-copies.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
@@ -35,7 +26,7 @@ import {
   signingOptionKinds,
 } from "./arguments.ts";
 import { fetchLogOrigins } from "./log-origins.ts";
-import { chooseKey, loadProof, registerDigest } from "./registrar.ts";
+import { chooseKey, readReplacedFile, registerDigest, toNotarizedBytes } from "./registrar.ts";
 import type { Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 
 export async function notarize(
@@ -44,11 +35,15 @@ export async function notarize(
 ): Promise<Notarized | NotarizedBytes> {
   const key = chooseKey(options);
   checkArguments(file, options);
-  const { type: contentType, supersedes } = options;
+  const { type: contentType, supersedes, force } = options;
   const subject = options.subject && tidyText(options.subject);
   checkClaimValues({ subject, type: contentType, reason: supersedes?.reason });
-  if (typeof file !== "string") return registerDigest(sha256(file), { subject, contentType, supersedes }, options);
-  return key === undefined ? notarizeWithToken(file, { ...options, subject }) : notarizeWithKey(file, key, options);
+  if (typeof file === "string")
+    return key === undefined ? notarizeWithToken(file, { ...options, subject }) : notarizeWithKey(file, key, options);
+
+  const digest = sha256(file);
+  const claims = omitUndefined({ subject, contentType, force, replaces: readReplacedFile(options) });
+  return toNotarizedBytes(digest, await registerDigest(digest, claims, options));
 }
 
 async function notarizeWithToken(path: string, options: NotarizeOptions): Promise<Notarized> {
@@ -64,10 +59,11 @@ async function notarizeWithToken(path: string, options: NotarizeOptions): Promis
   const status = logOrigins === undefined ? localStatus : readProofStatus(proofPath, digest, requestedClaims);
   if (status === "proven") return toNotarized({ status: "already", proofPath, digest });
   if (status !== "open") throw existingProofError(status, file, proofPath, requestedClaims);
-  const problem = findProofPathProblem(newProofPathFor(file, out));
-  if (problem !== undefined) throw problem;
-  const result = await registerDigest(digest, { subject, contentType: type ?? mediaTypeOf(path), supersedes }, options);
-  return toNotarized(withOtherContent(writeProof(file, out, digest, result), result.otherContent));
+
+  const runOptions = omitUndefined({ ...claims, out, force, replaces: readReplacedFile(options) });
+  const register = (_: Uint8Array, fileClaims: object) =>
+    registerDigest(digest, { ...runOptions, ...fileClaims }, options);
+  return toNotarized(await notarizeOneFile(file, runOptions, register, digest));
 }
 
 async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptions): Promise<Notarized> {
@@ -76,23 +72,19 @@ async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptio
   const claims = { subject, type, purpose, recordClass, reason: supersedes?.reason };
   checkClaimValues(claims);
   checkText("--issuer", issuer);
-  const supersededProof = supersedes && loadProof(supersedes.proof);
-  const relation = supersededProof && relationTo(supersededProof, "supersedes", supersedes.reason);
+  const replaces = readReplacedFile(options);
   const server = chooseServer(options);
   const data = dataFolder(options.data);
   const namedToken = options.token === undefined ? undefined : { token: options.token };
   const tokenOptions = store
     ? (namedToken ?? requiredTokenOptions({ server, data }, "a token with the role creator"))
     : undefined;
-  const connection = await connectIssuer({ server, data, tokenOptions }, claims, relation, (notary) =>
+  const connection = await connectIssuer({ server, data, tokenOptions }, claims, (notary) =>
     resolveIdentity(key, { issuer, chain }, notary),
   );
-  if (supersededProof !== undefined) checkMayRevoke(connection.identity, supersededProof.statement, supersedes?.trust);
   const notarizeOptions = {
-    ...omitUndefined({ subject, contentType: type, out, force, relation, recordClass }),
-    connection: Promise.resolve(
-      supersededProof ? await withCopiesOf(connection, supersededProof.statement, supersedes.reason) : connection,
-    ),
+    ...omitUndefined({ subject, contentType: type, out, force, replaces, recordClass }),
+    connection: Promise.resolve(connection),
     isIssuerNamed: true,
   };
   const { promise: outcomePromise, resolve } = Promise.withResolvers<FileOutcome>();
@@ -135,12 +127,13 @@ function checkArguments(path: string | Uint8Array, options: NotarizeOptions): vo
     checkPathOrBytes(options.supersedes.proof, "supersedes.proof");
     checkString(options.supersedes.reason, "supersedes.reason");
     if (options.supersedes.trust !== undefined) checkString(options.supersedes.trust, "supersedes.trust");
+    checkOptions({ all: options.supersedes.all, only: options.supersedes.only }, { all: "boolean", only: "boolean" });
   }
   if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
     throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");
   if (options.store && (typeof path !== "string" || options.key === undefined))
     throw new AttestryError("USAGE", "The option store requires a path and a key.");
-  if (typeof path !== "string") checkNoFileOptions(options);
+  if (typeof path !== "string") checkNoFileOptions({ out: options.out });
   else if (!withFileErrors(path, "read", () => statSync(path)).isFile())
     throw new AttestryError(
       "USAGE_FILE",

@@ -14,8 +14,8 @@ import {
   sha256,
 } from "@attestry/core";
 import { hasCode } from "@attestry/core/internal/fallback";
+import { loadProof } from "../notarize/read-earlier-file.ts";
 import { checkOptions, checkPathOrBytes } from "./arguments.ts";
-import { loadProof } from "./registrar.ts";
 import type { ContractProof, ContractProofOptions, Hex } from "./types.ts";
 
 const toHex = (bytes: Uint8Array): Hex => `0x${encodeHex(bytes)}`;

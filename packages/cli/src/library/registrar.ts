@@ -7,23 +7,24 @@ import {
   equalBytes,
   isAttestryError,
   leafHash,
-  openSealedPdf,
-  type ProofFile,
   parseProofFile,
   type Signer,
+  type Statement,
   tidyText,
 } from "@attestry/core";
 import { collectEntries, createNotaryClient, maxLookedUp } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { type EndingRequest, entrySourceOf, parseScope, planEnding } from "@attestry/core/internal/versions";
 import { retry } from "@attestry/core/retry";
-import { readProof, relationTo } from "../files/read-proof.ts";
-import { checkMayRevoke } from "../notarize/check-may-revoke.ts";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
+import { checkStillCurrent, type FileEnding } from "../notarize/end-entries.ts";
+import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createOtherContentFinder } from "../notarize/other-content.ts";
-import { computeRetryDelayMs, registerStatement } from "../notarize/register-statements.ts";
-import { signDigest } from "../notarize/sign-file.ts";
-import { withCopiesOf } from "../notarize/supersede-copies.ts";
+import { readEarlierFile } from "../notarize/read-earlier-file.ts";
+import { type FileClaims, type FileRegistration, registerFile } from "../notarize/register-file.ts";
+import { computeRetryDelayMs, type RegisteredFile, retryWhileUnavailable } from "../notarize/register-statements.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
@@ -31,11 +32,6 @@ import { omitUndefined, requireKey } from "./arguments.ts";
 import type { NotarizedBytes, NotarizeOptions } from "./types.ts";
 
 type SignerOptions = Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain">;
-
-interface Claims extends Pick<NotarizeOptions, "supersedes"> {
-  readonly subject?: string | undefined;
-  readonly contentType?: string | undefined;
-}
 
 const answerSchema = v.object({ entry: v.number(), proof: v.string() });
 const retryDelaysSeconds = [0.25, 0.75, 2, 4];
@@ -56,98 +52,132 @@ export function chooseKey(options: SignerOptions | undefined): Signer | undefine
   return undefined;
 }
 
-/** @param proof a path, or the bytes of a proof file or a sealed PDF @throws USAGE_FILE, MALFORMED_* */
-export function loadProof(proof: string | Uint8Array): ProofFile {
-  if (typeof proof === "string") return readProof(proof);
-  try {
-    return parseProofFile(openSealedPdf(proof)?.proof ?? proof);
-  } catch (cause) {
-    if (!isAttestryError(cause)) throw cause;
-    const message = "What was given is not a proof or a sealed PDF. Give the proof that notarize returned.";
-    throw new AttestryError(cause.code, message, { data: { reason: cause.message }, cause });
-  }
+/** @throws USAGE, USAGE_FILE, MALFORMED_* */
+export function readReplacedFile({ supersedes }: NotarizeOptions): FileEnding | undefined {
+  if (supersedes === undefined) return undefined;
+  const { proof, reason, trust } = supersedes;
+  return { ...readEarlierFile(proof), reason, trust, scope: parseScope(supersedes) };
+}
+
+export function connectWithKey(
+  key: Signer,
+  claims: Parameters<typeof connectIssuer>[1],
+  options: SignerOptions,
+): Promise<IssuerConnection> {
+  const signer = { issuer: options.issuer && tidyText(options.issuer), chain: options.chain };
+  const target = { server: chooseServer(options), data: dataFolder(options.data) };
+  return connectIssuer(target, claims, (notary) => resolveIdentity(key, signer, notary));
 }
 
 export async function registerDigest(
   digest: Uint8Array,
-  claims: Claims,
+  claims: FileClaims,
   options: SignerOptions,
-): Promise<NotarizedBytes> {
+): Promise<FileRegistration> {
   const key = chooseKey(options);
-  const server = chooseServer(options);
-  const { index, proof } = await (key === undefined
-    ? registerWithToken(digest, claims, options)
-    : registerWithKey(digest, claims, key, options));
-  const { statement } = parseProofFile(proof);
+  const { subject, contentType: type, original, replaces } = claims;
+  if (key !== undefined)
+    return registerFile(
+      await connectWithKey(key, { subject, type, reason: replaces?.reason }, options),
+      digest,
+      claims,
+    );
+
+  const registration = await registerWithToken(digest, claims, options);
+  const { statement } = parseProofFile(registration.proof);
   if (!equalBytes(statement.digest, digest))
     throw new AttestryError("VERIFY_DIGEST", "The notary's proof is of other content.");
-  const [otherContent] = await createOtherContentFinder(
-    server,
-    statement.issuer,
-    index,
-  )([{ subject: claims.subject, digest }]);
-  return { proof, hash: encodeHex(digest), index, ...omitUndefined({ otherContent }) };
+
+  const findOtherContent = createOtherContentFinder(chooseServer(options), statement.issuer, registration.index);
+  const [otherContent] = await findOtherContent([{ subject, digest, original }]);
+  return { ...registration, otherContent };
 }
 
-async function registerWithKey(
-  digest: Uint8Array,
-  { subject, contentType, supersedes }: Claims,
-  key: Signer,
-  options: SignerOptions,
-): Promise<{ readonly index: number; readonly proof: Uint8Array }> {
-  const earlier = supersedes && loadProof(supersedes.proof);
-  const relation = earlier && relationTo(earlier, "supersedes", supersedes.reason);
-  const target = { server: chooseServer(options), data: dataFolder(options.data) };
-  const connection = await connectIssuer(target, { subject, type: contentType }, relation, (notary) =>
-    resolveIdentity(key, { issuer: options.issuer && tidyText(options.issuer), chain: options.chain }, notary),
-  );
-  if (earlier !== undefined) checkMayRevoke(connection.identity, earlier.statement, supersedes?.trust);
-  const { supersedeCopies } =
-    earlier && supersedes ? await withCopiesOf(connection, earlier.statement, supersedes.reason) : connection;
-  const claims = omitUndefined({ subject, contentType, relation });
-  const statement = await signDigest(digest, connection, claims);
-  const registration = await registerStatement(connection.identity, connection.notary, statement);
-  await supersedeCopies?.(digest, claims);
-  return registration;
+export function toNotarizedBytes(digest: Uint8Array, { proof, index, otherContent }: FileRegistration): NotarizedBytes {
+  return { proof, hash: encodeHex(digest), index, ...omitUndefined({ otherContent }) };
 }
 
 async function registerWithToken(
   digest: Uint8Array,
-  { subject, contentType, supersedes }: Claims,
+  claims: FileClaims,
   options: SignerOptions,
-): Promise<{ readonly index: number; readonly proof: Uint8Array }> {
-  const file = { sha256: encodeHex(digest), contentType };
-  if (supersedes === undefined) return postWithToken("/v1/notarize", { ...file, subject }, options);
-  const earlier = loadProof(supersedes.proof);
-  if ((subject ?? earlier.statement.subject) !== earlier.statement.subject)
-    throw new AttestryError(
-      "USAGE",
-      `With a token, a replacement keeps its record number, ${earlier.statement.subject}.`,
-    );
-  const entry = await findEntryIndex(earlier, options);
-  return postWithToken("/v1/supersede", { ...file, entry, reason: supersedes.reason }, options);
+): Promise<RegisteredFile> {
+  const { subject, contentType, force, original, replaces } = claims;
+  if (replaces !== undefined) {
+    const earlierSubject = replaces.proof.statement.subject;
+    if ((subject ?? earlierSubject) !== earlierSubject)
+      throw new AttestryError("USAGE", `With a token, a replacement keeps its record number, ${earlierSubject}.`);
+    return endWithToken(replaces, { digest, contentType, force }, options);
+  }
+
+  const file = { sha256: encodeHex(digest), contentType, subject };
+  const post = (members: object): Promise<RegisteredFile> => postForced("/v1/notarize", members, force, options);
+  if (original === undefined) return post(file);
+  // A server before 0.7.0 refuses `original`.
+  const result = await post({ ...file, original: encodeHex(original) }).catch(
+    fallbackIf(hasCode("MALFORMED_REQUEST"), undefined),
+  );
+  return result ?? post(file);
 }
 
 /**
- * Looks up the index of the proof's entry at this notary. The index in the proof cannot be used: it may be from another
+ * Revokes or replaces a file. The server plans each request by the same rules, but it does not see the files on this
+ * disk. So the plan is made here first, and each entry gets a request, which does nothing if the entry has ended by then.
+ */
+export async function endWithToken(
+  ending: FileEnding,
+  replacement: EndingRequest["replacement"],
+  options: SignerOptions,
+): Promise<RegisteredFile> {
+  const { reason, scope } = ending;
+  const target = ending.proof.statement;
+  const notary = createNotaryClient({ url: chooseServer(options) });
+  const request = { ...ending, target, signer: target.issuer, replacement };
+  const { endings } = await retryWhileUnavailable(() => planEnding(entrySourceOf(notary), request));
+
+  const file = replacement && { sha256: encodeHex(replacement.digest), contentType: replacement.contentType };
+  const members = { ...file, reason, ...(scope && { [scope]: true }) };
+  const end = (entry: number): Promise<RegisteredFile> =>
+    postForced(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry }, replacement?.force, options);
+
+  const named = endings.find(({ index }) => index === undefined)?.statement ?? target;
+  const result = await end(await findEntryIndex(named, options));
+  for (const { index } of endings) if (index !== undefined) await end(index);
+  checkStillCurrent(result.index, result.proof);
+  return result;
+}
+
+/**
+ * Looks up the index of the statement's entry at this notary. The index in a proof cannot be used: it may be from another
  * log, and the same number would then be another entry here.
  * @throws NOT_FOUND
  */
-export async function findEntryIndex({ statement }: ProofFile, { server, data }: SignerOptions): Promise<number> {
-  const notary = createNotaryClient({ url: chooseServer({ server, data }) });
-  const { entries } = await collectEntries(notary, { digest: statement.digest, issuer: statement.issuer }, maxLookedUp);
-  const wanted = encodeHex(leafHash(statement.entry));
-  const index = entries.find((entry) => entry.leafHash === wanted)?.index;
+async function findEntryIndex({ digest, issuer, subject, entry }: Statement, options: SignerOptions): Promise<number> {
+  const notary = createNotaryClient({ url: chooseServer(options) });
+  const { entries } = await collectEntries(notary, { digest, issuer, subject }, maxLookedUp);
+  const index = entries.find((found) => found.leafHash === encodeHex(leafHash(entry)))?.index;
   if (index === undefined) throw new AttestryError("NOT_FOUND", "This notary does not have the proof's entry.");
   return index;
 }
 
+/** Sends `force` only once the server has asked for it, since a server before 0.7.0 refuses that member. */
+async function postForced(
+  path: string,
+  request: object,
+  force: boolean | undefined,
+  options: SignerOptions,
+): Promise<RegisteredFile> {
+  const isForced = (error: unknown): boolean => force === true && hasCode("POLICY_WITHDRAWN")(error);
+  const result = await postWithToken(path, request, options).catch(fallbackIf(isForced, undefined));
+  return result ?? postWithToken(path, { ...request, force }, options);
+}
+
 /** Repeats the request while the notary is busy or unreachable. Its idempotency key keeps that from registering twice. */
-export async function postWithToken(
+async function postWithToken(
   path: string,
   request: object,
   { server, data, token = "" }: SignerOptions,
-): Promise<{ readonly index: number; readonly proof: Uint8Array }> {
+): Promise<RegisteredFile> {
   const send = createSend({ url: chooseServer({ server, data }), token });
   const headers = { "idempotency-key": randomUUID() };
   const bytes = await retry(

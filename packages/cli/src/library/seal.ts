@@ -1,12 +1,11 @@
 /** The library's `seal`. */
 import { AttestryError, checkSealable, encodeHex, openSealedPdf, sealPdf, sha256, tidyText } from "@attestry/core";
-import { connectIssuer } from "../notarize/connect-issuer.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createPdfAdditions, type PdfAdditions } from "../notarize/pdf-additions.ts";
+import type { FileClaims } from "../notarize/register-file.ts";
 import { checkPdf, sealedPathOf, sealFile } from "../notarize/seal-file.ts";
 import { chooseServer } from "../settings/choose-server.ts";
-import { checkText, dataFolder } from "../settings/cli-settings.ts";
-import { resolveIdentity } from "../settings/identity.ts";
+import { checkText } from "../settings/cli-settings.ts";
 import { loadPdfCertificate } from "../settings/pdf-certificate.ts";
 import {
   checkNoFileOptions,
@@ -17,8 +16,8 @@ import {
   signingOptionKinds,
 } from "./arguments.ts";
 import { fetchLogOrigins } from "./log-origins.ts";
-import { chooseKey, registerDigest } from "./registrar.ts";
-import type { OtherContent, Sealed, SealedBytes, SealOptions } from "./types.ts";
+import { chooseKey, connectWithKey, registerDigest, toNotarizedBytes } from "./registrar.ts";
+import type { Sealed, SealedBytes, SealOptions } from "./types.ts";
 
 const contentType = "application/pdf";
 
@@ -30,30 +29,19 @@ export async function seal(file: string | Uint8Array, options: SealOptions): Pro
   checkText("--issuer", issuer);
   const additions = await createPdfAdditions(await loadPdfCertificate(options), options);
   if (typeof file !== "string") return sealBytes(file, additions, { ...options, subject });
-  const target = { server: chooseServer(options), data: dataFolder(options.data) };
+
   let connection: Promise<IssuerConnection> | undefined;
-  const connect =
-    key &&
-    (() =>
-      (connection ??= connectIssuer(target, { subject }, undefined, (notary) =>
-        resolveIdentity(key, { issuer, chain: options.chain }, notary),
-      )));
-  let otherContent: OtherContent | undefined;
-  async function register(digest: Uint8Array, finalSubject: string | undefined): Promise<Uint8Array> {
-    const result = await registerDigest(digest, { subject: finalSubject, contentType }, options);
-    otherContent = result.otherContent;
-    return result.proof;
-  }
   const sealOptions = {
-    connect,
-    register,
+    server: chooseServer(options),
+    connect: key && (() => (connection ??= connectWithKey(key, { subject }, options))),
+    register: (digest: Uint8Array, claims: FileClaims) => registerDigest(digest, claims, options),
     fetchLogOrigins: () => fetchLogOrigins(options),
     subject,
     isIssuerExplicit: key !== undefined,
     force: options.force,
     additions,
   };
-  const { status, out, digest, index, hasAddress } = await sealFile(
+  const { status, out, digest, index, hasAddress, otherContent } = await sealFile(
     file,
     options.out ?? sealedPathOf(file),
     sealOptions,
@@ -72,7 +60,9 @@ async function sealBytes(
   const added = await additions?.applyTo(original, options.subject);
   const { pdf, subject } = added ?? { pdf: original, subject: options.subject };
   checkSealable(pdf);
-  const result = await registerDigest(sha256(pdf), { subject, contentType }, options);
+  const digest = sha256(pdf);
+  const claims = omitUndefined({ subject, contentType, original: added && sha256(original) });
+  const result = toNotarizedBytes(digest, await registerDigest(digest, claims, options));
   return { ...result, pdf: sealPdf(pdf, result.proof), ...omitUndefined({ hasAddress: added?.hasAddress }) };
 }
 

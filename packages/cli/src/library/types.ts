@@ -38,13 +38,13 @@ export interface NotarizeOptions extends NotaryOptions {
   /** The folder for the proof. Default: beside the file. */
   readonly out?: string | undefined;
   /**
-   * The path or the bytes of an earlier file's proof, which this file replaces, and the public reason. That file's other
-   * entries under its record number end too. For another issuer's file, `trust` is the path of a trust file that names you as a revoker.
+   * The path or the bytes of an earlier file's proof, which this file replaces, and the public reason. The record number
+   * is kept. `all`, `only` and `trust` are as for `revoke`.
    */
   readonly supersedes?:
-    | { readonly proof: string | Uint8Array; readonly reason: string; readonly trust?: string }
+    | ({ readonly proof: string | Uint8Array } & Pick<RevokeOptions, "reason" | "all" | "only" | "trust">)
     | undefined;
-  /** Notarizes a file again even if it has a proof, and even if it has changed. The earlier proof is kept. */
+  /** Notarizes a file again even if it has a proof, has changed, or was revoked, replaced or erased. The earlier proof is kept. */
   readonly force?: boolean | undefined;
   /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */
   readonly store?: boolean | undefined;
@@ -97,9 +97,9 @@ export interface OtherContent {
 export interface RevokeOptions extends Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain"> {
   /** It is public for good, so never a name. */
   readonly reason: string;
-  /** With a key: also revokes this content under other record numbers. */
+  /** Also ends the file's earlier versions, and its entries under other record numbers. */
   readonly all?: boolean | undefined;
-  /** With a key: revokes only this proof's entry. */
+  /** Ends only this proof's entry. Without `all` or `only`, the call is refused if the file would stay in force. */
   readonly only?: boolean | undefined;
   /** With a key, for another issuer's file: the path of a trust file that names you as a revoker. */
   readonly trust?: string | undefined;
@@ -128,6 +128,8 @@ export interface NotarizedFolder {
   readonly manifest: Notarized & { readonly path: string };
   /** The other files, in the order of their paths. */
   readonly files: readonly (Notarized & { readonly path: string })[];
+  /** The paths of the files that were skipped, because you have revoked or replaced their content. */
+  readonly withdrawn?: readonly string[];
 }
 
 /** Who seals a PDF, and what is added to it. */

@@ -1,5 +1,5 @@
 /** Preparation before the first file: checks the options, the notary's keys, the clock and the issuer. */
-import { AttestryError, checkClaims, type Relation } from "@attestry/core";
+import { AttestryError, checkClaims } from "@attestry/core";
 import {
   checkClock,
   createVaultClient,
@@ -39,13 +39,12 @@ export async function connectIssuer(
     tokenOptions,
   }: { readonly server: string; readonly data: string; readonly tokenOptions?: TokenOptions | undefined },
   claims: FileClaims,
-  relation: Relation | undefined,
   loadIdentity: (notary: NotaryClient) => Promise<Identity>,
 ): Promise<VaultConnection & { readonly origin: string }> {
   const { notary, status, log } = await contactNotary(server, data);
   await checkClock({ url: server });
   const identity = await loadIdentity(notary);
-  checkStatement(claims, identity, relation);
+  checkStatement(claims, identity);
   const vault = createVaultClient({ url: server, ...tokenOptions, timeout: vaultTimeoutMs });
   if (claims.recordClass !== undefined) await checkRecordClass(vault, claims.recordClass);
   const checkpoint = await notary.newestCheckpoint();
@@ -82,8 +81,8 @@ async function checkRecordClass(vault: VaultClient, name: string): Promise<void>
 }
 
 /** Checks the claims that all files share, so that an error is reported only once. @throws MALFORMED_STATEMENT */
-function checkStatement(options: FileClaims, { issuer }: Identity, relation: Relation | undefined): void {
-  const { subject = "-", type } = options;
+function checkStatement(options: FileClaims, { issuer }: Identity): void {
+  const { subject = "-", type, reason } = options;
   const digest = new Uint8Array(32);
   checkClaims({
     issuer,
@@ -91,6 +90,6 @@ function checkStatement(options: FileClaims, { issuer }: Identity, relation: Rel
     issuedAt: 0,
     digest,
     ...(type && { contentType: type }),
-    ...(relation && { relation }),
+    ...(reason && { relation: { kind: "supersedes", target: digest, reason } }),
   });
 }

@@ -56,7 +56,7 @@ async function notarizeManifest(
   const manifest = encodeManifest(listedFiles);
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
-  const connection = await connectIssuer({ server, data: dataDir }, {}, undefined, (notary) =>
+  const connection = await connectIssuer({ server, data: dataDir }, {}, (notary) =>
     loadIdentity(options, { dataDir, server, notary }, output),
   );
   const statement = await signDigest(sha256(manifest), connection, { contentType: manifestContentType });

@@ -3,19 +3,19 @@
  * and writes each proof as soon as its batch is acknowledged. Stops early only on an error that would affect every
  * file, and then reports the files that have no proof.
  */
-import { existsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";
 import type { NotaryClient } from "@attestry/core/client";
 import { asAttestryError } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import type { FoundFile } from "../files/walk-files.ts";
-import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
 import { importKeysModule } from "../settings/import-keys-module.ts";
+import type { FileEnding } from "./end-entries.ts";
+import { type FileOutcome, toFailedOutcome, toRefusedOutcome, withNotes, writeProof } from "./file-outcome.ts";
 import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { SigningContext } from "./hash-worker.ts";
-import type { OtherContent, OtherContentFinder } from "./other-content.ts";
-import { existingProofError, type RequestedClaims, readProofStatus } from "./proof-status.ts";
-import { isFatalForRun, registerWithIdentity } from "./register-statements.ts";
+import type { OtherContentFinder } from "./other-content.ts";
+import { notarizeOneFile, registerFile } from "./register-file.ts";
+import { isFatalForRun, registerFiles } from "./register-statements.ts";
 import {
   newProofPathFor,
   proofPathFor,
@@ -31,42 +31,14 @@ export interface IssuerConnection extends StatementContext {
   readonly notary: NotaryClient;
   /** Absent where files have no record numbers of the user's. */
   readonly findOtherContent?: OtherContentFinder;
-  /** Only for a replacement. Called once the new file is registered, it ends the earlier file's other entries. */
-  readonly supersedeCopies?: (
-    digest: Uint8Array,
-    claims: Pick<StatementOptions, "subject" | "contentType">,
-  ) => Promise<void>;
 }
 
 export interface NotarizeFilesOptions extends StatementOptions {
   /** Hashing starts while the connection is still being made. */
   readonly connection: Promise<IssuerConnection>;
+  /** The earlier file that the run's only file replaces. */
+  readonly replaces?: FileEnding;
 }
-
-/** The result for a file. */
-export type FileOutcome =
-  /**
-   * The file's proof was written. An earlier proof of that name was saved as `kept` unless it was empty. `wasDamaged`:
-   * the earlier proof was not a valid proof file.
-   */
-  | {
-      status: "notarized";
-      proofPath: string;
-      digest: Uint8Array;
-      index: number;
-      kept?: string;
-      wasDamaged?: true;
-      otherContent?: OtherContent;
-      object?: string;
-    }
-  /** The file already had a proof of this content. `object`: its id in the vault. */
-  | { status: "already"; proofPath: string; digest: Uint8Array; object?: string }
-  /** The file's proof is of other content, or differs from the options; nothing was changed. */
-  | { status: "changed" | "differs"; proofPath: string; error: AttestryError }
-  /** The file has no proof because of its own error. */
-  | { status: "failed"; error: AttestryError }
-  /** The file has no proof because another error stopped the run. */
-  | { status: "left"; error: AttestryError };
 
 export interface NotarizeEvents {
   /** Called with the number of newly read bytes. */
@@ -98,10 +70,23 @@ export async function notarizeFiles(
   options: NotarizeFilesOptions,
   events: NotarizeEvents,
 ): Promise<AttestryError | undefined> {
-  const running = runPipeline(files, options, events);
+  const running = (options.replaces === undefined ? runPipeline : runReplacement)(files, options, events);
   running.catch(() => {}); // harmless: awaited elsewhere; awaited below, unless the connection fails first
   await options.connection;
   return running;
+}
+
+async function runReplacement(
+  files: AsyncIterable<FoundFile>,
+  options: NotarizeFilesOptions,
+  events: NotarizeEvents,
+): Promise<undefined> {
+  const connection = await options.connection;
+  for await (const file of files) {
+    const register = (digest: Uint8Array, claims: object) =>
+      registerFile(connection, digest, { ...options, ...claims });
+    events.onOutcome(file, await notarizeOneFile(file, options, register));
+  }
 }
 
 async function runPipeline(
@@ -173,16 +158,6 @@ async function signHashedFile(
   return undefined;
 }
 
-/** The result for a file whose proof is of other content or differs from the options. */
-export function toRefusedOutcome(
-  status: "differs" | "changed",
-  file: FoundFile,
-  proofPath: string,
-  claims: RequestedClaims,
-): FileOutcome {
-  return { status, proofPath, error: existingProofError(status, file, proofPath, claims) };
-}
-
 /** The data that the hashing threads need to sign statements; undefined when the key cannot be used in a thread. */
 async function loadSigningContext(options: NotarizeFilesOptions): Promise<SigningContext | undefined> {
   const { identity, quotedCheckpoint, logOrigins } = await options.connection;
@@ -215,24 +190,18 @@ function createBatcher(options: NotarizeFilesOptions, reportOutcome: ReportOutco
   const register = async (batch: readonly SignedFile[]): Promise<void> => {
     try {
       const statements = batch.map(({ statement }) => statement);
-      const { notary, identity, findOtherContent, supersedeCopies } = await options.connection;
-      const results = await registerWithIdentity(identity, notary, statements);
-      if (supersedeCopies !== undefined)
-        for (const [position, { file, digest }] of batch.entries())
-          if (results[position] && !("error" in results[position]))
-            await supersedeCopies(digest, withFileSubject(file, options));
-      const otherContents = await findOtherContent?.(
+      const connection = await options.connection;
+      const results = await registerFiles(connection, statements, options.force);
+      const otherContents = await connection.findOtherContent?.(
         batch.map(({ file, digest }) => ({ subject: file.subject ?? options.subject, digest })),
       );
       for (const [position, result] of results.entries()) {
         const { file, digest } = batch[position] as SignedFile;
-        if (!("error" in result))
-          reportOutcome(
-            file,
-            withOtherContent(writeProof(file, options.out, digest, result), otherContents?.[position]),
-          );
-        else if (isFatalForRun(result.error)) stopError ??= result.error;
-        else reportOutcome(file, { status: "failed", error: result.error });
+        if (!("error" in result)) {
+          const outcome = writeProof(file, options.out, digest, result, options.renewChanged);
+          reportOutcome(file, withNotes(outcome, { ...result, otherContent: otherContents?.[position] }));
+        } else if (isFatalForRun(result.error)) stopError ??= result.error;
+        else reportOutcome(file, toFailedOutcome(result.error, digest));
       }
     } catch (error) {
       stopError ??= asAttestryError(error); // the batch's files remain pending, and are reported with the rest
@@ -262,30 +231,4 @@ function createBatcher(options: NotarizeFilesOptions, reportOutcome: ReportOutco
     },
     stopError: () => stopError,
   };
-}
-
-export function withOtherContent(outcome: FileOutcome, otherContent: OtherContent | undefined): FileOutcome {
-  return outcome.status === "notarized" && otherContent !== undefined ? { ...outcome, otherContent } : outcome;
-}
-
-/** Writes the proof. An earlier proof at that path is first saved under a numbered name. */
-export function writeProof(
-  file: FoundFile,
-  out: string | undefined,
-  digest: Uint8Array,
-  { index, proof }: { readonly index: number; readonly proof: Uint8Array },
-): Extract<FileOutcome, { status: "notarized" | "failed" }> {
-  const proofPath = newProofPathFor(file, out);
-  try {
-    const wasDamaged = existsSync(proofPath) && readProofStatus(proofPath, digest, {}) === "open";
-    const backupPath = saveCopy(proofPath);
-    writeFileAtomic(proofPath, proof);
-    const earlierProofInfo = {
-      ...(backupPath === undefined ? {} : { kept: backupPath }),
-      ...(wasDamaged ? { wasDamaged } : {}),
-    };
-    return { status: "notarized", proofPath, digest, index, ...earlierProofInfo };
-  } catch (error) {
-    return { status: "failed", error: asAttestryError(error) };
-  }
 }

@@ -23,7 +23,8 @@ import { nextCopyPath, writeFileAtomic } from "../files/write-file.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
 import { buildReport, judgeExhibit } from "../verify/judge-exhibit.ts";
 import { listDifferences } from "../verify/manifest-tracker.ts";
-import { type FileOutcome, type NotarizeEvents, type NotarizeFilesOptions, writeProof } from "./notarize-files.ts";
+import { type FileOutcome, writeProof } from "./file-outcome.ts";
+import type { NotarizeEvents, NotarizeFilesOptions } from "./notarize-files.ts";
 import { registerStatement } from "./register-statements.ts";
 import { newProofPathFor, proofPathFor, signDigest } from "./sign-file.ts";
 
@@ -79,8 +80,8 @@ export function startManifest(folder: string, events: NotarizeRunEvents): Manife
     fileEvents: {
       ...events.fileEvents,
       onOutcome(file, outcome) {
-        if ("error" in outcome) isComplete = false;
-        else addListedFile(file, outcome.digest);
+        if ("digest" in outcome) addListedFile(file, outcome.digest);
+        else isComplete = false;
         events.fileEvents.onOutcome(file, outcome);
       },
     },

@@ -16,6 +16,8 @@ export interface NumberedFile {
   /** Undefined for a file without a record number. */
   readonly subject: string | undefined;
   readonly digest: Uint8Array;
+  /** For a sealed copy: the hash of its original, which is the same document. */
+  readonly original?: Uint8Array | undefined;
 }
 
 /** Gives one result for each of at most 512 files: undefined if its number has no other content. It never rejects. */
@@ -52,7 +54,9 @@ export function createOtherContentFinder(url: string, issuer: string, before: nu
     const answer = numberedFiles.length === 0 ? undefined : await ask(numberedFiles);
     return files.map((file): OtherContent | undefined => {
       if (file.subject === undefined) return undefined;
-      const entries = answer?.files[numberedFiles.indexOf(file)]?.entries;
+      const entries = answer?.files[numberedFiles.indexOf(file)]?.entries.filter(
+        ({ hash }) => hash !== (file.original && encodeHex(file.original)),
+      );
       if (entries === undefined) return { status: "unchecked", subject: file.subject, entries: [] };
       if (entries.length === 0) return undefined;
       const isOwn = entries.some((entry) => entry.issuer === issuer);

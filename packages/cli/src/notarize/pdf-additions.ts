@@ -1,5 +1,6 @@
 /** The additions that `seal` makes to a PDF before it is registered: the agency's signature, and a printed address. */
-import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import { AttestryError, sha256 } from "@attestry/core";
+import { printedNumberOf } from "@attestry/core/internal/versions";
 import type { AddressObstacle, PdfCertificate } from "@attestry/server/pades";
 import { serverUrl } from "../settings/cli-settings.ts";
 
@@ -16,7 +17,7 @@ export interface PdfAdditions {
 interface AdditionResult {
   readonly pdf: Uint8Array;
   /** The record's number, which a printed address searches for. */
-  readonly subject: string | undefined;
+  readonly subject: string;
   /** Undefined when no address was asked for. */
   readonly hasAddress: boolean | undefined;
   readonly obstacle?: AddressObstacle | undefined;
@@ -39,11 +40,12 @@ export async function createPdfAdditions(
     areAppliedTo: (pdf, originalLength) =>
       hasAdditions(pdf, { signer, address: portalUrl && `${portalUrl}/search?` }, originalLength),
     async applyTo(original, requestedSubject) {
-      if (portalUrl === undefined)
-        return { ...(await addToPdf(original, { signer })), subject: requestedSubject, hasAddress: undefined };
+      // The number leads from the original to this copy, so that a revocation finds the copy.
+      const subject = requestedSubject ?? printedNumberOf(sha256(original));
+      if (portalUrl === undefined) return { ...(await addToPdf(original, { signer })), subject, hasAddress: undefined };
+
       // The address searches by record number. It cannot name the PDF's own entry or hash, since the printed address is
       // part of what is registered.
-      const subject = requestedSubject ?? defaultRecordNumber(original);
       const address = `${portalUrl}/search?${new URLSearchParams({ subject })}`;
       if (address.length > maxAddressLength)
         throw new AttestryError("USAGE", `${address} is too long to print. Choose a shorter --subject.`);
@@ -56,9 +58,4 @@ function parsePortalAddress(text: string): string {
   const url = URL.parse(text);
   if (url !== null && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname) return serverUrl(text);
   throw new AttestryError("USAGE", "--print-address takes the portal's address, such as https://deeds.example.gov.");
-}
-
-/** A default record number: the beginning of the file's hash, in groups of four digits for easy typing. */
-function defaultRecordNumber(pdf: Uint8Array): string {
-  return encodeHex(sha256(pdf).subarray(0, 8)).replaceAll(/.{4}(?=.)/g, "$&-");
 }

@@ -17,7 +17,8 @@ import {
 import type { NotaryClient, Registration } from "@attestry/core/client";
 import { createFileSigner, createKeyFile } from "@attestry/server/keys";
 import type { FoundFile } from "../files/walk-files.ts";
-import { type FileOutcome, notarizeFiles } from "./notarize-files.ts";
+import type { FileOutcome } from "./file-outcome.ts";
+import { notarizeFiles } from "./notarize-files.ts";
 
 function createSigner(): Signer {
   const key: KeyObject = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;

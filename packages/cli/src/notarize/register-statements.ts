@@ -9,14 +9,62 @@ import { enrolmentHint, type Identity } from "../settings/identity.ts";
 const retryDelaysSeconds = [0.25, 0.75, 2, 4] as const;
 const maxRetryDelaySeconds = 15;
 
-/** Registers statements with retries. If the key is not enrolled, the error says how to enroll it. */
-export async function registerWithIdentity(
-  identity: Identity,
-  notary: Pick<NotaryClient, "register">,
+/** A file's entry. `wasWithdrawn`: its issuer had revoked or replaced the content, and `force` has put it back in force. */
+export interface RegisteredFile {
+  readonly index: number;
+  readonly proof: Uint8Array;
+  readonly wasWithdrawn?: true;
+}
+
+interface SigningNotary {
+  readonly identity: Identity;
+  readonly notary: Pick<NotaryClient, "register">;
+}
+
+/**
+ * Registers statements about files, with retries. The server refuses a second successor of an entry, and withdrawn
+ * content unless `force` is set.
+ */
+export async function registerFiles(
+  { identity, notary }: SigningNotary,
   statements: readonly Uint8Array[],
-): Promise<Registration[]> {
-  const results = await registerWithRetries(notary, statements);
-  return results.map((result) => ("error" in result ? { error: explainRefusal(identity, result.error) } : result));
+  force = false,
+): Promise<(RegisteredFile | { readonly error: AttestryError })[]> {
+  const checkingNotary = {
+    register: (batch: readonly Uint8Array[]) => notary.register(batch, { checkVersions: true }),
+  };
+  const results = await registerWithRetries(checkingNotary, statements);
+
+  const isForced = (result: Registration | undefined): boolean =>
+    force && result !== undefined && "error" in result && result.error.code === "POLICY_WITHDRAWN";
+  const forcedStatements = statements.filter((_, position) => isForced(results[position]));
+  const forcedResults = forcedStatements.length === 0 ? [] : await registerWithRetries(notary, forcedStatements);
+
+  return results.map((first) => {
+    const result = isForced(first)
+      ? { ...(forcedResults.shift() as Registration), wasWithdrawn: true as const }
+      : first;
+    return "error" in result ? { error: explainRefusal(identity, withForceHint(result.error)) } : result;
+  });
+}
+
+/** As `registerFiles`. @throws the server's refusal */
+export async function registerOneFile(
+  signer: SigningNotary,
+  statement: Uint8Array,
+  force = false,
+): Promise<RegisteredFile> {
+  return unwrap<RegisteredFile>(await registerFiles(signer, [statement], force));
+}
+
+function withForceHint(error: AttestryError): AttestryError {
+  if (error.code !== "POLICY_WITHDRAWN") return error;
+  return new AttestryError(error.code, `${error.message} If it should be in force again, notarize it with --force.`);
+}
+
+function unwrap<Result extends object>([result]: readonly (Result | { readonly error: AttestryError })[]): Result {
+  if (result === undefined || "error" in result) throw result?.error ?? new AttestryError("FATAL_INTERNAL");
+  return result;
 }
 
 /** If the error means that the key is not enrolled, adds how to enroll it. Other errors are returned unchanged. */
@@ -36,15 +84,16 @@ export function encodeForResubmission({ statement, evidence: { chain } }: ProofF
   return encodeProofFile({ statement, evidence: chain === undefined ? {} : { chain }, receipts: [] });
 }
 
-/** Registers one statement through `registerWithIdentity`. @throws the notary's error if it refuses the statement */
+/** Registers a manifest or a redacted copy, which may repeat earlier content. @throws the server's refusal */
 export async function registerStatement(
   identity: Identity,
   notary: Pick<NotaryClient, "register">,
   statement: Uint8Array,
-): Promise<Exclude<Registration, { error: AttestryError }>> {
-  const [result] = await registerWithIdentity(identity, notary, [statement]);
-  if (result === undefined || "error" in result) throw result?.error ?? new AttestryError("FATAL_INTERNAL");
-  return result;
+): Promise<RegisteredFile> {
+  const results = await registerWithRetries(notary, [statement]);
+  return unwrap<RegisteredFile>(
+    results.map((result) => ("error" in result ? { error: explainRefusal(identity, result.error) } : result)),
+  );
 }
 
 /**

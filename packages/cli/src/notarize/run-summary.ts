@@ -4,7 +4,9 @@ import type { ExitCode } from "../command.ts";
 import type { FoundFile, WalkEvents } from "../files/walk-files.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { formatNumber, type Progress } from "../terminal/progress.ts";
-import type { FileOutcome, NotarizeEvents } from "./notarize-files.ts";
+import { describeEntry, describeStillInForce } from "./end-entries.ts";
+import type { FileOutcome } from "./file-outcome.ts";
+import type { NotarizeEvents } from "./notarize-files.ts";
 import { describeOtherContent } from "./other-content.ts";
 
 export interface RunSummary {
@@ -16,23 +18,37 @@ export interface RunSummary {
 
 type OutcomeCounts = Record<FileOutcome["status"] | "skipped", number>;
 
-/**
- * @param maxLines the most lines printed for each kind of result. Files that failed or changed are always shown,
- * and JSON output has every file.
- */
+export interface SummaryOptions {
+  /** The most lines for each kind of result. Files that need attention are always shown, and JSON has every file. */
+  readonly maxLines?: number;
+  /** Whether the user named the file itself. A withdrawn or erased file is an error then, and otherwise a warning. */
+  isNamed?(path: string): boolean;
+}
+
 export function createRunSummary(
   output: Output,
   progress: Progress,
   getTarget: () => { readonly server: string; readonly origin: string },
-  maxLines = 20,
+  { maxLines = 20, isNamed }: SummaryOptions = {},
 ): RunSummary {
-  const counts: OutcomeCounts = { notarized: 0, already: 0, changed: 0, differs: 0, failed: 0, left: 0, skipped: 0 };
+  const counts: OutcomeCounts = {
+    notarized: 0,
+    already: 0,
+    changed: 0,
+    differs: 0,
+    withdrawn: 0,
+    erased: 0,
+    failed: 0,
+    left: 0,
+    skipped: 0,
+  };
   let exitCode: ExitCode = 0;
   const report = (kind: keyof OutcomeCounts, print: (text: string) => void, formatLine: () => string): void => {
     counts[kind]++;
-    if (counts[kind] > maxLines + 1 && kind !== "failed") return;
+    const limit = ["failed", "withdrawn", "erased"].includes(kind) ? Number.POSITIVE_INFINITY : maxLines;
+    if (counts[kind] > limit + 1) return;
     progress.clear();
-    print(counts[kind] === maxLines + 1 && kind !== "failed" ? "  … and more like this" : formatLine());
+    print(counts[kind] === limit + 1 ? "  … and more like this" : formatLine());
   };
   const deferredMessages: string[] = []; // printed at the end, since one line among thousands would be overlooked
   const warnings = new Map<string, string>(); // one for each record number
@@ -47,12 +63,15 @@ export function createRunSummary(
       // If the notary does not answer, one line says so.
       warnings.set(status === "unchecked" ? "" : subject, describeOtherContent(path, outcome.otherContent));
     }
+    if (outcome.status === "notarized" && outcome.wasWithdrawn)
+      warnings.set(path, `${path} had been revoked or replaced, and --force has put it back in force.`);
     if (outcome.status === "changed") {
       counts.changed++;
       deferredMessages.push(outcome.error.message);
       exitCode = Math.max(exitCode, outcome.error.facts.exit) as ExitCode;
     } else if ("error" in outcome) {
-      exitCode = Math.max(exitCode, outcome.error.facts.exit) as ExitCode;
+      const isWarning = "digest" in outcome && !isNamed?.(path);
+      if (!isWarning) exitCode = Math.max(exitCode, outcome.error.facts.exit) as ExitCode;
       report(outcome.status, output.note, formatLine);
     } else report(outcome.status, output.line, formatLine);
   };
@@ -81,15 +100,12 @@ export function createRunSummary(
 function formatOutcome(path: string, outcome: FileOutcome, output: Output): string {
   const cross = output.style("red", "✗");
   switch (outcome.status) {
-    case "notarized": {
-      const backupText = outcome.kept === undefined ? "" : `; its earlier proof is kept as ${sanitize(outcome.kept)}`;
-      const storedText = outcome.object === undefined ? "" : `; stored as ${sanitize(outcome.object)}`;
-      const proofText = `${sanitize(outcome.proofPath)} (entry ${outcome.index})${storedText}${backupText}`;
-      const damagedText = outcome.wasDamaged
-        ? `. The earlier proof was damaged. To get the oldest entry: attestry find ${sanitize(quotePath(path))} --save ${sanitize(quotePath(outcome.proofPath))}`
-        : "";
-      return `${output.style("green", "✓")} ${sanitize(path)} → ${proofText}${damagedText}`;
-    }
+    case "notarized":
+      return formatNotarized(path, outcome, output);
+    case "withdrawn":
+      return `${output.style("yellow", "!")} ${sanitize(`${path} is skipped. ${outcome.error.message}`)}`;
+    case "erased":
+      return `${output.style("yellow", "!")} ${sanitize(outcome.error.message)}`;
     case "already":
       return `  ${sanitize(path)} ${outcome.object === undefined ? "has its proof" : "is stored and has its proof"} already`;
     case "left":
@@ -103,10 +119,30 @@ function formatOutcome(path: string, outcome: FileOutcome, output: Output): stri
   }
 }
 
+function formatNotarized(path: string, outcome: Extract<FileOutcome, { status: "notarized" }>, output: Output): string {
+  const { proofPath, index, kept, object, wasDamaged, hasChanged, ended = [], stillInForce = [] } = outcome;
+  const backupText = kept === undefined ? "" : `; its earlier proof is kept as ${kept}`;
+  const storedText = object === undefined ? "" : `; stored as ${object}`;
+  const damagedText = wasDamaged
+    ? `. The earlier proof was damaged. To get the oldest entry: attestry find ${quotePath(path)} --save ${quotePath(proofPath)}`
+    : "";
+  const symbol = hasChanged ? output.style("yellow", "!") : output.style("green", "✓");
+  const mainLine = `${symbol} ${sanitize(`${path} → ${proofPath} (entry ${index})${storedText}${backupText}${damagedText}`)}`;
+
+  const changeNote = `This file changed, and its earlier version was not replaced. To replace it: attestry notarize ${quotePath(path)} --supersedes ${quotePath(kept ?? proofPath)} --reason WHY`;
+  const notes = [
+    hasChanged && changeNote,
+    ended.length > 0 && `It replaces ${ended.toReversed().map(describeEntry).join(", ")}.`,
+    describeStillInForce(stillInForce),
+  ];
+  return [mainLine, ...notes.flatMap((note) => (note ? `  ${sanitize(note)}` : []))].join("\n");
+}
+
 function toOutcomeJson(file: string, outcome: FileOutcome): object {
   if ("error" in outcome) {
     const { code, message } = outcome.error;
-    return { file, status: outcome.status === "changed" ? "changed" : "failed", error: { code, message } };
+    const status = outcome.status === "differs" || outcome.status === "left" ? "failed" : outcome.status;
+    return { file, status, error: { code, message } };
   }
   const { status, proofPath, digest, ...rest } = outcome;
   return { file, status, proof: proofPath, hash: encodeHex(digest), ...rest };
@@ -114,7 +150,7 @@ function toOutcomeJson(file: string, outcome: FileOutcome): object {
 
 function formatSummary(counts: OutcomeCounts, otherContentCount: number, notaryName: string): string {
   const missingCount = counts.failed + counts.left;
-  if (counts.notarized + counts.already + counts.changed + counts.differs + missingCount === 0)
+  if (Object.entries(counts).every(([kind, count]) => count === 0 || kind === "skipped"))
     return "There is no file to notarize.";
   const parts = [`${formatFileCount(counts.notarized)} notarized at ${notaryName}`];
   if (otherContentCount > 0)
@@ -125,6 +161,8 @@ function formatSummary(counts: OutcomeCounts, otherContentCount: number, notaryN
       `${formatFileCount(counts.changed)} changed since ${counts.changed === 1 ? "its proof" : "their proofs"}`,
     );
   if (counts.differs > 0) parts.push(`${formatFileCount(counts.differs)} with another proof`);
+  if (counts.withdrawn > 0) parts.push(`${formatFileCount(counts.withdrawn)} skipped as revoked or replaced`);
+  if (counts.erased > 0) parts.push(`${formatFileCount(counts.erased)} skipped as erased`);
   if (missingCount > 0) parts.push(`${formatFileCount(missingCount)} without a proof`);
   return `${parts.join("; ")}.`;
 }

@@ -13,6 +13,8 @@ import {
   sha256,
   verify,
 } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
+import { hasEnded } from "@attestry/core/internal/versions";
 import type { AddressObstacle } from "@attestry/server/pades";
 import { withFileErrors } from "../file-errors.ts";
 import { checkWritable } from "../files/check-writable.ts";
@@ -20,18 +22,22 @@ import { siblingProofPath } from "../files/proof-location.ts";
 import { readSealedPdf } from "../files/read-pdf.ts";
 import { readProofBytes } from "../files/read-proof.ts";
 import { fileIdentity, writeFileAtomic } from "../files/write-file.ts";
+import { omitUndefined } from "../library/arguments.ts";
 import { quotePath } from "../terminal/output.ts";
 import type { IssuerConnection } from "./notarize-files.ts";
+import type { OtherContent } from "./other-content.ts";
 import type { PdfAdditions } from "./pdf-additions.ts";
 import { findOtherLog, readProofStatus } from "./proof-status.ts";
-import { registerStatement } from "./register-statements.ts";
-import { signDigest } from "./sign-file.ts";
+import { type FileClaims, type FileRegistration, registerFile } from "./register-file.ts";
+import { retryWhileUnavailable } from "./register-statements.ts";
 
 export interface SealFileOptions {
   /** Called only when a file has to be registered. Absent if `register` needs no key. */
   readonly connect?: (() => Promise<IssuerConnection>) | undefined;
-  /** Registers a PDF's hash, and returns its proof. Default: signs it with the connection's key. */
-  readonly register?: ((digest: Uint8Array, subject: string | undefined) => Promise<Uint8Array>) | undefined;
+  /** Registers a PDF's hash. Default: signs it with the connection's key. */
+  readonly register?: ((digest: Uint8Array, claims: FileClaims) => Promise<FileRegistration>) | undefined;
+  /** The server's URL. If that server has the entry of a proof that is reused, it is asked whether the entry has ended. */
+  readonly server: string;
   /** As `listLogOrigins`. If given, another notary's proof of the original is not reused. */
   readonly fetchLogOrigins?: (() => Promise<readonly string[] | undefined>) | undefined;
   /** If given, another notary's proof is still reused unless this says that the user's key signed it. */
@@ -56,6 +62,7 @@ export interface SealResult {
   readonly hasAddress?: boolean | undefined;
   /** Why it was not printed. */
   readonly obstacle?: AddressObstacle | undefined;
+  readonly otherContent?: OtherContent | undefined;
 }
 
 /** The default path of the copy. */
@@ -75,9 +82,11 @@ export async function sealFile(path: string, out: string, options: SealFileOptio
   if (!options.force && existsSync(out)) return toSealResult("already", out, await readEarlierProof(out, pdf, options));
   if (additions !== undefined) return sealWithAdditions({ path, pdf, mode }, out, additions, options);
   const digest = sha256(pdf);
-  const proof = (await findSiblingProof(path, digest, options)) ?? (await registerDigest(digest, options));
+  const { proof, otherContent } =
+    (await findSiblingProof(path, digest, options)) ??
+    (await registerPdf(digest, { subject: options.subject }, options));
   writeFileAtomic(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode });
-  return toSealResult("sealed", out, proof);
+  return { ...toSealResult("sealed", out, proof), otherContent };
 }
 
 /** @throws USAGE_FILE for a file that cannot be sealed */
@@ -132,9 +141,9 @@ async function sealWithAdditions(
     checkSealable(result.pdf);
     return result;
   });
-  const proof = await registerDigest(sha256(pdf), { ...options, subject });
+  const { proof, otherContent } = await registerPdf(sha256(pdf), { subject, original: sha256(original.pdf) }, options);
   writeFileAtomic(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode: original.mode });
-  return { ...toSealResult("sealed", out, proof), hasAddress, obstacle };
+  return { ...toSealResult("sealed", out, proof), hasAddress, obstacle, otherContent };
 }
 
 /**
@@ -189,12 +198,31 @@ async function findSiblingProof(
   path: string,
   digest: Uint8Array,
   options: SealFileOptions,
-): Promise<Uint8Array | undefined> {
+): Promise<Pick<FileRegistration, "proof" | "otherContent"> | undefined> {
   if (options.connect === undefined) return undefined; // without a key, nothing shows that the proof is the caller's
   const siblingPath = siblingProofPath({ path });
   if (readProofStatus(siblingPath, digest, {}) !== "proven") return undefined;
   const proof = readProofBytes(siblingPath);
-  return (await matchesOptions(proof, digest, options)) ? proof : undefined;
+  if (!(await matchesOptions(proof, digest, options))) return undefined;
+  await checkNotEnded(path, proof, options);
+  return { proof };
+}
+
+/** Sealing with an existing proof needs no server, so the entry is checked only if its server answers. */
+async function checkNotEnded(
+  path: string,
+  proof: Uint8Array,
+  { server, fetchLogOrigins }: SealFileOptions,
+): Promise<void> {
+  const [receipt] = parseProofFile(proof).receipts;
+  if (receipt === undefined || (await fetchLogOrigins?.())?.[0] !== (receipt.claims.iss ?? "")) return;
+
+  const entry = await retryWhileUnavailable(() => createNotaryClient({ url: server }).entry(receipt.index));
+  if (hasEnded(entry))
+    throw new AttestryError(
+      "POLICY_WITHDRAWN",
+      `${path} was not sealed, because its entry ${entry.index} was revoked or replaced.`,
+    );
 }
 
 /** Whether the proof is undamaged, of this content, and says what the options ask for. */
@@ -209,16 +237,17 @@ async function matchesOptions(proof: Uint8Array, digest: Uint8Array, options: Se
   return !options.isIssuerExplicit || statement.issuer === (await options.connect?.())?.identity.issuer;
 }
 
-async function registerDigest(
+/** Never with `force`, which here only allows a file to be overwritten. */
+async function registerPdf(
   digest: Uint8Array,
-  { connect, register, subject }: SealFileOptions,
-): Promise<Uint8Array> {
-  if (register !== undefined) return register(digest, subject);
+  pdfClaims: { readonly subject: string | undefined; readonly original?: Uint8Array },
+  { connect, register }: SealFileOptions,
+): Promise<FileRegistration> {
+  const claims = { contentType: "application/pdf", ...omitUndefined(pdfClaims) };
+  if (register !== undefined) return register(digest, claims);
   const connection = await connect?.();
   if (connection === undefined) throw new AttestryError("FATAL_INTERNAL");
-  const claims = { contentType: "application/pdf", ...(subject !== undefined && { subject }) };
-  return (await registerStatement(connection.identity, connection.notary, await signDigest(digest, connection, claims)))
-    .proof;
+  return registerFile(connection, digest, claims);
 }
 
 function toSealResult(status: SealResult["status"], out: string, proof: Uint8Array): SealResult {

@@ -1,12 +1,6 @@
 /** Signs a statement about a file's hash, unless the file already has a proof. */
 import { join } from "node:path";
-import {
-  defaultSubject,
-  type QuotedCheckpoint,
-  type Relation,
-  type StatementClaims,
-  signStatement,
-} from "@attestry/core/signing";
+import { defaultSubject, type QuotedCheckpoint, type StatementClaims, signStatement } from "@attestry/core/signing";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { defaultProofPath, proofPathsInBags } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk-files.ts";
@@ -29,8 +23,7 @@ export interface StatementOptions {
   /** CWT `sub`; default: derived from each file's hash. */
   readonly subject?: string;
   readonly contentType?: string;
-  readonly relation?: Relation;
-  /** Also notarize files that have a proof; the earlier proof is kept. */
+  /** Also notarize files that have a proof, or that were revoked or replaced. The earlier proof is kept. */
   readonly force?: boolean;
   /** Also notarize files that changed since their proof. */
   readonly renewChanged?: boolean;
@@ -52,7 +45,7 @@ export async function signFileIfNeeded(
   runOptions: StatementOptions,
 ): Promise<Uint8Array | Exclude<ProofStatus, "open">> {
   const options = withFileSubject(file, runOptions);
-  if (!options.force && options.relation === undefined) {
+  if (!options.force) {
     const status = readProofStatus(proofPathFor(file, options.out), digest, requestedClaimsOf(options, context));
     if (status !== "open" && !(status === "changed" && options.renewChanged)) return status;
   }
@@ -68,8 +61,8 @@ export async function signFileIfNeeded(
 export function signDigest(
   digest: Uint8Array,
   { identity: { signer, issuer, chain }, quotedCheckpoint }: StatementContext,
-  options: Pick<StatementOptions, "subject" | "contentType" | "relation"> &
-    Pick<StatementClaims, "redaction" | "recipe">,
+  options: Pick<StatementOptions, "subject" | "contentType"> &
+    Pick<StatementClaims, "relation" | "original" | "redaction" | "recipe">,
   issuedAt: number = Math.floor(Date.now() / 1000),
 ): Promise<Uint8Array> {
   const claims: StatementClaims = {
@@ -79,6 +72,7 @@ export function signDigest(
     digest,
     ...(options.contentType === undefined ? {} : { contentType: options.contentType }),
     ...(options.relation === undefined ? {} : { relation: options.relation }),
+    ...(options.original === undefined ? {} : { original: options.original }),
     ...(options.redaction === undefined ? {} : { redaction: options.redaction }),
     ...(options.recipe === undefined ? {} : { recipe: options.recipe }),
     ...(quotedCheckpoint === undefined ? {} : { after: quotedCheckpoint }),

@@ -6,8 +6,18 @@
 
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
+import {
+  AttestryError,
+  decodeBase64,
+  encodeBase64,
+  encodeHex,
+  equalBytes,
+  isAttestryError,
+  type ProofFile,
+  parseProofFile,
+} from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
 import { retry } from "@attestry/core/retry";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
@@ -21,17 +31,25 @@ import type { PinnedLog } from "../settings/contact-notary.ts";
 import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
+import { erasedError, fetchEarlierUploads } from "./earlier-uploads.ts";
+import { endEntries } from "./end-entries.ts";
 import {
   type FileOutcome,
-  type IssuerConnection,
-  type NotarizeEvents,
-  type NotarizeFilesOptions,
+  type RegistrationNotes,
+  toFailedOutcome,
   toRefusedOutcome,
-  withOtherContent,
+  withNotes,
   writeProof,
-} from "./notarize-files.ts";
+} from "./file-outcome.ts";
+import type { IssuerConnection, NotarizeEvents, NotarizeFilesOptions } from "./notarize-files.ts";
 import { readProofStatus } from "./proof-status.ts";
-import { computeRetryDelayMs, encodeForResubmission, explainRefusal, isFatalForRun } from "./register-statements.ts";
+import {
+  computeRetryDelayMs,
+  encodeForResubmission,
+  explainRefusal,
+  isFatalForRun,
+  registerOneFile,
+} from "./register-statements.ts";
 import { newProofPathFor, proofPathFor, requestedClaimsOf, signDigest, withFileSubject } from "./sign-file.ts";
 import { storeSegments } from "./store-segments.ts";
 import type { JournalEntry, UploadJournal } from "./upload-journal.ts";
@@ -47,6 +65,8 @@ export interface StoreFilesOptions extends Omit<NotarizeFilesOptions, "connectio
   readonly journal: UploadJournal;
   readonly recordClass?: string;
   readonly purpose: string;
+  /** Set by a recorder. Its files are registered already, and its journal learns of every erasure. */
+  readonly isRecorder?: boolean;
 }
 
 /**
@@ -54,6 +74,11 @@ export interface StoreFilesOptions extends Omit<NotarizeFilesOptions, "connectio
  * server's disk.
  */
 const uploadConcurrency = 3;
+/**
+ * A file up to this size is hashed before its upload, so that erased content is not sent at all. Reading a larger file
+ * twice would halve the speed. Unless it has a proof, it is sent first, and the upload is canceled if it was erased.
+ */
+const maxBytesHashedFirst = 32 * 1024 * 1024;
 /**
  * Seconds before each retry. Their sum exceeds both a server's start-up time and the lifetime of a dead writer's lock.
  */
@@ -102,15 +127,16 @@ async function storeFile(
   try {
     reader = await openPartReader(file.path, onBytes);
     const outcome = await runStoreJob({ file, reader, options, connection });
-    if ((outcome.status === "notarized" || outcome.status === "already") && !options.journal.find(file.path)?.isErased)
+    if (outcome.status === "notarized" || outcome.status === "already")
       await storeSegments(outcome.proofPath, connection, options, nextRetryDelayMs);
     if (outcome.status !== "notarized") return outcome;
-    await connection.supersedeCopies?.(outcome.digest, options);
-    const otherContents = await connection.findOtherContent?.([{ subject: options.subject, digest: outcome.digest }]);
-    return withOtherContent(outcome, otherContents?.[0]);
+    const [otherContent] =
+      (await connection.findOtherContent?.([{ subject: options.subject, digest: outcome.digest }])) ?? [];
+    return withNotes(outcome, { otherContent });
   } catch (error) {
     const mappedError = isAttestryError(error) ? error : fileError(error, file.path, "read");
-    return { status: "failed", error: explainRefusal(connection.identity, mappedError) };
+    const digest = isBarred(error) ? await reader?.finish() : undefined;
+    return toFailedOutcome(explainRefusal(connection.identity, mappedError), digest);
   } finally {
     await reader?.close();
   }
@@ -123,48 +149,92 @@ interface StoreJob {
   readonly connection: VaultConnection;
 }
 
+const isBarred = hasCode("POLICY_ERASED", "POLICY_WITHDRAWN");
+
 async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
-  const { file, options, connection } = job;
-  const { journal, out, force, relation } = options;
+  const { file, reader, options, connection } = job;
+  const { out, force, replaces } = options;
   const knownEntry = await findJournalEntry(job);
   const proofPath = proofPathFor(file, out);
-  let needsProof = true;
-  if (force !== true && relation === undefined && existsSync(proofPath)) {
-    // Storing registers the proof's statement at this notary too, so the proof may be of any log.
-    const claims = requestedClaimsOf(options, { identity: connection.identity });
-    const { digest } = await hashFile(file.path); // hashed first, so that nothing is sent if the proof does not match
-    const status = readProofStatus(proofPath, digest, claims);
-    if (status === "changed" || status === "differs") return toRefusedOutcome(status, file, proofPath, claims);
-    if (status === "proven" && encodeHex(digest) === knownEntry?.stored) {
-      const check = (object: VaultObject) => checkRetention(connection.vault, object, file.path, options.recordClass);
-      const state = await withRetries(() => askAboutFile(knownEntry, readProof(proofPath), connection, journal, check));
-      if (state !== "lost") return { status: "already", proofPath, digest, object: knownEntry.id };
-    }
-    needsProof = status !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
-  }
+  const keepsProof = !force && replaces === undefined && existsSync(proofPath);
+
+  // Hashed first, so that nothing is sent if the proof does not match, or the server has the content or has erased it.
+  const isHashedFirst = keepsProof || (!force && reader.size <= maxBytesHashedFirst);
+  const digest = isHashedFirst ? (await hashFile(file.path)).digest : undefined;
+  // Storing registers the proof's statement at this notary too, so the proof may be of any log.
+  const claims = requestedClaimsOf(options, { identity: connection.identity });
+  const status = keepsProof && digest ? readProofStatus(proofPath, digest, claims) : "open";
+  if (status === "changed" || status === "differs") return toRefusedOutcome(status, file, proofPath, claims);
+
+  const proof = status === "proven" ? readProof(proofPath) : undefined;
+  const earlierOutcome = digest && (await findEarlierOutcome(job, digest, knownEntry, proof));
+  if (earlierOutcome !== undefined) return earlierOutcome;
+
+  const needsProof = proof?.statement.issuer !== connection.identity.issuer;
   const error = needsProof ? findProofPathProblem(newProofPathFor(file, out)) : undefined;
   if (error !== undefined) return { status: "failed", error };
-  const { entry, digest, object, reusesProof } = await uploadFile(
-    job,
-    knownEntry?.stored === undefined ? knownEntry : undefined,
-  );
+
+  const unfinishedEntry = knownEntry?.stored === undefined ? knownEntry : undefined;
+  return finishUpload(job, await uploadFile(job, unfinishedEntry, !isHashedFirst && !force));
+}
+
+/** The outcome for content that is stored with this proof's entry, or was erased. Undefined if it is to be uploaded. */
+async function findEarlierOutcome(
+  job: StoreJob,
+  digest: Uint8Array,
+  knownEntry: JournalEntry | undefined,
+  proof: ProofFile | undefined,
+): Promise<FileOutcome | undefined> {
+  const { file, options, connection } = job;
+  const { journal, recordClass, out } = options;
+  const erased = toFailedOutcome(erasedError(file.path), digest);
+  const checkObject = (object: VaultObject) => checkRetention(connection.vault, object, file.path, recordClass);
+
+  async function askAbout(entry: JournalEntry | undefined): Promise<FileOutcome | undefined> {
+    if (entry?.stored !== encodeHex(digest)) return undefined;
+    if (proof === undefined) return entry.isErased ? erased : undefined;
+    const state = await withRetries(() => askAboutFile(entry, proof, connection, journal, checkObject));
+    if (state === "lost") return undefined;
+    return state === "erased"
+      ? erased
+      : { status: "already", proofPath: proofPathFor(file, out), digest, object: entry.id };
+  }
+
+  const knownOutcome = await askAbout(knownEntry);
+  if (knownOutcome !== undefined || options.isRecorder) return knownOutcome;
+
+  const { objects, isErased } = await withRetries(() => fetchEarlierUploads(connection.vault, digest));
+  const moved = objects.find(({ entryIndex }) => entryIndex === proof?.receipts[0]?.index);
+  const movedEntry = moved && { ...toJournalEntry(job, moved.id), stored: encodeHex(digest) };
+  const movedOutcome = await askAbout(movedEntry);
+  if (movedEntry !== undefined && movedOutcome?.status === "already") journal.save(movedEntry);
+  return movedOutcome ?? (isErased ? erased : undefined);
+}
+
+/** Writes the proof of a committed upload, unless the file has that proof, and notes the object in the journal. */
+async function finishUpload({ file, options, connection }: StoreJob, upload: UploadResult): Promise<FileOutcome> {
+  const { entry, digest, object, reusesProof, notes } = upload;
+  const { journal, out } = options;
   if (object.hash !== encodeHex(digest)) throw createRefusalError(`It has stored another file than ${file.path}.`);
-  const index = object.entryIndex;
+
   const { statement: _sent, ...entryFields } = entry;
-  const storedEntry = {
-    ...entryFields,
-    stored: encodeHex(digest),
-    ...(object.state === "erased" && { isErased: true }),
-  };
+  const storedEntry = { ...entryFields, stored: encodeHex(digest) };
+  if (object.state === "erased") {
+    journal.save({ ...storedEntry, isErased: true });
+    return toFailedOutcome(erasedError(file.path), digest);
+  }
+
+  const index = object.entryIndex;
   if (reusesProof) {
     journal.save(storedEntry);
-    return { status: "notarized", proofPath, digest, index, object: entry.id };
+    return { status: "notarized", proofPath: proofPathFor(file, out), digest, index, object: entry.id };
   }
   const proof = await withRetries(() => connection.notary.proofFile(index));
   await checkServedProof(proof, { digest }, await connection.readLog(), file.path);
   const outcome = writeProof(file, out, digest, { index, proof });
-  if (outcome.status === "notarized") journal.save(storedEntry);
-  return outcome.status === "failed" ? outcome : { ...outcome, object: entry.id };
+  if (outcome.status === "failed") return outcome;
+  journal.save(storedEntry);
+  return withNotes({ ...outcome, object: entry.id }, notes);
 }
 
 /** The journal's entry for this file. If the file changed since, the entry is removed and its upload cancelled. */
@@ -184,15 +254,24 @@ interface UploadResult {
   readonly object: VaultObject;
   /** Whether the object's statement is that of the file's existing proof. */
   readonly reusesProof: boolean;
+  readonly notes: RegistrationNotes;
 }
 
-/** Uploads the whole file, checks that the received content is what was read, and commits it. */
-async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): Promise<UploadResult> {
+/**
+ * Uploads the whole file, checks that the received content is what was read, and commits it.
+ * @param mayBeErased whether the server has yet to be asked about an erasure
+ */
+async function uploadFile(
+  job: StoreJob,
+  knownEntry: JournalEntry | undefined,
+  mayBeErased: boolean,
+): Promise<UploadResult> {
   const { file, reader, options, connection } = job;
   let entry = knownEntry;
   let statement =
     knownEntry?.statement === undefined ? undefined : decodeBase64(knownEntry.statement, "MALFORMED_STATEMENT");
   let reusesProof = false;
+  let notes: RegistrationNotes = {};
   let isComplete = false;
 
   async function signStatement(id: string, hash: Uint8Array): Promise<Uint8Array> {
@@ -204,9 +283,13 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
       throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
     }
     isComplete = true;
+    if (mayBeErased && (await fetchEarlierUploads(connection.vault, digest)).isErased) throw erasedError(file.path);
     await labelUpload(job, id);
-    if (statement === undefined) ({ statement, reusesProof } = await reuseOrSignStatement(job, digest));
+
+    if (statement === undefined) ({ statement, reusesProof, notes } = await reuseOrSignStatement(job, digest));
     options.journal.save({ ...(entry as JournalEntry), statement: encodeBase64(statement) });
+    // The commit would register the statement too, but without asking whether the content was withdrawn.
+    if (!options.isRecorder) notes = { ...notes, ...(await registerOneFile(connection, statement, options.force)) };
     return statement;
   }
 
@@ -226,11 +309,11 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
         return nextRetryDelayMs(error, failures);
       },
     });
-    return { entry: entry as JournalEntry, digest: await reader.finish(), object, reusesProof };
+    return { entry: entry as JournalEntry, digest: await reader.finish(), object, reusesProof, notes };
   } catch (error) {
     if (entry === undefined || isTransientUploadError(error)) throw error;
     const { statement: _refused, ...unsignedEntry } = entry;
-    if (isComplete)
+    if (isComplete && !isBarred(error))
       options.journal.save(unsignedEntry); // the next run makes a new statement
     else {
       await connection.vault.cancelUpload(entry.id).catch(() => {}); // harmless: clean-up; otherwise the server removes it later
@@ -257,31 +340,37 @@ async function labelUpload(
     }
 }
 
-async function beginUpload({ file, reader, options, connection }: StoreJob): Promise<JournalEntry> {
-  const { server, journal, recordClass, contentType = mediaTypeOf(file.path) } = options;
-  const { size, mtime } = reader;
-  const request = { size, ...(contentType && { contentType }), ...(recordClass && { recordClass }) };
-  const id = await connection.vault.beginUpload(request);
-  const entry: JournalEntry = { server, path: resolve(file.path), size, mtime, id };
+async function beginUpload(job: StoreJob): Promise<JournalEntry> {
+  const { file, reader, options, connection } = job;
+  const { journal, recordClass, contentType = mediaTypeOf(file.path) } = options;
+  const request = { size: reader.size, ...(contentType && { contentType }), ...(recordClass && { recordClass }) };
+  const entry = toJournalEntry(job, await connection.vault.beginUpload(request));
   journal.save(entry);
   return entry;
 }
 
-/** Reuses the statement of an existing proof, or else signs a new one. */
+function toJournalEntry({ file, reader: { size, mtime }, options: { server } }: StoreJob, id: string): JournalEntry {
+  return { server, path: resolve(file.path), size, mtime, id };
+}
+
+/** Registers a replacement, or reuses the statement of an existing proof, or else signs a new one. */
 async function reuseOrSignStatement(
   { file, options, connection }: StoreJob,
   digest: Uint8Array,
-): Promise<{ readonly statement: Uint8Array; readonly reusesProof: boolean }> {
-  const proofPath = proofPathFor(file, options.out);
-  const needsNewStatement = options.force === true || options.relation !== undefined;
-  if (!needsNewStatement && readProofStatus(proofPath, digest, {}) === "proven") {
-    const proof = readProof(proofPath);
-    if (proof.statement.issuer === connection.identity.issuer)
-      return { statement: encodeForResubmission(proof), reusesProof: true };
+): Promise<Pick<UploadResult, "reusesProof" | "notes"> & { readonly statement: Uint8Array }> {
+  const { out, force, replaces, subject, contentType = mediaTypeOf(file.path) } = options;
+  if (replaces !== undefined) {
+    const result = await endEntries(connection, replaces, { digest, subject, contentType, force });
+    return { statement: encodeForResubmission(parseProofFile(result.proof)), reusesProof: false, notes: result };
   }
-  const contentType = options.contentType ?? mediaTypeOf(file.path);
+
+  const proofPath = proofPathFor(file, out);
+  const proof = !force && readProofStatus(proofPath, digest, {}) === "proven" ? readProof(proofPath) : undefined;
+  if (proof?.statement.issuer === connection.identity.issuer)
+    return { statement: encodeForResubmission(proof), reusesProof: true, notes: {} };
+
   const claims = { ...options, ...(contentType && { contentType }) };
-  return { statement: await signDigest(digest, connection, claims), reusesProof: false };
+  return { statement: await signDigest(digest, connection, claims), reusesProof: false, notes: {} };
 }
 
 function withRetries<T>(run: () => Promise<T>): Promise<T> {

@@ -137,7 +137,7 @@ function createScanner(options: WatchOptions, walkEvents: WalkEvents): Scanner {
       let hasUnstableFiles = false;
       for await (const file of walkFiles([folder], events, out, exclude)) {
         const stamp = await statIfExists(file.path, events);
-        if (stamp === undefined || basename(file.path).startsWith(".")) continue;
+        if (stamp === undefined || /^\.|\.crdownload$/.test(basename(file.path))) continue;
         presentPaths.add(file.path);
         if (!(await isNew(file, stamp))) continue;
         if (stability.isStable(file.path, stamp, performance.now())) readyFiles.push(file);

@@ -51,11 +51,11 @@ export function createUploadTarget(
     let hasOtherContent = false;
     await storeFiles(
       singleFile(),
-      { connection: connect(), server, journal, purpose: "recorded" },
+      { connection: connect(), server, journal, purpose: "recorded", isRecorder: true },
       {
         onBytes: () => {},
         onOutcome: (_file, outcome) => {
-          problem = "error" in outcome ? outcome.error : undefined;
+          problem = "error" in outcome && outcome.status !== "erased" ? outcome.error : undefined;
           hasOtherContent = outcome.status === "changed";
         },
       },

@@ -702,6 +702,17 @@ export interface Disclosure {
   readonly receivedAt?: string;
 }
 
+/** What became of earlier uploads of some content */
+export interface EarlierUploads {
+  /** The objects that the caller has stored, and that are not erased */
+  readonly objects: readonly {
+    readonly id: string;
+    readonly entryIndex: number;
+  }[];
+  /** Whether the content was erased, and has not been stored again since */
+  readonly isErased: boolean;
+}
+
 /** The token lets the device store recordings and send reports */
 export interface EnrolledDevice {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces */
@@ -755,6 +766,8 @@ export interface EntrySummary {
     readonly target: string;
     readonly reason: string;
   };
+  /** For a sealed PDF: its hash before the signature or printed URL */
+  readonly original?: string;
   /** The checkpoint that the statement quotes: it was signed after that */
   readonly after?: {
     readonly origin: string;

@@ -22,6 +22,8 @@ export interface EntryState {
   readonly leafHash: string;
   /** Whether a later statement, by anybody, may be about the entry. Such statements are in the entry's proof file. */
   readonly hasLater: boolean;
+  /** Set if the same issuer has an earlier entry of the same content. */
+  readonly hasEarlier?: boolean;
 }
 
 /** The most entries in one request, so that the URL stays below the 2 kB that some proxies allow. */
@@ -39,6 +41,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
   const { notary, findPaper, findRecordStanding } = connection;
   const enqueue = createQueue();
   const fetchState = createStateBatcher(createSend({ ...options, fetch: responseWatch.fetch }));
+  const hasEarlierByIndex = new Map<number, boolean>();
   let hasCounter: Promise<boolean> | undefined;
   return {
     ...connection,
@@ -56,7 +59,14 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
     async isUnchanged({ index, leafHash }) {
       if (connection.mirror !== undefined) return false; // a mirror has no such route
       const state = await fetchState(index);
+      if (state !== undefined) hasEarlierByIndex.set(index, state.hasEarlier === true);
       return state?.hasLater === false && state.leafHash === encodeHex(leafHash);
+    },
+    async mayHaveEarlier(index) {
+      if (connection.mirror !== undefined) return true;
+      const hasEarlier = hasEarlierByIndex.get(index) ?? (await fetchState(index))?.hasEarlier === true;
+      hasEarlierByIndex.delete(index);
+      return hasEarlier;
     },
   };
 }

@@ -34,9 +34,9 @@ export function createSignerClient(options: NotaryClientOptions): NotaryClient {
   const notary = createNotaryClient(options);
   return {
     ...notary,
-    register: (statements) =>
+    register: (statements, registerOptions) =>
       checkClock(options).then(
-        () => notary.register(statements),
+        () => notary.register(statements, registerOptions),
         (error: AttestryError) => statements.map(() => ({ error })),
       ),
   };

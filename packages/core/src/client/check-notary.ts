@@ -53,6 +53,8 @@ export interface ConnectedNotary {
   issuers(): Promise<readonly EnrolledIssuer[]>;
   /** Whether the log has this entry and no later statement about it; false if unsure. See `reachNotaryForMany`. */
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
+  /** False if the entry is its issuer's first of that content, so that no search is needed. */
+  mayHaveEarlier?(index: number): Promise<boolean>;
   /** The registered steps that have a document with this SHA-256. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
   findPaper?(digest: Uint8Array, key?: string): Promise<InstrumentSearchResult>;
   /** Whether a register records scans or orders, so that many files need no search each. @throws NOT_FOUND, UNAVAILABLE_* */

@@ -82,6 +82,23 @@ async function findWithdrawn<Result>(entries: readonly EntrySummary[], judge: Ju
   );
 }
 
+/**
+ * The issuer's newest entry of this content before that index that may have been revoked, or replaced by other content.
+ * The caller must verify the entry, since a mirror lists no statuses.
+ */
+export async function findWithdrawnBefore(
+  notary: Pick<NotaryClient, "find">,
+  { digest, issuer }: { readonly digest: Uint8Array; readonly issuer: string },
+  beforeIndex: number,
+): Promise<number | undefined> {
+  const { entries } = await collectEntries(notary, { digest, issuer }, maxOtherEntries);
+  const amended = entries.flatMap(({ relation }) => (relation?.kind === "supersedes" ? [relation.target] : []));
+  return entries.find(
+    ({ index, leafHash, relation, inForce }) =>
+      index < beforeIndex && !inForce && relation?.kind !== "revokes" && !amended.includes(leafHash),
+  )?.index;
+}
+
 async function findReplacement<Result>(
   { answer, report }: Judgement<Result>,
   laterEntries: readonly EntrySummary[],

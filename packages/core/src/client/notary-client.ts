@@ -91,8 +91,10 @@ export interface NotaryClient {
    * affect the others. Repeating a request is safe: the statements keep their first entries.
    * @throws MALFORMED_*, VERIFY_* when a receipt is not of its statement, or its tree not signed with the notary's keys;
    *   UNAVAILABLE_LOG when the notary has an older copy of the log than `newestCheckpoint` has shown
+   * @param options `checkVersions`: refuse content that its issuer has revoked or replaced (POLICY_WITHDRAWN), and a
+   *   second successor of an entry (CONFLICT_EXISTS). A notary before 0.7.0 ignores this option.
    */
-  register(statements: readonly Uint8Array[]): Promise<Registration[]>;
+  register(statements: readonly Uint8Array[], options?: { readonly checkVersions?: boolean }): Promise<Registration[]>;
   /**
    * A page of entries; an empty page is the last. (The server's own pages may be empty before the end; the client skips
    * them.)
@@ -162,11 +164,12 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
       return lastCheckpoint?.checkpoint;
     },
     compareCheckpoint: compare,
-    async register(statements) {
+    async register(statements, options) {
       await keyring.keys(); // fetch the log's keys first: receipts cannot be checked without them
       const quotedCheckpoint = lastCheckpoint;
       const body = encodeCbor([...statements]);
-      const response = await send({ path: "/v1/entries", method: "POST", body, contentType: "application/cbor" });
+      const path = options?.checkVersions ? "/v1/entries?checkVersions=true" : "/v1/entries";
+      const response = await send({ path, method: "POST", body, contentType: "application/cbor" });
       const { readRegistrationResponse } = await loadResponseReaders();
       const registrations = await keyring.withKeys((keys) =>
         readRegistrationResponse(response, statements, keys, quotedCheckpoint),

@@ -6,8 +6,18 @@ import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { createSha256 } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
+import { v } from "../json/json-schema.ts";
 import { membersOfCustody, membersOfVaultObject } from "./api-shapes.ts";
-import type { Case, Custody, Notes, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
+import type {
+  Case,
+  Custody,
+  EarlierUploads,
+  Notes,
+  ObjectLabel,
+  RecordClass,
+  VaultKeys,
+  VaultObject,
+} from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { checkAgreement, getJson, getList, postJson, readJson, toSearchParams } from "./json-requests.ts";
 import { type RedactionRequest, readRedactionProgress } from "./read-redaction-progress.ts";
@@ -108,6 +118,8 @@ export interface VaultClient {
   /** The notary erases the exhibit seven days later (role custodian). @throws POLICY_RETAINED */
   approveDisposal(ref: string, purpose: string): Promise<VaultObject>;
   stopDisposal(ref: string, purpose: string): Promise<VaultObject>;
+  /** What became of earlier uploads of the content with this SHA-256, in hexadecimal. @throws NOT_FOUND before 0.7.0 */
+  findEarlierUploads(sha256: string): Promise<EarlierUploads>;
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   /**
@@ -216,6 +228,13 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     setCase: (number, change) => postJson(send, "/v1/cases", { number, ...change }),
     approveDisposal: (ref, purpose) => postAction(ref, "disposal", { purpose }),
     stopDisposal: (ref, purpose) => postJson(send, objectPath(ref, "/disposal"), { purpose, takeBack: true }),
+    findEarlierUploads: (sha256) =>
+      postJson(
+        send,
+        "/v1/uploads/earlier",
+        { sha256 },
+        { objects: v.array(v.object({ id: v.string() })), isErased: v.boolean() },
+      ),
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const response = await send({ path, method: "POST", body: statement, contentType: "application/cose" });

@@ -36,6 +36,8 @@ export const headerLabels = {
    * request. Attestry's own; see docs/format/README.md.
    */
   request: "attestry/request",
+  /** For a PDF that got a signature or a printed URL: the SHA-256 of the PDF before that. Older versions ignore it. */
+  original: "attestry/original",
   /** For an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
   facts: "attestry/facts",
   also: "attestry/also",

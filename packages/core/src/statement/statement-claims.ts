@@ -40,6 +40,8 @@ export interface StatementClaims {
   readonly recipe?: Recipe;
   /** Set if a notary holds the key, and signed for a program. It identifies that program's request. */
   readonly request?: Uint8Array;
+  /** For a PDF that `seal` gave a signature or a printed URL: the SHA-256 of the PDF before that. */
+  readonly original?: Uint8Array;
   /** For an event: the facts that it adds to the map of current state (`map/`). */
   readonly facts?: readonly StatedFact[];
   /** For an event: further subjects that the map lists it under. */

@@ -101,6 +101,7 @@ export async function signStatement(
   if (encoding !== undefined) header.set(headerLabels.encoding, encoding);
   if (claims.recipe?.edits !== undefined) header.set(headerLabels.edits, editsToCbor(claims.recipe.edits));
   if (claims.request !== undefined) header.set(headerLabels.request, claims.request);
+  if (claims.original !== undefined) header.set(headerLabels.original, claims.original);
   if (claims.facts !== undefined) header.set(headerLabels.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(headerLabels.also, [...claims.also]);
   if (claims.mapRoot !== undefined) header.set(headerLabels.mapRoot, encodeMapRootClaim(claims.mapRoot));
@@ -176,6 +177,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const redaction = header.get(headerLabels.redaction);
   const recipe = header.get(headerLabels.recipe);
   const request = header.get(headerLabels.request);
+  const original = header.get(headerLabels.original);
   const facts = parseFacts(header.get(headerLabels.facts));
   const additionalSubjects = parseAdditionalSubjects(header.get(headerLabels.also));
   const mapRoot = parseMapRootClaim(header.get(headerLabels.mapRoot), header.get(headerLabels.revokedIssuers));
@@ -201,6 +203,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (claims.recipe !== undefined && edits !== undefined)
     claims.recipe = { ...claims.recipe, edits: editsFromCbor(edits) };
   if (request instanceof Uint8Array) claims.request = request;
+  if (original instanceof Uint8Array && original.length === digest.length) claims.original = original;
   if (facts !== undefined) claims.facts = facts;
   if (additionalSubjects !== undefined) claims.also = additionalSubjects;
   if (mapRoot !== undefined) claims.mapRoot = mapRoot;

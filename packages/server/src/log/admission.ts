@@ -44,6 +44,8 @@ export interface StatementSource {
   readonly isSignedHere?: boolean;
   /** True for the notary's own events. They do not wait for the issuers to be reloaded. */
   readonly isOwnEvent?: boolean;
+  /** True if the caller wants withdrawn content, and a second successor of an entry, to be refused. */
+  readonly checksVersions?: boolean;
   /** The number of requests that the statements came in. Default 1. */
   readonly requestCount?: number;
 }

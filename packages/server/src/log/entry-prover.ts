@@ -30,6 +30,7 @@ import { createInheritedEvidenceReader, type InheritedEvidenceOptions } from "./
 import { createChainReader } from "./issuers/chains.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import type { LogReader } from "./log-reader.ts";
+import type { DigestIndex } from "./map/digest-index.ts";
 import type { MismatchTracker } from "./map/mismatches.ts";
 import type { NotaryKeys } from "./notary-keys.ts";
 import type { ProvedEntries } from "./proved-entries.ts";
@@ -74,6 +75,7 @@ export interface EntryProverOptions extends InheritedEvidenceOptions {
   readonly store: LogStore;
   readonly reader: LogReader;
   readonly entries: ProvedEntries;
+  readonly digestIndex: DigestIndex;
   readonly freshness: Freshness;
   readonly signer: HeadSigner;
   readonly issuers: Issuers;

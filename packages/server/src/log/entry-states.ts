@@ -2,7 +2,15 @@
 import { encodeHex } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
 import type { Freshness } from "./freshness.ts";
+import { type DigestIndex, digestIndexKeyOf } from "./map/digest-index.ts";
 import type { ProvedEntries } from "./proved-entries.ts";
+
+interface EntryStateDeps {
+  readonly entries: ProvedEntries;
+  readonly digestIndex: DigestIndex;
+  readonly freshness: Freshness;
+  currentSize(): number;
+}
 
 /**
  * The number of entries that are read concurrently. It is low, so that one request leaves the other database
@@ -15,7 +23,7 @@ const concurrency = 4;
  * @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
 export async function readEntryStates(
-  { entries, freshness, currentSize }: { entries: ProvedEntries; freshness: Freshness; currentSize(): number },
+  { entries, digestIndex, freshness, currentSize }: EntryStateDeps,
   indexes: readonly number[],
 ): Promise<EntryState[]> {
   const behindReason = await freshness.checkBehind();
@@ -24,7 +32,9 @@ export async function readEntryStates(
     const entry = await entries.read(index);
     const isUnknown = (behindReason ?? (await freshness.findUnknownReason(entry))) !== undefined;
     const hasLater = isUnknown || (await entries.findLaterEntries(entry.statement)).length > 0;
-    return [{ index, leafHash: encodeHex(entry.leafHash), hasLater }];
+    const contentKey = digestIndexKeyOf(entry.statement.digest, entry.statement.issuer);
+    const hasEarlier = (await digestIndex.lookUp(contentKey, { from: 0, to: index, limit: 1 })).length > 0;
+    return [{ index, leafHash: encodeHex(entry.leafHash), hasLater, ...(hasEarlier && { hasEarlier }) }];
   };
   const states: EntryState[] = [];
   for (let offset = 0; offset < indexes.length; offset += concurrency)

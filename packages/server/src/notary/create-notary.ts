@@ -34,6 +34,7 @@ import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";
 import { listOtherOrganizations } from "./anchoring/trust-sources.ts";
+import { createEntrySource } from "./entry-summaries.ts";
 import { loadLatencyHistory } from "./metrics/latency-history.ts";
 import { createMetrics } from "./metrics/notary-metrics.ts";
 import { createHistory } from "./metrics/status-history.ts";
@@ -56,6 +57,7 @@ import {
 import { createRestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
 import { startSequencing } from "./sequencing.ts";
 import { addStatusGauges } from "./status-gauges.ts";
+import { createVersionChecks } from "./version-check.ts";
 
 /**
  * Opens the log of a data folder, or creates one.
@@ -171,6 +173,7 @@ async function assembleNotary(
   catchUp?.addTask(issuers.catchUp);
   const entries = createProvedEntries({ store, reader, signer, logState, head: () => sequencer.head });
   const search = { ...entries, digestIndex, mismatches };
+  const find: Notary["find"] = (query) => findEntries(store, sequencer.head.size, query, search);
   const { awaitLedgersQueried } = anchoring;
   const freshness = createFreshness({
     continuity,
@@ -209,6 +212,7 @@ async function assembleNotary(
     store,
     reader,
     entries,
+    digestIndex,
     freshness,
     signer,
     issuers,
@@ -235,7 +239,6 @@ async function assembleNotary(
   addStatusGauges(metrics.registry, getStatus, folder.folder);
   const checkPool = createCheckPool(options.signatureThreads);
   resources.defer(() => checkPool.close());
-  const find: Notary["find"] = (query) => findEntries(store, sequencer.head.size, query, search);
   let isHeldKey: EntitlementOptions["holdsProgramKey"] = async () => false;
   const holdsKey: typeof isHeldKey = (name, key) => isHeldKey(name, key);
   const checkEntitled = createEntitlementCheck({
@@ -260,7 +263,10 @@ async function assembleNotary(
   });
   const latency = loadLatencyHistory(folder.latency, clock);
   resources.defer(() => latency.close());
+  const statusesOf: Notary["statusesOf"] = (foundEntries) =>
+    readStatuses({ entries, freshness, issuers, listIssuers, notaryKeys: getOwnKeys }, foundEntries);
   const register = createRegistration({
+    startVersionCheck: createVersionChecks(createEntrySource({ find, statusesOf, entry: entries.read })),
     admission: storage.isShared ? withIssuerRefresh(admission, issuers) : admission,
     sequencer,
     metrics,
@@ -376,8 +382,7 @@ async function assembleNotary(
     compareSavedCheckpoint: continuity.checkSaved,
     withRenewal: createRenewer(folder.folder, logger),
     find,
-    statusesOf: (foundEntries) =>
-      readStatuses({ entries, freshness, issuers, listIssuers, notaryKeys: getOwnKeys }, foundEntries),
+    statusesOf,
     ownTrust: getTrust,
     entry: entries.read,
     startAnchoring: anchoring.start,

@@ -5,6 +5,7 @@ import type { Admission, AdmissionResult, StatementSource } from "../log/admissi
 import type { SequencedEntry, Sequencer } from "../log/sequencer.ts";
 import type { AdmittedEntry, CurrentHead } from "../log/store/log-store.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
+import type { VersionCheck } from "./version-check.ts";
 import type { WitnessClient } from "./witness/witness-client.ts";
 
 /** The result for one statement of a request. */
@@ -21,6 +22,7 @@ export interface RegistrationResult {
 
 export interface RegistrationDeps {
   readonly admission: Admission;
+  readonly startVersionCheck: () => VersionCheck;
   readonly sequencer: Sequencer;
   readonly metrics: Metrics;
   readonly logger: Logger;
@@ -63,7 +65,9 @@ export function createRegistration(
   return async (statements, source) => {
     const startedAt = performance.now();
     const requestCount = source?.requestCount ?? 1;
-    const pendingAdmission = admission.admit(statements, source);
+    using versionCheck = source?.checksVersions ? deps.startVersionCheck() : undefined;
+    const signed = admission.admit(statements, source);
+    const pendingAdmission = versionCheck === undefined ? signed : signed.then(versionCheck.apply);
     const sequenced = await sequencer.submit(pendingAdmission.then(entriesOf), requestCount);
     const admitted = await pendingAdmission;
     countRefusals(admitted);

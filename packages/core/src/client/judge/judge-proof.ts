@@ -18,7 +18,7 @@ import type { Report } from "../../verify/verify-report.ts";
 import { type CheckedNotary, type ConnectedNotary, checkNotary, type NotaryWarning } from "../check-notary.ts";
 import type { VerifiedProof } from "../fetch-later-statements.ts";
 import { keysOfReceipt } from "../known-logs.ts";
-import { type Judgement, lookUp } from "../look-up.ts";
+import { findWithdrawnBefore, type Judgement, lookUp } from "../look-up.ts";
 import { type NotaryContact, type NotaryEntryStatus, statusFromLocalIssuers } from "../notary-entry-status.ts";
 import { isInLog } from "../trusted-log.ts";
 import { buildResult, isFinalVerdict, withSourceVerdict } from "./build-result.ts";
@@ -37,7 +37,35 @@ export async function judge(query: StatementQuery, context: JudgeContext): Promi
       ? await judgeRecord(query, context, notary)
       : await judgeProof(query.proof, "file", query, context, notary);
   const mirror = notary.reached !== undefined && "status" in notary.reached ? notary.reached.mirror : undefined;
-  return { ...result, warnings: [...notary.warnings, ...result.warnings], ...(mirror && { mirrorAsOf: mirror.asOf }) };
+  const withdrawn = [...(await findEarlierWithdrawal(result, context, notary)), ...result.withdrawn];
+  const warnings = [...notary.warnings, ...result.warnings];
+  return { ...result, withdrawn, warnings, ...(mirror && { mirrorAsOf: mirror.asOf }) };
+}
+
+/** If valid content was revoked or replaced and then registered again, returns the report on the withdrawn entry. */
+async function findEarlierWithdrawal(
+  { outcome, contact, report }: JudgeResult,
+  context: JudgeContext,
+  notary: CheckedNotary,
+): Promise<Report[]> {
+  const { reached: connection } = notary;
+  const { statement, entry, issuedBy } = report ?? {};
+  if (standingByOutcome[outcome] !== "stands" || contact !== "reached" || (issuedBy?.role ?? "issuer") !== "issuer")
+    return [];
+  if (connection === undefined || "error" in connection || statement === undefined || entry === undefined) return [];
+  if (entry.origin !== connection.status.origin || (await connection.mayHaveEarlier?.(entry.index)) === false)
+    return [];
+
+  try {
+    const index = await findWithdrawnBefore(connection.notary, statement, entry.index);
+    if (index === undefined) return [];
+    const earlier = await judgeProof(await connection.notary.proofFile(index), "notary", {}, context, notary);
+    const wasWithdrawnBefore = earlier.report?.later.some((later) => later.index < entry.index);
+    return earlier.report !== undefined && wasWithdrawnBefore ? [earlier.report] : [];
+  } catch (error) {
+    if (isAttestryError(error)) return []; // optional: the verdict does not depend on it
+    throw error;
+  }
 }
 
 /** Fetches the proof from the notary and verifies it, for a caller who gave no proof. */

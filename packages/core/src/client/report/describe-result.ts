@@ -353,6 +353,10 @@ export function describeWarning(
 /** Warnings about other entries of the same content, which somebody could present in place of this one. */
 function otherEntryWarnings({ report, others, withdrawn }: JudgeResult): string[] {
   const warnings = withdrawn.map(({ entry, verdict, later }) => {
+    if ((entry?.index ?? 0) < (report?.entry?.index ?? 0)) {
+      const fact = `the issuer ${verdict === "revoked" ? "revoked" : "replaced"} this content earlier, as entry ${entry?.index}`;
+      return `WARNING: ${fact} (${later[0]?.reason ?? ""}), and then registered it again.`;
+    }
     const fact = `the same issuer registered this content again, as entry ${entry?.index}, and that is ${verdict}`;
     return `WARNING: ${fact}: ${later[0]?.reason ?? ""}. Ask the issuer whether this record is affected too.`;
   });

@@ -16,7 +16,7 @@ import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
 import { openDatabase } from "../notarize/device-database.ts";
 import { findDeviceKey, findUnclaimedKey } from "../notarize/device-key.ts";
-import { findCopies, signAmendment, submitAmendment } from "./amendment.ts";
+import { findOtherRecords, signAmendment, submitAmendment } from "./amendment.ts";
 import type { EntryWords } from "./entry-words.ts";
 
 export interface AmendPanelProps {
@@ -66,8 +66,7 @@ function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { rea
   const { busy, error, run } = useAction(draft);
   /** The signed statements, cached so that a retry sends the same ones: the first attempt may have arrived. */
   const signedCache = useRef(new Map<string, Uint8Array[]>());
-  const copies = useRemote(() => findCopies(statement), "copies").value ?? [];
-  const otherCopies = copies.filter(({ subject }) => subject !== statement.subject);
+  const otherCopies = useRemote(() => findOtherRecords(statement), "copies").value ?? [];
   const reason = tidyText(reasonInput);
 
   const submit = (event: Event): void => {

@@ -1,15 +1,7 @@
 /** Replaces or revokes a registration, with this browser's key. */
-import {
-  defaultSubject,
-  encodeHex,
-  equalBytes,
-  leafHash,
-  parseProofFile,
-  type Signer,
-  type Statement,
-  signStatement,
-} from "@attestry/core";
-import { collectEntries, createSignerClient, type EntrySummary, maxLookedUp } from "@attestry/core/client";
+import { type Signer, type Statement, signStatement } from "@attestry/core";
+import { createSignerClient, type EntrySummary } from "@attestry/core/client";
+import { entrySourceOf, findRelatives, planEnding } from "@attestry/core/internal/versions";
 import { checkStoredKeys } from "../../verify/build-trust.ts";
 import { loadTrustInput } from "../../verify/trust-store.ts";
 
@@ -24,48 +16,29 @@ const notary = createSignerClient({
   checkKeys: (serverKeys) => checkStoredKeys(serverKeys, loadTrustInput()),
 });
 
-/**
- * The issuer's other registrations of the same content, except revocations and the entries that any of these statements
- * revokes or supersedes.
- */
-export async function findCopies({ digest, issuer, entry }: Statement): Promise<EntrySummary[]> {
-  const { entries } = await collectEntries(notary, { digest, issuer }, maxLookedUp);
-  const excludedHashes = new Set([encodeHex(leafHash(entry)), ...entries.map(({ relation }) => relation?.target)]);
-  return entries.filter((summary) => !excludedHashes.has(summary.leafHash) && summary.relation?.kind !== "revokes");
+/** The issuer's registrations of the same document under other record numbers. The form names them, and they stay in force. */
+export async function findOtherRecords(statement: Statement): Promise<readonly EntrySummary[]> {
+  return (await findRelatives(entrySourceOf(notary), statement)).otherRecords;
 }
 
-/**
- * Signs a statement for the registration and for each of its copies under the same record number. A copy that was left
- * out would keep the file valid.
- */
+/** Signs a statement for the registration and for each of its copies in the same record. @throws as `planEnding` */
 export async function signAmendment(
-  statement: Statement,
+  target: Statement,
   { reason, content }: Amendment,
   key: Signer,
 ): Promise<Uint8Array[]> {
-  const { issuer, subject, digest } = statement;
-  const targets = [statement];
-  for (const { index } of (await findCopies(statement)).filter((summary) => summary.subject === subject)) {
-    // The change is permanent, so the copy's own statement is compared, not just the notary's summary of it.
-    const { statement: copy } = parseProofFile(await notary.proofFile(index));
-    if (copy.issuer === issuer && copy.subject === subject && equalBytes(copy.digest, digest)) targets.push(copy);
-  }
-  const newestCheckpoint = await notary.newestCheckpoint();
-  const claims = {
-    issuer,
-    subject: content && subject === defaultSubject(digest) ? defaultSubject(content.digest) : subject,
-    issuedAt: Math.floor(Date.now() / 1000),
-    digest,
-    ...content,
-    ...(newestCheckpoint && { after: newestCheckpoint }),
-  };
-  const kind = content === undefined ? "revokes" : "supersedes";
-  return Promise.all(
-    targets.map(({ entry }) => signStatement({ ...claims, relation: { kind, reason, target: leafHash(entry) } }, key)),
-  );
+  const { issuer } = target;
+  const request = { target, signer: issuer, reason, replacement: content, scope: "record" } as const;
+  const { endings } = await planEnding(entrySourceOf(notary), request);
+
+  const after = await notary.newestCheckpoint();
+  const sharedClaims = { issuer, issuedAt: Math.floor(Date.now() / 1000), ...(after && { after }) };
+  return Promise.all(endings.map(({ claims }) => signStatement({ ...sharedClaims, ...claims }, key)));
 }
 
 /** Safe to repeat with the same statements. @throws the first refusal */
 export async function submitAmendment(statements: readonly Uint8Array[]): Promise<void> {
-  for (const result of await notary.register(statements)) if ("error" in result) throw result.error;
+  if (statements.length === 0) return;
+  for (const result of await notary.register(statements, { checkVersions: true }))
+    if ("error" in result) throw result.error;
 }

@@ -7,15 +7,15 @@ import {
   AttestryError,
   defaultSubject,
   encodeProofFile,
-  equalBytes,
   parseStatement,
-  type Relation,
+  type Statement,
   type StatementClaims,
   signStatement,
 } from "@attestry/core";
 import { reservedSignerOf } from "@attestry/core/internal/owners";
+import { type EndingScope, planEnding, recordNumberOf } from "@attestry/core/internal/versions";
 import { createLock } from "@attestry/core/lock";
-import { type FoundEntry, findAllEntries } from "../../log/find-entries.ts";
+import { createEntrySource } from "../../notary/entry-summaries.ts";
 import { createGroupedRegistration } from "../../notary/group-statements.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { ApiClient } from "./api-client-keys.ts";
@@ -31,6 +31,10 @@ export interface FileDescription {
   /** Default: the hash. */
   readonly subject?: string | undefined;
   readonly contentType?: string | undefined;
+  /** As `StatementClaims.original`. */
+  readonly original?: Uint8Array | undefined;
+  /** Registers the content even if the program has revoked or replaced it. */
+  readonly force?: boolean | undefined;
 }
 
 export interface NotarizeResult {
@@ -39,30 +43,37 @@ export interface NotarizeResult {
   readonly proof: Uint8Array;
 }
 
+/** `index` and `proof` are those of the statement that ends the requested entry. */
+export interface EndingResult extends NotarizeResult {
+  /** The other entries that this request has ended. */
+  readonly alsoEnded: readonly number[];
+  /** The entries of the same content or record number that stay in force. */
+  readonly stillInForce: readonly number[];
+}
+
 /** All methods are durable when they resolve, and throw as `Notary.register`, and MALFORMED_STATEMENT. */
 export interface ApiClientSigning {
-  /** @throws POLICY_AUTHORITY for a subject or content type that belongs to the notary or a guard */
+  /** @throws POLICY_AUTHORITY for a subject or content type that belongs to the notary or a guard; POLICY_WITHDRAWN */
   notarize(apiClientRequest: ApiClientRequest, file: FileDescription): Promise<NotarizeResult>;
   /**
-   * Revokes an entry, or replaces it with a file. The program's other entries of the same content and subject end too.
-   * An entry that has been revoked before gives that revocation.
-   * @throws NOT_FOUND; POLICY_FORBIDDEN for another's entry; CONFLICT_EXISTS for replacing what has ended
+   * Revokes an entry, or replaces it with a file, together with its copies. A repeated request gives the first result.
+   * @throws NOT_FOUND; POLICY_FORBIDDEN for another's entry; as `planEnding` and `notarize`
    */
   endEntry(
     apiClientRequest: ApiClientRequest,
     index: number,
     reason: string,
     replacement?: Omit<FileDescription, "subject">,
-  ): Promise<NotarizeResult>;
+    scope?: EndingScope,
+  ): Promise<EndingResult>;
 }
 
 type ApiClientClaims = FileDescription & Pick<StatementClaims, "relation"> & { readonly issuedAt?: number };
 
-/** The most entries of one content and subject that end together. */
-const maxCopies = 64;
-
 export function createApiClientSigning(notary: Notary, now: () => number): ApiClientSigning {
-  const register = createGroupedRegistration(notary, { isSignedHere: true });
+  const registerChecked = createGroupedRegistration(notary, { isSignedHere: true, checksVersions: true });
+  const registerForced = createGroupedRegistration(notary, { isSignedHere: true });
+  const source = createEntrySource(notary);
   const endLock = createLock();
   const readStoredProof = async (index: number): Promise<NotarizeResult> => ({
     index,
@@ -73,76 +84,51 @@ export function createApiClientSigning(notary: Notary, now: () => number): ApiCl
     { program, idempotencyKey }: ApiClientRequest,
     claims: ApiClientClaims,
   ): Promise<NotarizeResult> {
-    const { digest, subject = defaultSubject(digest), contentType, relation, issuedAt } = claims;
+    const { digest, subject = defaultSubject(digest), contentType, relation, original, issuedAt } = claims;
     const requestTag = idempotencyKey === undefined ? randomBytes(16) : program.toRequestTag(idempotencyKey);
-    const optionalClaims = { ...(contentType !== undefined && { contentType }), ...(relation && { relation }) };
+    const optionalClaims = {
+      ...(contentType !== undefined && { contentType }),
+      ...(relation && { relation }),
+      ...(original && { original }),
+    };
     const statementClaims = { issuer: program.name, digest, subject, issuedAt, request: requestTag, ...optionalClaims };
     if (reservedSignerOf(statementClaims) !== undefined) throw new AttestryError("POLICY_AUTHORITY");
     const statement = await signStatement(statementClaims, program.signer);
-    const { index, receipt, isNew } = await register(statement);
+    const { index, receipt, isNew } = await (claims.force ? registerForced : registerChecked)(statement);
     // The stored proof has the entry's own time, and what has happened to it since.
     if (!isNew) return readStoredProof(index);
     const evidence = { coseKey: program.signer.publicKey };
     return { index, proof: encodeProofFile({ statement: parseStatement(statement), evidence, receipts: [receipt] }) };
   }
 
-  async function readApiClientEntry({ name }: ApiClient, index: number): Promise<FoundEntry> {
-    const entry = await notary.entry(index);
-    if (entry.statement.issuer !== name) {
-      const message = `Entry ${index} is not by "${name}". Give the entry of one of your own requests.`;
-      throw new AttestryError("POLICY_FORBIDDEN", message);
-    }
-    if (entry.statement.relation?.kind !== "revokes") return entry;
-    const message = `Entry ${index} is a revocation, which is final. To put the file in force again, notarize it anew.`;
-    throw new AttestryError("CONFLICT_EXISTS", message);
-  }
-
-  /** The program's statements about an entry, oldest first. */
-  async function findLaterStatements({ leafHash, statement }: FoundEntry): Promise<FoundEntry[]> {
-    return (await findAllEntries(notary, { relatesTo: leafHash, issuer: statement.issuer }, maxCopies)).reverse();
-  }
-
-  async function endEntry(
-    apiClientRequest: ApiClientRequest,
-    index: number,
-    reason: string,
-    replacement?: Omit<FileDescription, "subject">,
-  ): Promise<NotarizeResult> {
+  async function readOwnStatement({ name }: ApiClient, index: number): Promise<Statement> {
     await notary.state.refresh();
-    const target = await readApiClientEntry(apiClientRequest.program, index);
-    const { digest, subject, issuer } = target.statement;
-    const kind: Relation["kind"] = replacement === undefined ? "revokes" : "supersedes";
-    const submitEnding = ({ leafHash }: FoundEntry): Promise<NotarizeResult> =>
-      submit(apiClientRequest, {
-        digest,
-        ...replacement,
-        subject,
-        issuedAt: now(),
-        relation: { kind, target: leafHash, reason },
-      });
-    const isSameEnding = ({ statement }: FoundEntry): boolean =>
-      statement.relation?.kind === kind && equalBytes(statement.digest, replacement?.digest ?? digest);
-
-    const laterStatements = await findLaterStatements(target);
-    const existingEnding = laterStatements.find(isSameEnding);
-    if (existingEnding !== undefined) return readStoredProof(existingEnding.index);
-    if (replacement !== undefined && laterStatements[0] !== undefined) {
-      const message = `Entry ${index} was ended by entry ${laterStatements[0].index}. Supersede the newest version, or notarize the file anew.`;
-      throw new AttestryError("CONFLICT_EXISTS", message);
-    }
-    // The copies go first: once the entry itself has ended, a repeated request does nothing more.
-    for (const copy of await findAllEntries(notary, { digest, issuer, subject }, maxCopies))
-      if (
-        copy.index !== index &&
-        copy.statement.relation?.kind !== "revokes" &&
-        (await findLaterStatements(copy)).length === 0
-      )
-        await submitEnding(copy);
-    const result = await submitEnding(target);
-    // Another notary may have had the same request at the same moment. Both then answer with the earlier entry.
-    const earliest = (await findLaterStatements(target)).find(isSameEnding);
-    return earliest === undefined || earliest.index === result.index ? result : readStoredProof(earliest.index);
+    const { statement } = await notary.entry(index);
+    if (statement.issuer === name) return statement;
+    const message = `Entry ${index} is not by "${name}". Give the entry of one of your own requests.`;
+    throw new AttestryError("POLICY_FORBIDDEN", message);
   }
+
+  const endEntry: ApiClientSigning["endEntry"] = async (apiClientRequest, index, reason, replacement, scope) => {
+    const target = await readOwnStatement(apiClientRequest.program, index);
+    const request = { target, signer: target.issuer, reason, replacement };
+    const { endings, remaining } = await planEnding(source, { ...request, scope });
+
+    for (const { claims } of endings) {
+      // Programs find a replacement under the earlier subject, also if that is only the first version's hash.
+      const subject = replacement && recordNumberOf(claims) === undefined ? target.subject : claims.subject;
+      await submit(apiClientRequest, { ...replacement, ...claims, subject, issuedAt: now() });
+    }
+
+    // Another notary may have had the same request at the same moment. Both then answer with the earlier entry.
+    const { existing } = await planEnding(source, { ...request, scope: "only" });
+    if (existing === undefined) throw new AttestryError("FATAL_INTERNAL");
+    return {
+      ...(await readStoredProof(existing)),
+      alsoEnded: endings.flatMap((ending) => ending.index ?? []),
+      stillInForce: remaining.map((entry) => entry.index),
+    };
+  };
 
   return { notarize: submit, endEntry: (...args) => endLock.run(() => endEntry(...args)) };
 }

@@ -11,13 +11,11 @@ import {
   encodeNamedCoseKey,
   keyThumbprint,
 } from "@attestry/core";
-import type { EntrySummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import type { FoundEntry } from "../../log/find-entries.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
-import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
-import type { Notary } from "../notary.ts";
+import { parseIsoTime } from "../../platform/system/iso-time.ts";
+import { summarizeEntries } from "../entry-summaries.ts";
 import { entryPageSchema, entryQuerySchema, entrySchema, indexParamsSchema } from "./entry-schemas.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
@@ -133,31 +131,6 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
       return encodeNamedCoseKey(key);
     },
   });
-}
-
-export async function summarizeEntries(notary: Notary, entries: readonly FoundEntry[]): Promise<EntrySummary[]> {
-  const statuses = await notary.statusesOf(entries);
-  return entries.map((entry, position) => ({
-    ...toEntryJson(entry),
-    status: statuses[position] ?? "unknown",
-    inForce: statuses[position] === "in_force",
-  }));
-}
-
-function toEntryJson({ index, leafHash, statement, registeredAt }: FoundEntry): EntrySummary {
-  const { relation, after, contentType, issuedAt } = statement;
-  return {
-    index,
-    leafHash: encodeHex(leafHash),
-    hash: encodeHex(statement.digest),
-    issuer: statement.issuer,
-    subject: statement.subject,
-    ...(issuedAt === undefined ? {} : { issuedAt: toIsoTime(issuedAt) }),
-    registeredAt: toIsoTime(registeredAt),
-    ...(contentType === undefined ? {} : { contentType }),
-    ...(relation === undefined ? {} : { relation: { ...relation, target: encodeHex(relation.target) } }),
-    ...(after === undefined ? {} : { after: { ...after, rootHash: encodeHex(after.rootHash) } }),
-  };
 }
 
 /**

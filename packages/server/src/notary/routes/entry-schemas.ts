@@ -59,6 +59,10 @@ export const entrySchema = defineResource("EntrySummary", "An entry of the log",
       reason: Type.String(),
     }),
   ),
+  original: Type.Optional({
+    ...hashSchema,
+    description: "For a sealed PDF: its hash before the signature or printed URL",
+  }),
   after: Type.Optional(
     Type.Object(
       { origin: Type.String(), size: uintSchema, rootHash: hashSchema },

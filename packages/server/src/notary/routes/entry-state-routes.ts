@@ -20,7 +20,12 @@ const querystring = {
 const entryStateSchema = {
   type: "object",
   required: ["index", "leafHash", "hasLater"],
-  properties: { index: { type: "integer" }, leafHash: { type: "string" }, hasLater: { type: "boolean" } },
+  properties: {
+    index: { type: "integer" },
+    leafHash: { type: "string" },
+    hasLater: { type: "boolean" },
+    hasEarlier: { type: "boolean" },
+  },
 } as const;
 
 const entryStatesSchema = {
@@ -36,7 +41,7 @@ export async function entryStateRoutes(app: FastifyInstance, { notary }: NotaryR
       operationId: "getEntryStates",
       summary: "Whether entries have later statements",
       description:
-        "Where `hasLater` is true, a statement may supersede or revoke the entry: fetch its proof file. Unknown entries are omitted.",
+        "Where `hasLater` is true, a statement may supersede or revoke the entry: fetch its proof file. Where `hasEarlier` is true, its issuer may have registered the same content before. Unknown entries are omitted.",
       querystring,
       response: { 200: entryStatesSchema },
     },

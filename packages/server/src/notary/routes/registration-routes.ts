@@ -4,6 +4,7 @@
  */
 import { AttestryError, CborWriter, decodeCbor, encodeCbor } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { Type } from "typebox";
 import { formatCount } from "../../platform/http/format-limits.ts";
 import { toRefusal } from "../../platform/http/problem.ts";
 import { acceptRawBodies, statementMediaTypes } from "../../platform/http/raw-body.ts";
@@ -35,12 +36,21 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
       description:
         "Body: CBOR array of byte strings. Response: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
       consumes: ["application/cbor"],
+      querystring: Type.Object({
+        checkVersions: Type.Optional(
+          Type.Boolean({
+            description: "Refuse content that its issuer has revoked or replaced, and a second successor of an entry",
+          }),
+        ),
+      }),
       manual: { limits: [`A batch has at most ${formatCount(context.limits.maxBatchStatements)} statements.`] },
     },
-    async handler(request: FastifyRequest, reply: FastifyReply): Promise<Uint8Array> {
+    async handler(request, reply): Promise<Uint8Array> {
       const statements = readBatch(request.body, context.limits.maxBatchStatements);
       context.statementLimiter?.consume(request.ip, statements.length);
-      const registered = await context.notary.register(statements);
+      const registered = await context.notary.register(statements, {
+        checksVersions: request.query.checkVersions === true,
+      });
       const errors = registered.outcomes.filter((outcome) => "error" in outcome).map(({ error }) => error);
       logRefusals(request, errors);
       reply.type("application/cbor").header("cache-control", "no-store");

@@ -32,11 +32,21 @@ const subject = Type.Optional(textSchema("Your record number. It is public for g
 const contentType = Type.Optional(textSchema("The file's media type", "application/pdf"));
 const reason = textSchema("Why. It is public for good, so never a name.", "issued in error");
 const entry = { ...uintSchema, description: "The entry's number in the log", examples: [17] };
+const original = Type.Optional({
+  ...sha256,
+  description: "For a PDF that got a signature or a printed URL: its SHA-256 before that",
+});
+const flags = {
+  force: Type.Optional(Type.Boolean({ description: "Register the content even if you have revoked or replaced it" })),
+  all: Type.Optional(Type.Boolean({ description: "Also end this content under your other record numbers" })),
+  only: Type.Optional(Type.Boolean({ description: "End only this entry" })),
+};
+const { force, all, only } = flags;
 const proof = base64Schema("The proof file");
 const pdf = base64Schema("The PDF");
 
 export const notarizeBody = Type.Object(
-  { sha256, subject, contentType },
+  { sha256, subject, contentType, original, force },
   { title: "NotarizeRequest", ...noExtraProperties },
 );
 export const batchBody = Type.Object(
@@ -44,14 +54,23 @@ export const batchBody = Type.Object(
   { title: "NotarizeBatchRequest", ...noExtraProperties },
 );
 
-export const revokeBody = Type.Object({ entry, reason }, { title: "RevokeRequest", ...noExtraProperties });
+export const revokeBody = Type.Object({ entry, reason, all, only }, { title: "RevokeRequest", ...noExtraProperties });
 export const supersedeBody = Type.Object(
-  { entry, reason, sha256, contentType },
+  { entry, reason, sha256, contentType, force, all, only },
   { title: "SupersedeRequest", ...noExtraProperties },
 );
 export const sealBody = Type.Object({ pdf, subject }, { title: "SealRequest", ...noExtraProperties });
 
-export const notarizedSchema = Type.Object({ entry, proof }, { title: "Notarized" });
+const entryList = (description: string) => Type.Optional(Type.Array(uintSchema, { description }));
+export const notarizedSchema = Type.Object(
+  {
+    entry,
+    proof,
+    alsoEnded: entryList("After a revocation or replacement: your other entries that it has ended, if any"),
+    stillInForce: entryList("After a revocation or replacement: your other files under that record number, if any"),
+  },
+  { title: "Notarized" },
+);
 export const sealedPdfSchema = Type.Object({ entry, proof, pdf: base64Schema("The sealed PDF") }, { title: "Sealed" });
 const refusalSchema = Type.Object({ code: Type.String(), detail: Type.String() }, { title: "Refusal" });
 export const batchResultSchema = Type.Object(
@@ -198,13 +217,13 @@ export function acceptOnlyJson(app: FastifyInstance): void {
   app.addHook("preValidation", dropNulls);
 }
 
-/** Validation would turn `null` and `true` into numbers or texts. No member of these requests is true or false. */
+/** Validation would turn `null` and `true` into numbers or texts. Only the flags are true or false. */
 function dropNulls({ body }: FastifyRequest, _reply: FastifyReply, done: HookHandlerDoneFunction): void {
   const dropNullsIn = (value: unknown): void => {
     if (typeof value !== "object" || value === null) return;
     for (const [name, member] of Object.entries(value))
       if (member === null && !Array.isArray(value)) Reflect.deleteProperty(value, name);
-      else if (typeof member === "boolean")
+      else if (typeof member === "boolean" && !Object.hasOwn(flags, name))
         throw new AttestryError("MALFORMED_REQUEST", `"${name.slice(0, 40)}" does not take ${member}.`);
       else dropNullsIn(member);
   };

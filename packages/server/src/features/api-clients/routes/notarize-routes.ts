@@ -9,6 +9,7 @@ import {
   sealPdf,
   sha256,
 } from "@attestry/core";
+import { parseScope } from "@attestry/core/internal/versions";
 import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
 import type { Static, TSchema } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
@@ -110,14 +111,19 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
 
   async function endEntry(
     request: FastifyRequest,
-    { entry, reason }: Static<typeof revokeBody>,
+    { entry, reason, ...flags }: Static<typeof revokeBody>,
     replacement?: FileDescription,
   ): Promise<NotarizedJson> {
-    const result = await asApiClient(request, (apiClientRequest) =>
-      signing.endEntry(apiClientRequest, entry, reason, replacement),
+    const scope = parseScope(flags);
+    const { alsoEnded, stillInForce, ...result } = await asApiClient(request, (apiClientRequest) =>
+      signing.endEntry(apiClientRequest, entry, reason, replacement, scope),
     );
     webhooks.wake();
-    return toNotarizedJson(result);
+    return {
+      ...toNotarizedJson(result),
+      ...(alsoEnded.length > 0 && { alsoEnded }),
+      ...(stillInForce.length > 0 && { stillInForce }),
+    };
   }
 
   app.post("/v1/revoke", {
@@ -134,10 +140,7 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
       supersedeBody,
       notarizedSchema,
     ),
-    handler(request) {
-      const { entry, reason, ...file } = request.body;
-      return endEntry(request, { entry, reason }, toFileDescription(file));
-    },
+    handler: (request) => endEntry(request, request.body, toFileDescription(request.body)),
   });
 
   const maxBytesInFlight = 4 * apiClientLimits.maxPdfBodyBytes;
@@ -162,8 +165,10 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
   });
 }
 
-function toFileDescription({ sha256: hash, subject, contentType }: Static<typeof notarizeBody>): FileDescription {
-  return { digest: Buffer.from(hash, "hex"), subject, contentType };
+function toFileDescription(file: Static<typeof notarizeBody>): FileDescription {
+  const { subject, contentType, force } = file;
+  const original = file.original === undefined ? undefined : Buffer.from(file.original, "hex");
+  return { digest: Buffer.from(file.sha256, "hex"), subject, contentType, original, force };
 }
 
 const toBase64 = (bytes: Uint8Array): string =>

@@ -16,6 +16,7 @@ import { can, isOwner } from "../../../access/roles.ts";
 import { acceptRawBodies, statementMediaTypes, streamBody } from "../../../platform/http/raw-body.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Upload, Vault, VaultObject } from "../vault.ts";
+import { earlierUploadRoutes } from "./earlier-upload-routes.ts";
 import { actorOf } from "./object-routes.ts";
 import { tusHeaders } from "./tus-headers.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
@@ -37,6 +38,7 @@ export async function uploadRoutes(app: FastifyInstance, context: VaultRouteCont
   const { vault } = context;
   if (vault === undefined) return;
   await app.register(tusRoutes, { vault });
+  await app.register(earlierUploadRoutes, { vault });
   await app.register(commitRoute, { ...context, vault });
 
   app.get("/v1/uploads/:id", {
