@@ -39,13 +39,12 @@ for (const [name, options] of Object.entries(signers)) {
     const bytes = Buffer.from(`${name}, sent twice`);
     const claims = { ...options, subject: `${name}-twice` };
     const [first, second] = [await notarize(bytes, claims), await notarize(bytes, claims)];
-    const unrelated = await notarize(bytes, { ...options, subject: `${name}-other` });
     const supersedes = { proof: second.proof, reason };
     assert.equal((await notarize(Buffer.from(`${name}, new`), { ...claims, supersedes })).otherContent, undefined);
-    const results = [first, second, unrelated].map(({ proof }) => verifyFile(bytes, { ...user, proof }));
+    const results = [first, second].map(({ proof }) => verifyFile(bytes, { ...user, proof }));
     assert.deepEqual(
       (await Promise.all(results)).map(({ verdict }) => verdict),
-      ["superseded", "superseded", "verified"],
+      ["superseded", "superseded"],
     );
   });
 

@@ -103,5 +103,5 @@ export function describeStillInForce(entries: readonly NamedEntry[]): string | u
     ...entries.slice(0, 5).map(describeEntry),
     ...(entries.length > 5 ? [`${entries.length - 5} more`] : []),
   ];
-  return `Other files under the same record number stay in force: ${names.join(", ")}. To list them: attestry find --subject NUMBER`;
+  return `Other entries of this file or its record number stay in force: ${names.join(", ")}. To see them: attestry find FILE, or attestry find --subject NUMBER`;
 }

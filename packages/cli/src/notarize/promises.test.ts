@@ -95,8 +95,15 @@ function noteOutcomes(world: World, files: ModelFile[], outcomes: Map<string, Ou
   }
 }
 
+/** Each story begins with a notarized file, since most events need one. */
+async function startWithProof(world: World, subject: string | undefined): Promise<void> {
+  const file = addFile(world, newPath(world), addVersion(world));
+  const request = { subject, store: world.signer.hasKey };
+  noteOutcomes(world, [file], await world.signer.notarize([file.path], request), request);
+}
+
 const fileEvents = [
-  defineEvent(5, {}, (world: World) => `create ${nameOf(addFile(world, newPath(world), addVersion(world)))}`),
+  defineEvent(2, {}, (world: World) => `create ${nameOf(addFile(world, newPath(world), addVersion(world)))}`),
 
   defineEvent(4, { file: anyOne }, (world: World, choices) => {
     const file = pick(world.files.values(), choices.file);
@@ -278,10 +285,10 @@ for (const [name, signer] of Object.entries(signers))
   test(`with a ${name}, a withdrawn file stays withdrawn, and an erased file stays erased`, () =>
     testPromises<World>({
       events: [...fileEvents, ...requests, ...otherEvents],
-      startStory() {
+      async startStory() {
         const id = `story${++storyCount}`;
         const world = { ...createModel(id), signer, folder: join(home, id), nameCount: 0, checked: new Set<string>() };
-        addFile(world, newPath(world), addVersion(world));
+        await startWithProof(world, storyCount % 2 === 0 ? `${id}-0` : undefined);
         return world;
       },
       checkPromises,

@@ -1,7 +1,6 @@
 /** Finds the entries that would keep a document in force after one of its entries is revoked or replaced. */
 import { decodeHex, encodeHex } from "../../bytes.ts";
 import { manifestContentType } from "../../document/manifest.ts";
-import { AttestryError } from "../../errors.ts";
 import type { Statement } from "../../statement/statement.ts";
 import type { EntrySummary } from "../api-types.ts";
 import { maxLookedUp } from "../look-up.ts";
@@ -26,18 +25,22 @@ export interface Relatives {
   readonly earlierVersions: readonly EntrySummary[];
   /** Other files under the same record number, such as a document's other pages. */
   readonly neighbors: readonly EntrySummary[];
+  /** Whether the document has too many entries to list them all. */
+  readonly isCutShort: boolean;
 }
 
-/** @throws USAGE if the content has too many entries to end them all */
+/** @param isWanted leaves out entries that the caller does not count as relatives */
 export async function findRelatives(
   source: EntrySource,
   target: Statement,
   { forms = [], earlierVersions = [] }: KnownRelatives = {},
+  isWanted: (entry: EntrySummary) => boolean = () => true,
 ): Promise<Relatives> {
   const { issuer } = target;
   const number = recordNumberOf(target);
   const original = target.original ?? target.digest;
-  const isOther = (entry: EntrySummary): boolean => entry.leafHash !== leafHashHexOf(target) && mayBeInForce(entry);
+  const isOther = (entry: EntrySummary): boolean =>
+    entry.leafHash !== leafHashHexOf(target) && mayBeInForce(entry) && isWanted(entry);
   const hasSameNumber = (entry: EntrySummary): boolean => number !== undefined && entry.subject === number;
   const isSameRecord = (entry: EntrySummary): boolean =>
     hasSameNumber(entry) || recordNumberOf(entry) === undefined || entry.subject === printedNumberOf(original);
@@ -45,7 +48,8 @@ export async function findRelatives(
   const underNumber = number === undefined ? [] : await source.list({ subject: number, issuer }, maxLookedUp);
   const listForms = (digests: readonly Uint8Array[]): Promise<EntrySummary[]> =>
     listWithSealedCopies(source, issuer, digests, underNumber);
-  const documentEntries = (await listForms([target.digest, original, ...forms])).filter(isOther);
+  const allEntries = await listForms([target.digest, original, ...forms]);
+  const documentEntries = allEntries.filter(isOther);
   const versionEntries = without((await listForms(earlierVersions)).filter(isOther), documentEntries);
 
   const copies = [...documentEntries.filter(isSameRecord), ...versionEntries.filter(hasSameNumber)];
@@ -55,6 +59,7 @@ export async function findRelatives(
     otherRecords: without(documentEntries, copies),
     earlierVersions: without(versionEntries, copies),
     neighbors: without(files, copies),
+    isCutShort: allEntries.length >= maxLookedUp,
   };
 }
 
@@ -72,9 +77,7 @@ async function listWithSealedCopies(
   const entries: EntrySummary[] = [];
   for (const hash of new Set(digests.map(encodeHex))) {
     const digest = decodeHex(hash);
-    const sameContent = await source.list({ digest, issuer }, maxLookedUp + 1);
-    if (sameContent.length > maxLookedUp)
-      throw new AttestryError("USAGE", `This content has more than ${maxLookedUp} entries. Use the option "only".`);
+    const sameContent = await source.list({ digest, issuer }, maxLookedUp);
 
     const candidates = [...underNumber];
     const pdfs = sameContent.filter(({ contentType }) => contentType === "application/pdf");

@@ -10,6 +10,7 @@ export {
   type EndingPlan,
   type EndingRequest,
   type EndingScope,
+  findExistingEnding,
   parseScope,
   planEnding,
 } from "./plan-ending.ts";

@@ -65,21 +65,22 @@ export function parseScope({
   return only ? "only" : undefined;
 }
 
-const noRelatives: Relatives = { copies: [], otherRecords: [], earlierVersions: [], neighbors: [] };
-
 /**
  * Registers nothing.
  * @throws CONFLICT_EXISTS if the target is a revocation, or would get a second successor; USAGE if the record number
  *   would change, or the request needs a scope
  */
 export async function planEnding(source: EntrySource, request: EndingRequest): Promise<EndingPlan> {
-  const { target, replacement, scope } = request;
+  const { target, scope } = request;
   checkTarget(request);
 
   const repeated = await findRepeatedReplacement(source, request);
   if (repeated !== undefined) return { existing: repeated, endings: [], remaining: [] };
 
-  const relatives = scope === "only" ? noRelatives : await findRelatives(source, target, request);
+  const relatives = await findRelatives(source, target, request, (entry) => !isOfNewContent(entry, request));
+  if (relatives.isCutShort && scope !== "only")
+    throw new AttestryError("USAGE", `This content has over ${maxLookedUp} entries. Use the option "only".`);
+
   const intendedTarget = findIntendedTarget(request, relatives);
   if (intendedTarget !== undefined) {
     const { statement } = await readEntry(source, intendedTarget);
@@ -97,9 +98,13 @@ export async function planEnding(source: EntrySource, request: EndingRequest): P
   }
   if (existing === undefined)
     endings.push({ index: undefined, statement: target, claims: claimsFor(target, target, request) });
+  return { existing, endings, remaining };
+}
 
-  const isSuccessor = ({ hash }: EntrySummary): boolean => hash === (replacement && encodeHex(replacement.digest));
-  return { existing, endings, remaining: remaining.filter((entry) => !isSuccessor(entry)) };
+/** The new file does not replace its own entries, unless it is also the file that is replaced. */
+function isOfNewContent({ hash, original }: EntrySummary, { target, replacement }: EndingRequest): boolean {
+  if (replacement === undefined || equalBytes(replacement.digest, target.digest)) return false;
+  return [hash, original].includes(encodeHex(replacement.digest));
 }
 
 function checkTarget({ target, replacement }: EndingRequest): void {
@@ -130,15 +135,18 @@ async function findRepeatedReplacement(source: EntrySource, request: EndingReque
  * A corrected file may already have its own proof, as in a watched folder. If it is then to replace that proof, the user
  * means the version before it. With several earlier versions, the user has to choose a scope.
  */
-function findIntendedTarget({ target, replacement }: EndingRequest, relatives: Relatives): EntrySummary | undefined {
-  if (replacement === undefined || !equalBytes(replacement.digest, target.digest)) return undefined;
+function findIntendedTarget(
+  { target, replacement, scope }: EndingRequest,
+  relatives: Relatives,
+): EntrySummary | undefined {
+  if (scope === "only" || replacement === undefined || !equalBytes(replacement.digest, target.digest)) return undefined;
   const { earlierVersions } = relatives;
   const contents = new Set(earlierVersions.map(({ hash, original }) => original ?? hash));
   return contents.size === 1 ? earlierVersions[0] : undefined;
 }
 
-/** @throws as `checkOneSuccessor` */
-async function findExistingEnding(source: EntrySource, request: EndingRequest): Promise<number | undefined> {
+/** The earliest entry that ends the target as the request asks. @throws as `checkOneSuccessor` */
+export async function findExistingEnding(source: EntrySource, request: EndingRequest): Promise<number | undefined> {
   const { target, signer, replacement } = request;
   const endings: EntrySummary[] = [];
   for (const issuer of new Set([signer, target.issuer]))
@@ -151,16 +159,13 @@ async function findExistingEnding(source: EntrySource, request: EndingRequest): 
 
 /** @throws USAGE if relatives would stay in force, and the request has no scope */
 function splitByScope(
-  { target, replacement, scope }: EndingRequest,
+  { replacement, scope }: EndingRequest,
   { copies, otherRecords, earlierVersions, neighbors }: Relatives,
 ): { readonly ending: readonly EntrySummary[]; readonly remaining: readonly EntrySummary[] } {
-  // The new file does not replace its own entries, unless it is also the file that is replaced.
-  const keptHash = replacement && !equalBytes(replacement.digest, target.digest) && encodeHex(replacement.digest);
-  const isReplaced = ({ hash, original }: EntrySummary): boolean => hash !== keptHash && original !== keptHash;
-  const others = [...otherRecords, ...earlierVersions].filter(isReplaced);
-  if (scope === "all") return { ending: [...copies.filter(isReplaced), ...others], remaining: neighbors };
-  if (scope !== undefined || others.length === 0)
-    return { ending: copies.filter(isReplaced), remaining: [...others, ...neighbors] };
+  const others = [...otherRecords, ...earlierVersions];
+  if (scope === "all") return { ending: [...copies, ...others], remaining: neighbors };
+  if (scope === "only") return { ending: [], remaining: [...copies, ...others, ...neighbors] };
+  if (scope === "record" || others.length === 0) return { ending: copies, remaining: [...others, ...neighbors] };
 
   const describe = (entry: EntrySummary): string => {
     const number = recordNumberOf(entry);

@@ -71,12 +71,11 @@ test("the entries of a program", async (t) => {
       await refusesUnchanged(() => signing.endEntry(permits, revocation.index, "undo", by), conflict);
     });
 
-    await t.test(`are ${verb} with all copies, but not those of another subject, content or program`, async () => {
+    await t.test(`are ${verb} with all copies, but not those of other content or another program`, async () => {
       const file = newFile();
       const notarize = (changes = {}, asking = permits) => signing.notarize(asking, { ...file, ...changes });
       const copies = [await notarize(), await notarize(), await notarize()] as const;
-      const others = [await notarize({ subject: "other" }), await notarize({ digest: randomDigest() })];
-      others.push(await notarize({}, namesake));
+      const others = [await notarize({ digest: randomDigest() }), await notarize({}, namesake)];
       const before = size();
       const ended = await signing.endEntry(permits, copies[1].index, "error", by);
       assert.deepEqual(await statusesOf(...copies, ...others), [verb, verb, verb, ...others.map(() => "in_force")]);
@@ -91,7 +90,7 @@ test("the entries of a program", async (t) => {
   await t.test("that have ended, and their revocations, are not ended again with a new copy", async () => {
     const file = newFile();
     await signing.endEntry(permits, (await signing.notarize(permits, file)).index, "error");
-    const { index } = await signing.notarize(permits, file);
+    const { index } = await signing.notarize(permits, { ...file, force: true });
     await signing.endEntry(permits, index, "error again");
     assert.equal(size(), index + 2);
   });

@@ -13,7 +13,7 @@ import {
   signStatement,
 } from "@attestry/core";
 import { reservedSignerOf } from "@attestry/core/internal/owners";
-import { type EndingScope, planEnding, recordNumberOf } from "@attestry/core/internal/versions";
+import { type EndingScope, findExistingEnding, planEnding, recordNumberOf } from "@attestry/core/internal/versions";
 import { createLock } from "@attestry/core/lock";
 import { createEntrySource } from "../../notary/entry-summaries.ts";
 import { createGroupedRegistration } from "../../notary/group-statements.ts";
@@ -112,7 +112,7 @@ export function createApiClientSigning(notary: Notary, now: () => number): ApiCl
   const endEntry: ApiClientSigning["endEntry"] = async (apiClientRequest, index, reason, replacement, scope) => {
     const target = await readOwnStatement(apiClientRequest.program, index);
     const request = { target, signer: target.issuer, reason, replacement };
-    const { endings, remaining } = await planEnding(source, { ...request, scope });
+    const { existing, endings, remaining } = await planEnding(source, { ...request, scope });
 
     for (const { claims } of endings) {
       // Programs find a replacement under the earlier subject, also if that is only the first version's hash.
@@ -121,10 +121,10 @@ export function createApiClientSigning(notary: Notary, now: () => number): ApiCl
     }
 
     // Another notary may have had the same request at the same moment. Both then answer with the earlier entry.
-    const { existing } = await planEnding(source, { ...request, scope: "only" });
-    if (existing === undefined) throw new AttestryError("FATAL_INTERNAL");
+    const earliest = existing ?? (await findExistingEnding(source, request));
+    if (earliest === undefined) throw new AttestryError("FATAL_INTERNAL");
     return {
-      ...(await readStoredProof(existing)),
+      ...(await readStoredProof(earliest)),
       alsoEnded: endings.flatMap((ending) => ending.index ?? []),
       stillInForce: remaining.map((entry) => entry.index),
     };

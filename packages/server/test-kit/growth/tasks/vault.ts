@@ -31,6 +31,7 @@ export async function prepareVaultWork(office: GrowingOffice): Promise<Work> {
       "release a hold": async () => vault.release(await uncounted(hold), "Order 7", purpose),
       "approve a disposal": async () => vault.approveDisposal(await newExhibitId(), purpose),
       "erase an exhibit": async () => vault.erase(await newExhibitId(), "Order 8", purpose),
+      "ask about earlier uploads": async () => vault.findEarlierUploads((await uncounted(storeExhibit)).hash),
       async "look at an upload, and cancel it"() {
         const id = await uncounted(() => vault.beginUpload({ size: 10 }));
         await vault.upload(id);

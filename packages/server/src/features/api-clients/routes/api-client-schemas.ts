@@ -67,7 +67,9 @@ export const notarizedSchema = Type.Object(
     entry,
     proof,
     alsoEnded: entryList("After a revocation or replacement: your other entries that it has ended, if any"),
-    stillInForce: entryList("After a revocation or replacement: your other files under that record number, if any"),
+    stillInForce: entryList(
+      "After a revocation or replacement: your entries of that content or record number that stay in force, if any",
+    ),
   },
   { title: "Notarized" },
 );

@@ -209,3 +209,18 @@ test("a redacted copy claims no more than its stored original", async (t) => {
   });
   assert.equal((await judgeContent(exhibit, context)).verdict, "not_found");
 });
+
+test("anyone who stores learns that content was erased, but a device does not, and only the uploader gets the id", async (t) => {
+  const { as, creator, custodian } = await startOffice(t);
+  const [device, content] = [await as("device"), randomContent(20)];
+  const askAll = () =>
+    Array.fromAsync([creator, custodian, device], (vault) => vault.findEarlierUploads(hashOf(content)));
+  const [unknown, erased] = [false, true].map((isErased) => ({ objects: [], isErased }));
+
+  const { id, entryIndex } = await store(creator, "statement.txt", content);
+  assert.deepEqual(await askAll(), [{ objects: [{ id, entryIndex }], isErased: false }, unknown, unknown]);
+  await custodian.erase(id, "Order 12", "expunged");
+  assert.deepEqual(await askAll(), [erased, erased, unknown]);
+  await store(creator, "statement.txt", content);
+  assert.equal((await custodian.findEarlierUploads(hashOf(content))).isErased, false);
+});

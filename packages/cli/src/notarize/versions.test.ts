@@ -1,0 +1,206 @@
+// Short stories about revoked, replaced and erased files. promises.test.ts tries their combinations.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { parseProofFile } from "@attestry/core";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { enrol } from "../../test-kit/issuers.ts";
+import { type Json, run, runJson, startSuite } from "../../test-kit/program.ts";
+import { loadKey, notarize, notarizeFolder, revoke, verifyFile } from "../library/index.ts";
+
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
+const user = { server: notary.url, data: notary.data };
+const attestry = (...args: string[]) => run([...args, ...notaryArgs], { home });
+const attestryJson = (...args: string[]) => runJson([...args, ...notaryArgs], { home });
+const { token } = (await attestryJson("token", "add", "Permits", "--role", "issuer")).values[0];
+const signers = { key: { ...user, key: await loadKey(undefined, { data: notary.data }) }, token: { ...user, token } };
+const reason = "issued in error";
+const portal = "https://deeds.example.gov";
+
+function write(name: string, content: string | Uint8Array = name): Uint8Array {
+  mkdirSync(dirname(join(home, name)), { recursive: true });
+  writeFileSync(join(home, name), content);
+  return readFileSync(join(home, name));
+}
+const read = (name: string) => readFileSync(join(home, name));
+const rename = (from: string, to: string) => renameSync(join(home, from), join(home, to));
+const verdictOf = async (bytes: Uint8Array) => (await verifyFile(bytes, user)).verdict;
+
+async function post(path: string, body: object): Promise<Json> {
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  return (await fetch(notary.url + path, { method: "POST", headers, body: JSON.stringify(body) })).json();
+}
+
+test("a revoked file that was renamed is named and skipped, until --force registers it with a warning", async () => {
+  const license = write("scans/88.txt");
+  await attestry("notarize", "scans");
+  assert.match((await attestry("revoke", "scans/88.txt", "--reason", "fraud")).stdout, /scans\/88\.txt: entry \d+/);
+  rename("scans/88.txt", "scans/88-REVOKED.txt");
+  const other = write("scans/89.txt");
+
+  const folderRun = await attestry("notarize", "scans");
+  assert.match(
+    folderRun.stderr,
+    /88-REVOKED\.txt is skipped\. This content was revoked by entry \d+ \(fraud\).*--force/,
+  );
+  assert.deepEqual([folderRun.code, await verdictOf(license), await verdictOf(other)], [0, "revoked", "verified"]);
+  const { withdrawn, files } = await notarizeFolder(join(home, "scans"), signers.key);
+  assert.deepEqual([withdrawn, files.length], [[join(home, "scans/88-REVOKED.txt")], 1]);
+
+  for (const store of [[], ["--store"]]) {
+    const { code, values } = await attestryJson("notarize", "scans/88-REVOKED.txt", ...store);
+    assert.deepEqual([code, values[0].status, values[0].error.code], [2, "withdrawn", "POLICY_WITHDRAWN"]);
+  }
+
+  assert.match((await attestry("notarize", "scans/88-REVOKED.txt", "--force")).stderr, /put it back in force/);
+  const warning = /revoked this content earlier, as entry \d+ \(fraud\)/;
+  assert.match((await verifyFile(license, user)).warnings.join(), warning);
+  const verified = await attestry("verify", "scans/88-REVOKED.txt", "scans/89.txt");
+  assert.match(verified.stdout + verified.stderr, warning);
+  assert.deepEqual((await verifyFile(other, user)).warnings, []);
+});
+
+test("a statement that does not ask for the check is accepted, as released clients expect", async () => {
+  const clerk = await enrol(notary, "Clerk");
+  const { leaf } = await clerk.enter("permit 1");
+  await clerk.enter("permit 1", { relation: { kind: "revokes", target: leaf, reason } });
+  const { proof } = await clerk.enter("permit 1");
+  const { verdict, warnings } = await verifyFile(Buffer.from("permit 1"), { ...user, proof });
+  assert.deepEqual([verdict, warnings.length], ["verified", 1]);
+});
+
+test("the routes for tokens refuse withdrawn content without force, and the rest of a batch is registered", async () => {
+  const [sha256, otherHash] = ["permit 2", "permit 3"].map((text) => createHash("sha256").update(text).digest("hex"));
+  const [unnumbered, numbered] = [
+    await post("/v1/notarize", { sha256 }),
+    await post("/v1/notarize", { sha256, subject: "P-2" }),
+  ];
+  assert.deepEqual((await post("/v1/revoke", { entry: numbered.entry, reason })).alsoEnded, [unnumbered.entry]);
+
+  assert.equal((await post("/v1/notarize", { sha256 })).code, "POLICY_WITHDRAWN");
+  const { results } = await post("/v1/notarize/batch", { files: [{ sha256 }, { sha256: otherHash }] });
+  assert.deepEqual([results[0].error.code, typeof results[1].entry], ["POLICY_WITHDRAWN", "number"]);
+  await post("/v1/notarize", { sha256, force: true });
+  assert.equal(await verdictOf(Buffer.from("permit 2")), "verified");
+});
+
+test("watch warns of a changed file, and a correction then replaces the version that was handed out", async () => {
+  const handedOut = write("orders/5.txt", "pay 9,000");
+  await attestry("notarize", "orders");
+  const corrected = write("orders/5.txt", "pay 900");
+  write("orders/6.txt.crdownload");
+  const { code, stdout } = await attestry("watch", "orders", "--once", "--settle", "1");
+  assert.match(stdout, /^! orders\/5\.txt → .*\n {2}This file changed.*--supersedes orders\/5\.txt\.proof\.1/);
+  assert.deepEqual([code, existsSync(join(home, "orders/6.txt.crdownload.proof"))], [0, false]);
+  assert.match(
+    (await attestry("revoke", "orders/5.txt", "--reason", reason)).stderr,
+    /Nothing was revoked.*an earlier version/,
+  );
+
+  const correct = () =>
+    attestryJson("notarize", "orders/5.txt", "--supersedes", "orders/5.txt.proof", "--reason", reason);
+  const { index } = (await correct()).values[0];
+  assert.deepEqual([await verdictOf(handedOut), await verdictOf(corrected)], ["superseded", "verified"]);
+  assert.equal((await correct()).values[0].index, index, "repeating the command registers nothing");
+});
+
+for (const [name, signer] of Object.entries(signers)) {
+  const versionsOf = (title: string) =>
+    [1, 2, 3].map((number) => Buffer.from(`${name} ${title} ${number}`)) as [Buffer, Buffer, Buffer];
+
+  test(`with a ${name}, a replacement keeps its record number, and of two rivals only one is registered`, async () => {
+    const [first, ...rivals] = versionsOf("deed");
+    const supersedes = { proof: (await notarize(first, { ...signer, subject: "4711" })).proof, reason };
+    await assert.rejects(notarize(rivals[0], { ...signer, supersedes, subject: "4712" }), /keeps its record number/);
+
+    const results = await Promise.allSettled(rivals.map((bytes) => notarize(bytes, { ...signer, supersedes })));
+    const outcomes = results.map((result) =>
+      result.status === "fulfilled" ? parseProofFile(result.value.proof).statement.subject : result.reason.code,
+    );
+    assert.deepEqual(outcomes.toSorted(), ["4711", "CONFLICT_EXISTS"]);
+  });
+
+  test(`with a ${name}, the same content under another number needs all or only`, async () => {
+    const [form] = versionsOf("form");
+    const proofs = await Array.fromAsync(
+      ["A", "B", "C"],
+      async (subject) => (await notarize(form, { ...signer, subject })).proof,
+    );
+    const [a, b] = proofs as [Uint8Array, Uint8Array];
+    const listVerdicts = () =>
+      Array.fromAsync(proofs, async (proof) => (await verifyFile(form, { ...user, proof })).verdict);
+
+    await assert.rejects(revoke(a, { ...signer, reason }), /stay in force: entry \d+ \(the same document, record B\)/);
+    await revoke(a, { ...signer, reason, only: true });
+    assert.deepEqual(await listVerdicts(), ["revoked", "verified", "verified"]);
+    await revoke(b, { ...signer, reason, all: true });
+    assert.deepEqual(await listVerdicts(), ["revoked", "revoked", "revoked"]);
+  });
+}
+
+test("revoking a PDF ends its sealed copies, leaves the record's other pages in force, and stops further sealing", async () => {
+  write("permit.pdf", testPdf("permit 7"));
+  const plan = write("plan.pdf", testPdf("plan 7"));
+  await attestry("notarize", "permit.pdf", "plan.pdf", "--subject", "P-7");
+  await attestry("seal", "permit.pdf", "--subject", "P-7", "--print-address", portal, "--out", "outbox/numbered.pdf");
+  await attestry("seal", "permit.pdf", "--print-address", portal, "--out", "outbox/unnumbered.pdf");
+
+  const { stdout, stderr } = await attestry("revoke", "permit.pdf", "--reason", reason);
+  assert.equal(stdout.match(/a sealed copy, is revoked as well/g)?.length, 2);
+  assert.match(stderr, /stay in force: entry \d+ \(record P-7\)\./);
+  const verdicts = await Array.fromAsync([read("outbox/numbered.pdf"), read("outbox/unnumbered.pdf"), plan], verdictOf);
+  assert.deepEqual(verdicts, ["revoked", "revoked", "verified"]);
+
+  for (const options of [[], ["--print-address", `${portal}/new`]])
+    assert.equal(
+      (await attestryJson("seal", "permit.pdf", "--force", ...options)).values[0].error.code,
+      "POLICY_WITHDRAWN",
+    );
+});
+
+test("revoking a sealed copy ends its original", async () => {
+  const original = write("lease.pdf", testPdf("lease 8"));
+  await attestry("notarize", "lease.pdf");
+  await attestry("seal", "lease.pdf", "--print-address", portal, "--out", "outbox/lease.pdf");
+  await attestry("revoke", "outbox/lease.pdf", "--reason", reason);
+  assert.equal(await verdictOf(original), "revoked");
+});
+
+test("a file that differs from the proof beside it is not revoked, and a folder replaces nothing", async () => {
+  const notarized = write("letters/a.txt");
+  await attestry("notarize", "letters");
+  write("letters/a.txt", "another letter");
+  write("letters/b.txt");
+  assert.match((await attestry("revoke", "letters/a.txt", "--reason", reason)).stderr, /differs from the file/);
+  const { stderr } = await attestry("notarize", "letters", "--supersedes", "letters/a.txt.proof", "--reason", reason);
+  assert.match(stderr, /accepts one file/);
+  assert.equal(await verdictOf(notarized), "verified");
+});
+
+test("a moved file is stored once, and erased content comes back only with --force", async () => {
+  const store = async (...args: string[]) => (await attestryJson("notarize", "--store", ...args)).values[0];
+  write("statement.txt");
+  const { object } = await store("statement.txt");
+  for (const suffix of ["", ".proof"]) rename(`statement.txt${suffix}`, `moved.txt${suffix}`);
+  assert.deepEqual([(await store("moved.txt")).object, (await store("moved.txt")).status], [object, "already"]);
+
+  await attestry("vault", "erase", "moved.txt", "--order", "order 12", "--purpose", "expunged", "--yes");
+  write("2026/copy.txt", "statement.txt");
+  assert.deepEqual([(await store("moved.txt")).status, (await store("2026")).status], ["erased", "erased"]);
+  assert.equal((await store("2026", "--force")).status, "notarized");
+});
+
+test("an erased file that is too large to be hashed first is not stored again", async () => {
+  write("video.bin");
+  truncateSync(join(home, "video.bin"), 33 * 1024 * 1024);
+  await attestry("notarize", "--store", "video.bin");
+  await attestry("vault", "erase", "video.bin", "--order", "order 13", "--purpose", "expunged", "--yes");
+  rename("video.bin", "renamed.bin");
+  assert.equal((await attestryJson("notarize", "--store", "renamed.bin")).values[0].status, "erased");
+  assert.equal(
+    (await attestryJson("vault", "get", "renamed.bin", "--out", "x", "--purpose", "check")).values[0].error.code,
+    "POLICY_ERASED",
+  );
+});
