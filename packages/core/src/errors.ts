@@ -258,7 +258,10 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   ),
   POLICY_QUESTION: usage(409, "An official must answer a question about the dates to approve; the data has its text."),
   POLICY_ERASED: usage(410, "The content was erased by a lawful order. Its thumbprint still proves what it was."),
-  POLICY_WITHDRAWN: usage(409, "The issuer revoked or replaced this content. Registering it again requires force."),
+  POLICY_WITHDRAWN: usage(
+    409,
+    "The issuer revoked or replaced this content. To put it back in force, notarize it with force.",
+  ),
 
   CONFLICT_SIZE: inconclusive(409, true, "The log has grown since it was read; read its size again."),
   CONFLICT_LOCKED: usage(409, "Another process is using this data folder, or writing this upload."),

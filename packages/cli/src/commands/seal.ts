@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
-import { AttestryError, encodeHex, equalBytes, keyThumbprint, tidyText } from "@attestry/core";
+import { AttestryError, encodeHex, equalBytes, keyThumbprint, sha256, tidyText } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
@@ -124,8 +124,11 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
     try {
       const out = outputPathOf(file);
       if (options.force && isOtherOriginal(out, file.path)) throw replacesInputError(file.path, out);
+      const overwritten = options.force && existsSync(out) ? readSealedPdf(out)?.original : undefined;
       const result = await sealFile(file.path, out, sealOptions);
       printResult(file.path, result, output);
+      if (overwritten !== undefined && !equalBytes(sha256(overwritten), result.digest))
+        output.note(sanitize(`! ${out} held another sealed version. Overwriting a file does not revoke that version.`));
       for (const warning of await findInnerSealWarnings(result.out, options)) output.note(sanitize(warning));
     } catch (thrown) {
       await connection; // throws if connecting failed, which would affect every file

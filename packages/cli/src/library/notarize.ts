@@ -26,7 +26,7 @@ import {
   signingOptionKinds,
 } from "./arguments.ts";
 import { fetchLogOrigins } from "./log-origins.ts";
-import { chooseKey, readReplacedFile, registerDigest, toNotarizedBytes } from "./registrar.ts";
+import { chooseKey, listStillInForce, readReplacedFile, registerDigest, toNotarizedBytes } from "./registrar.ts";
 import type { Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 
 export async function notarize(
@@ -103,8 +103,14 @@ async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptio
 export function toNotarized(outcome: FileOutcome): Notarized {
   if ("error" in outcome) throw outcome.error;
   const { status, proofPath, digest, object } = outcome;
-  const { index, otherContent } = outcome.status === "notarized" ? outcome : {};
-  return { status, proof: proofPath, hash: encodeHex(digest), ...omitUndefined({ index, object, otherContent }) };
+  const result = { status, proof: proofPath, hash: encodeHex(digest), ...omitUndefined({ object }) };
+  if (outcome.status === "already") return result;
+  return {
+    ...result,
+    index: outcome.index,
+    ...omitUndefined({ otherContent: outcome.otherContent }),
+    ...listStillInForce(outcome),
+  };
 }
 
 async function* yieldSingleFile(path: string): AsyncGenerator<FoundFile> {

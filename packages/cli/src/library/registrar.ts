@@ -20,6 +20,7 @@ import { type EndingRequest, entrySourceOf, parseScope, planEnding } from "@atte
 import { retry } from "@attestry/core/retry";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
 import { checkStillCurrent, type FileEnding } from "../notarize/end-entries.ts";
+import type { RegistrationNotes } from "../notarize/file-outcome.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createOtherContentFinder } from "../notarize/other-content.ts";
 import { readEarlierFile } from "../notarize/read-earlier-file.ts";
@@ -29,7 +30,7 @@ import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { omitUndefined, requireKey } from "./arguments.ts";
-import type { NotarizedBytes, NotarizeOptions } from "./types.ts";
+import type { NotarizedBytes, NotarizeOptions, Revoked } from "./types.ts";
 
 type SignerOptions = Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain">;
 
@@ -93,8 +94,19 @@ export async function registerDigest(
   return { ...registration, otherContent };
 }
 
-export function toNotarizedBytes(digest: Uint8Array, { proof, index, otherContent }: FileRegistration): NotarizedBytes {
-  return { proof, hash: encodeHex(digest), index, ...omitUndefined({ otherContent }) };
+export function toNotarizedBytes(digest: Uint8Array, registration: FileRegistration): NotarizedBytes {
+  const { proof, index, otherContent } = registration;
+  return {
+    proof,
+    hash: encodeHex(digest),
+    index,
+    ...omitUndefined({ otherContent }),
+    ...listStillInForce(registration),
+  };
+}
+
+export function listStillInForce({ stillInForce = [] }: RegistrationNotes): Pick<Revoked, "stillInForce"> {
+  return stillInForce.length === 0 ? {} : { stillInForce: stillInForce.flatMap(({ index }) => index ?? []) };
 }
 
 async function registerWithToken(
@@ -128,23 +140,22 @@ export async function endWithToken(
   ending: FileEnding,
   replacement: EndingRequest["replacement"],
   options: SignerOptions,
-): Promise<RegisteredFile> {
+): Promise<FileRegistration> {
   const { reason, scope } = ending;
   const target = ending.proof.statement;
   const notary = createNotaryClient({ url: chooseServer(options) });
   const request = { ...ending, target, signer: target.issuer, replacement };
-  const { endings } = await retryWhileUnavailable(() => planEnding(entrySourceOf(notary), request));
+  const plan = await retryWhileUnavailable(() => planEnding(entrySourceOf(notary), request));
 
   const file = replacement && { sha256: encodeHex(replacement.digest), contentType: replacement.contentType };
   const members = { ...file, reason, ...(scope && { [scope]: true }) };
   const end = (entry: number): Promise<RegisteredFile> =>
     postForced(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry }, replacement?.force, options);
 
-  const named = endings.find(({ index }) => index === undefined)?.statement ?? target;
-  const result = await end(await findEntryIndex(named, options));
-  for (const { index } of endings) if (index !== undefined) await end(index);
+  const result = await end(await findEntryIndex(plan.target.statement, options));
+  for (const { index } of plan.others) await end(index);
   checkStillCurrent(result.index, result.proof);
-  return result;
+  return { ...result, stillInForce: plan.remaining };
 }
 
 /**

@@ -5,7 +5,7 @@ import { endEntries } from "../notarize/end-entries.ts";
 import { readFileToRevoke } from "../notarize/read-earlier-file.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { checkOptions, checkPathOrBytes, checkString, notaryOptionKinds } from "./arguments.ts";
-import { chooseKey, connectWithKey, endWithToken } from "./registrar.ts";
+import { chooseKey, connectWithKey, endWithToken, listStillInForce } from "./registrar.ts";
 import type { Revoked, RevokeOptions } from "./types.ts";
 
 export async function revoke(input: string | Uint8Array, options: RevokeOptions): Promise<Revoked> {
@@ -14,11 +14,11 @@ export async function revoke(input: string | Uint8Array, options: RevokeOptions)
   const { reason, trust } = options;
   const ending = { scope: parseScope(options), ...(await readFileToRevoke(input)), reason, trust };
 
-  const { index } =
+  const result =
     key === undefined
       ? await endWithToken(ending, undefined, options)
       : await endEntries(await connectWithKey(key, { reason }, options), ending);
-  return { index };
+  return { index: result.index, ...listStillInForce(result) };
 }
 
 /** @throws USAGE */

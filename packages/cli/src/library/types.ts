@@ -60,7 +60,7 @@ export interface NotarizeOptions extends NotaryOptions {
 }
 
 /** A file that has a proof. */
-export interface Notarized {
+export interface Notarized extends Pick<Revoked, "stillInForce"> {
   /** `already`: the file had a proof of this content, so nothing was registered. */
   readonly status: "notarized" | "already";
   /** The path of its proof. */
@@ -76,7 +76,7 @@ export interface Notarized {
 }
 
 /** Bytes that have a proof. */
-export interface NotarizedBytes extends Pick<Notarized, "hash" | "otherContent"> {
+export interface NotarizedBytes extends Pick<Notarized, "hash" | "otherContent" | "stillInForce"> {
   /** The proof file. Keep it. */
   readonly proof: Uint8Array;
   /** Its entry in the log. */
@@ -109,6 +109,8 @@ export interface RevokeOptions extends Pick<NotarizeOptions, "server" | "data" |
 export interface Revoked {
   /** The revocation's entry in the log. */
   readonly index: number;
+  /** A warning after a revocation or replacement: your entries of that content or record number that stay in force. */
+  readonly stillInForce?: readonly number[];
 }
 
 /** Who signs a folder's files and its manifest. `out` is a folder that is laid out like the files. */

@@ -11,6 +11,6 @@ export function fetchEarlierUploads(vault: VaultClient, digest: Uint8Array): Pro
 }
 
 export function erasedError(path: string): AttestryError {
-  const message = `${path} was erased from the stored files, so it was not uploaded again. Delete your copy, or add --force if it should be stored again.`;
+  const message = `${path} was not stored, because a stored file with the same content was erased. If the content should be stored again, add --force.`;
   return new AttestryError("POLICY_ERASED", message, { data: { path } });
 }

@@ -51,19 +51,22 @@ export async function endEntries(
   const plan = await retryWhileUnavailable(() => planEnding(entrySourceOf(notary), request));
 
   const earlierResult = await fetchEarlierResult(connection, plan);
-  const statements = await Promise.all(plan.endings.map(({ claims }) => signDigest(claims.digest, connection, claims)));
+  const statements = await Promise.all(plan.claims.map((claims) => signDigest(claims.digest, connection, claims)));
   const results = statements.length === 0 ? [] : await registerFiles(connection, statements, replacement?.force);
   const registered = results.map((result) => {
     if ("error" in result) throw result.error;
     return result;
   });
 
-  const ended = plan.endings.map(({ index, statement }, position) => ({
-    ...nameEntry(index ?? ending.proof.receipts[0]?.index, statement),
+  const own = earlierResult ?? (registered.at(-1) as RegisteredFile);
+  const ended = plan.others.map(({ index, statement }, position) => ({
+    ...nameEntry(index, statement),
     by: (registered[position] as RegisteredFile).index,
   }));
+  const { index = ending.proof.receipts[0]?.index, statement } = plan.target;
+  if (earlierResult === undefined) ended.push({ ...nameEntry(index, statement), by: own.index });
   const stillInForce = plan.remaining.map(({ index, leafHash, hash, subject }) => ({ index, leafHash, hash, subject }));
-  return { ...(earlierResult ?? (registered.at(-1) as RegisteredFile)), ended, stillInForce };
+  return { ...own, ended, stillInForce };
 }
 
 /** The result of the same request, if it was made before. @throws POLICY_WITHDRAWN if that replacement has ended too */

@@ -37,16 +37,22 @@ export type FileOutcome =
   | { status: "left"; error: AttestryError };
 
 /** What a user must know about a registration, besides its proof. */
-export type RegistrationNotes = {
-  readonly [Name in "wasWithdrawn" | "ended" | "stillInForce"]?: EndingResult[Name] | undefined;
-} & { readonly otherContent?: OtherContent | undefined };
+export interface RegistrationNotes {
+  /** Set if `force` has put withdrawn content back in force, or stored erased content again. */
+  readonly wasWithdrawn?: boolean | undefined;
+  readonly wasErased?: boolean | undefined;
+  readonly ended?: EndingResult["ended"] | undefined;
+  readonly stillInForce?: EndingResult["stillInForce"] | undefined;
+  readonly otherContent?: OtherContent | undefined;
+}
 
 export function withNotes(outcome: FileOutcome, notes: RegistrationNotes): FileOutcome {
   if (outcome.status !== "notarized") return outcome;
-  const { wasWithdrawn, ended, stillInForce, otherContent } = notes;
+  const { wasWithdrawn, wasErased, ended, stillInForce, otherContent } = notes;
   return {
     ...outcome,
     ...(wasWithdrawn && { wasWithdrawn }),
+    ...(wasErased && { wasErased }),
     ...(ended?.length && { ended }),
     ...(stillInForce?.length && { stillInForce }),
     ...(otherContent && { otherContent }),

@@ -46,8 +46,9 @@ export async function readFileToRevoke(input: string | Uint8Array): Promise<Earl
 
   const { statement, recording } = earlier.proof;
   const proofPath = resolveProofPath(input);
-  if (proofPath === input || recording !== undefined || earlier.forms?.length) return earlier;
-  if (equalBytes((await hashFile(input)).digest, statement.digest)) return earlier;
+  if (proofPath === input || recording !== undefined) return earlier;
+  const { digest } = await hashFile(input);
+  if ([statement.digest, ...(earlier.forms ?? [])].some((form) => equalBytes(form, digest))) return earlier;
 
   const message = `${input} differs from the file that ${proofPath} covers, so nothing was revoked. To revoke that file: attestry revoke ${quotePath(proofPath)} --reason WHY`;
   throw new AttestryError("VERIFY_DIGEST", message, { data: { path: input, proof: proofPath } });
@@ -67,9 +68,10 @@ export function loadProof(proof: string | Uint8Array): ProofFile {
 
 /** The contents of the proofs that were kept as FILE.proof.1, FILE.proof.2, and so on. A damaged proof names none. */
 function listKeptVersions(proofPath: string): Uint8Array[] {
-  if (!proofPath.endsWith(".proof")) return [];
+  const proofName = basename(proofPath).replace(/\.\d+$/, "");
+  if (!proofName.endsWith(".proof")) return [];
 
-  const [folder, proofName] = [dirname(proofPath), basename(proofPath)];
+  const folder = dirname(proofPath);
   return withFileErrors(folder, "read", () => readdirSync(folder))
     .filter((name) => name.replace(/\.\d+$/, "") === proofName && name !== proofName)
     .map((name) => readProofBytes(join(folder, name)))

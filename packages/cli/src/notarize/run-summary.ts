@@ -65,6 +65,8 @@ export function createRunSummary(
     }
     if (outcome.status === "notarized" && outcome.wasWithdrawn)
       warnings.set(path, `${path} had been revoked or replaced, and --force has put it back in force.`);
+    if (outcome.status === "notarized" && outcome.wasErased)
+      warnings.set(`erased ${path}`, `The content of ${path} had been erased, and --force has stored it again.`);
     if (outcome.status === "changed") {
       counts.changed++;
       deferredMessages.push(outcome.error.message);

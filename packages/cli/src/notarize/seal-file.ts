@@ -10,11 +10,12 @@ import {
   maxSealedPdfLength,
   openSealedPdf,
   parseProofFile,
+  type Statement,
   sha256,
   verify,
 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
-import { hasEnded } from "@attestry/core/internal/versions";
+import { hasEnded, printedNumberOf } from "@attestry/core/internal/versions";
 import type { AddressObstacle } from "@attestry/server/pades";
 import { withFileErrors } from "../file-errors.ts";
 import { checkWritable } from "../files/check-writable.ts";
@@ -27,7 +28,7 @@ import { quotePath } from "../terminal/output.ts";
 import type { IssuerConnection } from "./notarize-files.ts";
 import type { OtherContent } from "./other-content.ts";
 import type { PdfAdditions } from "./pdf-additions.ts";
-import { findOtherLog, readProofStatus } from "./proof-status.ts";
+import { findOtherLog, type RequestedClaims, readProofStatus } from "./proof-status.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "./register-file.ts";
 import { retryWhileUnavailable } from "./register-statements.ts";
 
@@ -141,9 +142,23 @@ async function sealWithAdditions(
     checkSealable(result.pdf);
     return result;
   });
-  const { proof, otherContent } = await registerPdf(sha256(pdf), { subject, original: sha256(original.pdf) }, options);
+  const digest = sha256(original.pdf);
+  const { proof, otherContent } = await registerPdf(sha256(pdf), { subject, original: digest }, options);
+  if (needsLink(original.path, digest, parseProofFile(proof).statement))
+    await registerPdf(digest, { subject }, options);
   writeFileAtomic(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode: original.mode });
   return { ...toSealResult("sealed", out, proof), hasAddress, obstacle, otherContent };
+}
+
+/**
+ * A revocation finds a sealed copy by the record numbers of its original. So if the same issuer has notarized the original
+ * without the copy's number, the original needs an entry under that number too.
+ */
+function needsLink(path: string, digest: Uint8Array, { subject, issuer }: Statement): boolean {
+  const statusWith = (claims: RequestedClaims) => readProofStatus(siblingProofPath({ path }), digest, claims);
+  return (
+    subject !== printedNumberOf(digest) && statusWith({ issuer }) === "proven" && statusWith({ subject }) !== "proven"
+  );
 }
 
 /**

@@ -13,11 +13,12 @@ import {
   encodeHex,
   equalBytes,
   isAttestryError,
+  leafHash,
   type ProofFile,
   parseProofFile,
 } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
-import { hasCode } from "@attestry/core/internal/fallback";
+import { hasCode, ifValid } from "@attestry/core/internal/fallback";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
 import { retry } from "@attestry/core/retry";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
@@ -32,7 +33,7 @@ import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
 import { erasedError, fetchEarlierUploads } from "./earlier-uploads.ts";
-import { endEntries } from "./end-entries.ts";
+import { endEntries, type FileEnding } from "./end-entries.ts";
 import {
   type FileOutcome,
   type RegistrationNotes,
@@ -156,7 +157,8 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   const { out, force, replaces } = options;
   const knownEntry = await findJournalEntry(job);
   const proofPath = proofPathFor(file, out);
-  const keepsProof = !force && replaces === undefined && existsSync(proofPath);
+  const keepsProof =
+    !force && existsSync(proofPath) && (replaces === undefined || isReplacementDone(proofPath, replaces));
 
   // Hashed first, so that nothing is sent if the proof does not match, or the server has the content or has erased it.
   const isHashedFirst = keepsProof || (!force && reader.size <= maxBytesHashedFirst);
@@ -164,7 +166,8 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   // Storing registers the proof's statement at this notary too, so the proof may be of any log.
   const claims = requestedClaimsOf(options, { identity: connection.identity });
   const status = keepsProof && digest ? readProofStatus(proofPath, digest, claims) : "open";
-  if (status === "changed" || status === "differs") return toRefusedOutcome(status, file, proofPath, claims);
+  if ((status === "changed" || status === "differs") && replaces === undefined)
+    return toRefusedOutcome(status, file, proofPath, claims);
 
   const proof = status === "proven" ? readProof(proofPath) : undefined;
   const earlierOutcome = digest && (await findEarlierOutcome(job, digest, knownEntry, proof));
@@ -175,7 +178,16 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   if (error !== undefined) return { status: "failed", error };
 
   const unfinishedEntry = knownEntry?.stored === undefined ? knownEntry : undefined;
-  return finishUpload(job, await uploadFile(job, unfinishedEntry, !isHashedFirst && !force));
+  return finishUpload(job, await uploadFile(job, unfinishedEntry, !isHashedFirst));
+}
+
+/** Whether the proof is that of this very replacement, so that the command is being repeated. */
+function isReplacementDone(proofPath: string, { proof: { statement: earlier }, reason }: FileEnding): boolean {
+  const statement = ifValid(() => readProof(proofPath).statement);
+  if (statement?.relation?.reason !== reason) return false;
+  return [statement.relation.target, leafHash(statement.entry)].some((hash) =>
+    equalBytes(hash, leafHash(earlier.entry)),
+  );
 }
 
 /** The outcome for content that is stored with this proof's entry, or was erased. Undefined if it is to be uploaded. */
@@ -283,13 +295,15 @@ async function uploadFile(
       throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
     }
     isComplete = true;
-    if (mayBeErased && (await fetchEarlierUploads(connection.vault, digest)).isErased) throw erasedError(file.path);
+    const wasErased = mayBeErased && (await fetchEarlierUploads(connection.vault, digest)).isErased;
+    if (wasErased && !options.force) throw erasedError(file.path);
     await labelUpload(job, id);
 
     if (statement === undefined) ({ statement, reusesProof, notes } = await reuseOrSignStatement(job, digest));
     options.journal.save({ ...(entry as JournalEntry), statement: encodeBase64(statement) });
     // The commit would register the statement too, but without asking whether the content was withdrawn.
     if (!options.isRecorder) notes = { ...notes, ...(await registerOneFile(connection, statement, options.force)) };
+    notes = { ...notes, wasErased };
     return statement;
   }
 

@@ -96,12 +96,13 @@ test("watch warns of a changed file, and a correction then replaces the version 
   assert.deepEqual([code, existsSync(join(home, "orders/6.txt.crdownload.proof"))], [0, false]);
   assert.match(
     (await attestry("revoke", "orders/5.txt", "--reason", reason)).stderr,
-    /Nothing was revoked.*an earlier version/,
+    /Nothing was revoked.*another version/,
   );
 
   const correct = () =>
     attestryJson("notarize", "orders/5.txt", "--supersedes", "orders/5.txt.proof", "--reason", reason);
-  const { index } = (await correct()).values[0];
+  const { index, ended } = (await correct()).values[0];
+  assert.equal(ended[0].index, parseProofFile(read("orders/5.txt.proof.1")).receipts[0]?.index);
   assert.deepEqual([await verdictOf(handedOut), await verdictOf(corrected)], ["superseded", "verified"]);
   assert.equal((await correct()).values[0].index, index, "repeating the command registers nothing");
 });
@@ -189,7 +190,7 @@ test("a moved file is stored once, and erased content comes back only with --for
   await attestry("vault", "erase", "moved.txt", "--order", "order 12", "--purpose", "expunged", "--yes");
   write("2026/copy.txt", "statement.txt");
   assert.deepEqual([(await store("moved.txt")).status, (await store("2026")).status], ["erased", "erased"]);
-  assert.equal((await store("2026", "--force")).status, "notarized");
+  assert.equal((await store("2026", "--force")).wasErased, true);
 });
 
 test("an erased file that is too large to be hashed first is not stored again", async () => {
@@ -203,4 +204,70 @@ test("an erased file that is too large to be hashed first is not stored again", 
     (await attestryJson("vault", "get", "renamed.bin", "--out", "x", "--purpose", "check")).values[0].error.code,
     "POLICY_ERASED",
   );
+});
+
+test("a file name that was reused for another document ends that document only with --all", async () => {
+  const first = write("scan.txt", "Miller's deed");
+  await attestry("notarize", "scan.txt", "--subject", "A-101");
+  write("scan.txt", "Okafor's deed");
+  await attestry("notarize", "scan.txt", "--subject", "A-101", "--force");
+
+  const renumber = ["notarize", "scan.txt", "--supersedes", "scan.txt.proof", "--subject", "A-102", "--force"];
+  for (const args of [renumber, ["revoke", "scan.txt"]])
+    assert.match(
+      (await attestry(...args, "--reason", reason)).stderr,
+      /another version with this file name, record A-101/,
+    );
+  assert.equal((await attestry(...renumber, "--reason", reason, "--only")).code, 0);
+  assert.equal(await verdictOf(first), "verified");
+});
+
+test("a file that changed twice needs --all, and keeps the record number of its first version", async () => {
+  const versions = [];
+  for (const options of [["--subject", "AA-1"], ["--force"], ["--force"]]) {
+    versions.push(write("twice.txt", `draft ${versions.length}`));
+    await attestry("notarize", "twice.txt", ...options);
+  }
+  const replace = (...options: string[]) =>
+    attestry("notarize", "twice.txt", "--reason", reason, "--supersedes", ...options);
+  assert.match((await replace("twice.txt.proof.2")).stderr, /Nothing was replaced.*record AA-1/);
+
+  await replace("twice.txt.proof", "--all");
+  assert.deepEqual(await Array.fromAsync(versions, verdictOf), ["superseded", "superseded", "verified"]);
+  assert.equal(parseProofFile(read("twice.txt.proof")).statement.subject, "AA-1");
+});
+
+test("a PDF that was numbered only when it was sealed, or never notarized, cannot outlive its sealed copy", async () => {
+  for (const name of ["notice", "waiver"]) write(`${name}.pdf`, testPdf(name));
+  await attestry("notarize", "notice.pdf");
+  for (const name of ["notice", "waiver"])
+    await attestry("seal", `${name}.pdf`, "--subject", name, "--print-address", portal, "--out", `outbox/${name}.pdf`);
+
+  assert.match(
+    (await attestry("revoke", "notice.pdf", "--reason", reason)).stderr,
+    /Nothing was revoked.*record notice/,
+  );
+  await attestry("revoke", "notice.pdf", "--reason", reason, "--all");
+  assert.equal(await verdictOf(read("outbox/notice.pdf")), "revoked");
+
+  await attestry("revoke", "outbox/waiver.pdf", "--reason", reason);
+  assert.equal((await attestryJson("notarize", "waiver.pdf")).values[0].status, "withdrawn");
+});
+
+test("repeating a stored replacement stores nothing more", async () => {
+  write("plat-1.txt");
+  write("plat-2.txt");
+  await attestry("notarize", "plat-1.txt");
+  const args = ["notarize", "plat-2.txt", "--store", "--supersedes", "plat-1.txt.proof", "--reason", reason];
+  const [first, second] = [(await attestryJson(...args)).values[0], (await attestryJson(...args)).values[0]];
+  assert.deepEqual([first.status, second.status, second.object], ["notarized", "already", first.object]);
+});
+
+test("the route that revokes names the entry that would stay in force", async () => {
+  const sha256 = "ab".repeat(32);
+  const [first, second] = await Array.fromAsync(["T-3", "T-4"], (subject) => post("/v1/notarize", { sha256, subject }));
+  const { code, detail } = await post("/v1/revoke", { entry: first.entry, reason });
+  assert.equal(code, "CONFLICT_EXISTS");
+  assert.match(detail, new RegExp(`entry ${second.entry} \\(the same document, record T-4\\)\\. Add "all": true`));
+  assert.deepEqual((await post("/v1/revoke", { entry: first.entry, reason, only: true })).stillInForce, [second.entry]);
 });

@@ -83,7 +83,7 @@ describe("verify", { concurrency: 2 }, () => {
     const revoke = ["revoke", `${other.proof}.1`, "--reason", "wrong number", ...notaryArgs];
     const refused = await run(revoke, other);
     assert.equal(refused.code, 2);
-    assert.match(refused.stderr, /entry \d+ \(record 17\)\. Nothing was revoked\. Add --all .*--only/);
+    assert.match(refused.stderr, /Nothing was revoked.*entry \d+ \(the same document, record 17\)\. Add --all .*--only/);
     assert.equal((await run([...revoke, "--only"], other)).code, 0);
     const verdictOf = async (path: string): Promise<string> =>
       (await runJson(["verify", other.file, "--proof", path, ...notaryArgs], other)).values[0].verdict;

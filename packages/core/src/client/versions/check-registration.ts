@@ -20,7 +20,7 @@ export async function checkMayRegister(source: EntrySource, statement: Statement
   const endings = relation === undefined ? [] : await source.list({ relatesTo: relation.target, issuer }, maxEndings);
   checkOneSuccessor(endings, digest);
 
-  await checkNotWithdrawn(source, statement, leafHashHexOf(statement));
+  await checkNotWithdrawn(source, statement);
 }
 
 /**
@@ -34,7 +34,10 @@ export function checkOneSuccessor(endings: readonly EntrySummary[], replacement:
   const ending = endings.at(-1);
   if (ending === undefined || endings.some(isSameReplacement)) return;
 
-  const remedy = ending.relation?.kind === "revokes" ? "Notarize the new file by itself" : "Replace the newest version";
+  const remedy =
+    ending.relation?.kind === "revokes"
+      ? "Notarize the new file with --force and its record number"
+      : "Replace the newest version";
   const message = `The earlier file was already ${describeEnding(ending)}, so nothing was registered. ${remedy}.`;
   throw new AttestryError("CONFLICT_EXISTS", message);
 }
@@ -42,23 +45,20 @@ export function checkOneSuccessor(endings: readonly EntrySummary[], replacement:
 /**
  * Content is withdrawn if its issuer has revoked or replaced it, and has no entry of it left in force. A sealed copy
  * follows its original, unless the original was never registered.
- * @param ownLeafHash the leaf hash of the statement that is to be registered, in hexadecimal
  * @throws POLICY_WITHDRAWN
  */
-export async function checkNotWithdrawn(
-  source: EntrySource,
-  { digest, original, issuer }: Pick<Statement, "digest" | "original" | "issuer">,
-  ownLeafHash?: string,
-): Promise<void> {
+async function checkNotWithdrawn(source: EntrySource, statement: Statement): Promise<void> {
+  const { digest, original, issuer } = statement;
   const ownEntries = await listDeciding(source, digest, issuer);
-  if (ownEntries.some(({ leafHash }) => leafHash === ownLeafHash)) return;
+  if (ownEntries.some(({ leafHash }) => leafHash === leafHashHexOf(statement))) return;
 
   const originalEntries = original === undefined ? [] : await listDeciding(source, original, issuer);
   const entries = originalEntries.length > 0 ? originalEntries : ownEntries;
-  const ended = entries.find(hasEnded);
-  if (ended === undefined || entries.some(mayBeInForce)) return;
+  if (entries.length === 0 || entries.some(mayBeInForce)) return;
 
-  const ending = (await source.list({ relatesTo: decodeHex(ended.leafHash), issuer }, maxEndings)).at(-1);
+  const ended = entries.find(hasEnded);
+  const endings = ended ? await source.list({ relatesTo: decodeHex(ended.leafHash), issuer }, maxEndings) : entries;
+  const ending = endings.at(-1);
   const fate = ending === undefined ? "revoked or replaced" : describeEnding(ending);
   throw new AttestryError("POLICY_WITHDRAWN", `This content was ${fate}, so it was not registered again.`);
 }

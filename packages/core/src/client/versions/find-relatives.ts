@@ -17,11 +17,11 @@ export interface KnownRelatives {
 
 /** Each list has entries by the target's issuer that may be in force, oldest first. None has the target itself. */
 export interface Relatives {
-  /** The same document, a sealed copy or an earlier version, in the same record. These entries end with the target. */
+  /** The same document or a sealed copy, in the same record. These entries end with the target. */
   readonly copies: readonly EntrySummary[];
   /** The same document under another record number. */
   readonly otherRecords: readonly EntrySummary[];
-  /** Earlier versions that share only the file name. They may be unrelated, as when a scanner reuses a name. */
+  /** Contents that had the same file name. They may be unrelated, as when a scanner reuses a name. */
   readonly earlierVersions: readonly EntrySummary[];
   /** Other files under the same record number, such as a document's other pages. */
   readonly neighbors: readonly EntrySummary[];
@@ -41,24 +41,23 @@ export async function findRelatives(
   const original = target.original ?? target.digest;
   const isOther = (entry: EntrySummary): boolean =>
     entry.leafHash !== leafHashHexOf(target) && mayBeInForce(entry) && isWanted(entry);
-  const hasSameNumber = (entry: EntrySummary): boolean => number !== undefined && entry.subject === number;
   const isSameRecord = (entry: EntrySummary): boolean =>
-    hasSameNumber(entry) || recordNumberOf(entry) === undefined || entry.subject === printedNumberOf(original);
+    [undefined, number, printedNumberOf(original)].includes(recordNumberOf(entry));
 
   const underNumber = number === undefined ? [] : await source.list({ subject: number, issuer }, maxLookedUp);
   const listForms = (digests: readonly Uint8Array[]): Promise<EntrySummary[]> =>
     listWithSealedCopies(source, issuer, digests, underNumber);
   const allEntries = await listForms([target.digest, original, ...forms]);
   const documentEntries = allEntries.filter(isOther);
-  const versionEntries = without((await listForms(earlierVersions)).filter(isOther), documentEntries);
-
-  const copies = [...documentEntries.filter(isSameRecord), ...versionEntries.filter(hasSameNumber)];
+  const versionEntries = (await listForms(earlierVersions)).filter(isOther);
   const files = underNumber.filter((entry) => isOther(entry) && entry.contentType !== manifestContentType);
+
+  const copies = without(documentEntries.filter(isSameRecord), []);
   return {
-    copies: without(copies, []),
+    copies,
     otherRecords: without(documentEntries, copies),
-    earlierVersions: without(versionEntries, copies),
-    neighbors: without(files, copies),
+    earlierVersions: without(versionEntries, documentEntries),
+    neighbors: without(files, [...documentEntries, ...versionEntries]),
     isCutShort: allEntries.length >= maxLookedUp,
   };
 }

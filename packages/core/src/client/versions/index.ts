@@ -2,11 +2,10 @@
  * `@attestry/core/internal/versions`: the rules for registering, replacing and revoking an issuer's files. The command,
  * the library, the portal and the server all use these functions, so keys and tokens follow the same rules.
  */
-export { checkMayRegister, checkNotWithdrawn } from "./check-registration.ts";
+export { checkMayRegister } from "./check-registration.ts";
 export { type EntrySource, entrySourceOf, hasEnded, type IssuerEntry } from "./entry-source.ts";
 export { findRelatives, type KnownRelatives } from "./find-relatives.ts";
 export {
-  type Ending,
   type EndingPlan,
   type EndingRequest,
   type EndingScope,

@@ -2,12 +2,12 @@
 import { encodeHex, equalBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import { leafHash } from "../../merkle/hash.ts";
-import { defaultSubject, type Statement } from "../../statement/statement.ts";
-import type { Relation } from "../../statement/statement-claims.ts";
+import type { Statement } from "../../statement/statement.ts";
 import type { EntrySummary } from "../api-types.ts";
 import { maxLookedUp } from "../look-up.ts";
 import { checkOneSuccessor, maxEndings } from "./check-registration.ts";
-import { type EntrySource, leafHashHexOf, readEntry } from "./entry-source.ts";
+import { type EndingClaims, findOriginalRevocation, replacementOf, revocationOf } from "./ending-claims.ts";
+import { type EntrySource, type IssuerEntry, leafHashHexOf, readEntry } from "./entry-source.ts";
 import { findRelatives, type KnownRelatives, type Relatives } from "./find-relatives.ts";
 import { recordNumberOf } from "./record-number.ts";
 
@@ -35,19 +35,21 @@ interface Replacement {
   readonly force?: boolean | undefined;
 }
 
-/** An entry, and the claims of the statement that ends the entry. */
-export interface Ending {
-  readonly statement: Statement;
-  /** Undefined for the target, whose proof may come from a predecessor of this log. */
-  readonly index: number | undefined;
-  readonly claims: Pick<Statement, "digest" | "subject" | "contentType"> & { readonly relation: Relation };
-}
+/** `index` is undefined for the entry that the request names, whose proof may come from a predecessor of this log. */
+type EndedEntry = Pick<IssuerEntry, "statement"> & { readonly index: number | undefined };
 
 export interface EndingPlan {
+  /** The entry that the request ends: the one that it names, or the version before that one. */
+  readonly target: EndedEntry;
   /** The entry with which the same request has already ended the target. */
   readonly existing: number | undefined;
-  /** The target comes last, unless `existing` is set. A request that was interrupted can therefore be repeated. */
-  readonly endings: readonly Ending[];
+  /** The relatives that end with the target. */
+  readonly others: readonly IssuerEntry[];
+  /**
+   * What to sign: a statement for each of `others`, in their order, and last the target's unless `existing` is set. So a
+   * request that was interrupted can be repeated.
+   */
+  readonly claims: readonly EndingClaims[];
   /** The relatives that stay in force. */
   readonly remaining: readonly EntrySummary[];
 }
@@ -60,7 +62,7 @@ export function parseScope({
   all?: boolean | undefined;
   only?: boolean | undefined;
 }): EndingScope | undefined {
-  if (all && only) throw new AttestryError("USAGE", 'The options "all" and "only" exclude each other.');
+  if (all && only) throw new AttestryError("USAGE", "--all and --only exclude each other.");
   if (all) return "all";
   return only ? "only" : undefined;
 }
@@ -74,31 +76,51 @@ export async function planEnding(source: EntrySource, request: EndingRequest): P
   const { target, scope } = request;
   checkTarget(request);
 
-  const repeated = await findRepeatedReplacement(source, request);
-  if (repeated !== undefined) return { existing: repeated, endings: [], remaining: [] };
-
   const relatives = await findRelatives(source, target, request, (entry) => !isOfNewContent(entry, request));
   if (relatives.isCutShort && scope !== "only")
-    throw new AttestryError("USAGE", `This content has over ${maxLookedUp} entries. Use the option "only".`);
+    throw new AttestryError("USAGE", `This content has over ${maxLookedUp} entries. Add --only.`);
 
-  const intendedTarget = findIntendedTarget(request, relatives);
-  if (intendedTarget !== undefined) {
-    const { statement } = await readEntry(source, intendedTarget);
-    return planEnding(source, { ...request, target: statement, forms: [], earlierVersions: [] });
+  const earlierVersion = findIntendedVersion(request, relatives);
+  if (earlierVersion !== undefined) {
+    const intended = await readEntry(source, earlierVersion);
+    const plan = await planEnding(source, { ...request, target: intended.statement, forms: [], earlierVersions: [] });
+    return { ...plan, target: intended };
   }
+
+  const named = { index: undefined, statement: target };
+  const repeated = relatives.earlierVersions.length === 0 ? await findRepeatedReplacement(source, request) : undefined;
+  if (repeated !== undefined) return { target: named, existing: repeated, others: [], claims: [], remaining: [] };
 
   const existing = await findExistingEnding(source, request);
   const { ending, remaining } = splitByScope(request, relatives);
+  const others = await Array.fromAsync(ending, (entry) => readEntry(source, entry));
 
-  const endings: Ending[] = [];
-  for (const entry of ending) {
-    const { index, statement } = await readEntry(source, entry);
-    const record = relatives.otherRecords.includes(entry) ? statement : target;
-    endings.push({ index, statement, claims: claimsFor(statement, record, request) });
+  const claims = await listClaims(source, request, relatives, others);
+  return { target: named, existing, others, claims: existing === undefined ? claims : claims.slice(0, -1), remaining };
+}
+
+/** The claims that end the other entries, and last those that end the target. */
+async function listClaims(
+  source: EntrySource,
+  { target, replacement, reason }: EndingRequest,
+  { copies, earlierVersions }: Relatives,
+  others: readonly IssuerEntry[],
+): Promise<EndingClaims[]> {
+  if (replacement === undefined) {
+    const revocations = others.map(({ statement }) => revocationOf(statement, reason));
+    return [...revocations, ...(await findOriginalRevocation(source, target, reason)), revocationOf(target, reason)];
   }
-  if (existing === undefined)
-    endings.push({ index: undefined, statement: target, claims: claimsFor(target, target, request) });
-  return { existing, endings, remaining };
+
+  // `watch` signs a changed file without a number, so an earlier version may be the only one that has the number.
+  const endedVersions = earlierVersions.filter((version) => others.some(({ index }) => index === version.index));
+  const number =
+    replacement.subject ?? [...endedVersions, target].flatMap((entry) => recordNumberOf(entry) ?? []).at(-1);
+  const numberOf = ({ index, statement }: IssuerEntry): string | undefined =>
+    copies.some((copy) => copy.index === index) ? number : (recordNumberOf(statement) ?? number);
+  return [
+    ...others.map((entry) => replacementOf(entry.statement, reason, replacement, numberOf(entry))),
+    replacementOf(target, reason, replacement, number),
+  ];
 }
 
 /** The new file does not replace its own entries, unless it is also the file that is replaced. */
@@ -116,7 +138,7 @@ function checkTarget({ target, replacement }: EndingRequest): void {
 
   const number = recordNumberOf(target);
   if (number === undefined || (replacement?.subject ?? number) === number || replacement?.force) return;
-  const message = `A replacement keeps its record number, ${number}. Leave out the new number, or change it with the option "force".`;
+  const message = `A replacement keeps its record number, ${number}. To change the number on purpose, add --force.`;
   throw new AttestryError("USAGE", message);
 }
 
@@ -132,17 +154,21 @@ async function findRepeatedReplacement(source: EntrySource, request: EndingReque
 }
 
 /**
- * A corrected file may already have its own proof, as in a watched folder. If it is then to replace that proof, the user
- * means the version before it. With several earlier versions, the user has to choose a scope.
+ * A corrected file may already have its own proof, as in a watched folder. A request to replace that proof with the same
+ * file and the same claims can only mean the version before it. With several earlier versions, the user must choose a scope.
  */
-function findIntendedTarget(
+function findIntendedVersion(
   { target, replacement, scope }: EndingRequest,
   relatives: Relatives,
 ): EntrySummary | undefined {
-  if (scope === "only" || replacement === undefined || !equalBytes(replacement.digest, target.digest)) return undefined;
-  const { earlierVersions } = relatives;
-  const contents = new Set(earlierVersions.map(({ hash, original }) => original ?? hash));
-  return contents.size === 1 ? earlierVersions[0] : undefined;
+  if (scope === "only" || replacement === undefined) return undefined;
+  const { digest, subject = target.subject, contentType } = replacement;
+  if (!equalBytes(digest, target.digest) || subject !== target.subject || contentType !== target.contentType)
+    return undefined;
+
+  const [version, ...rest] = relatives.earlierVersions;
+  const isSameRecord = version !== undefined && [undefined, version.subject].includes(recordNumberOf(target));
+  return isSameRecord && rest.every(({ hash, original }) => (original ?? hash) === version.hash) ? version : undefined;
 }
 
 /** The earliest entry that ends the target as the request asks. @throws as `checkOneSuccessor` */
@@ -169,24 +195,11 @@ function splitByScope(
 
   const describe = (entry: EntrySummary): string => {
     const number = recordNumberOf(entry);
-    const kind = earlierVersions.includes(entry) ? "an earlier version of this file" : "the same document";
+    const kind = earlierVersions.includes(entry) ? "another version with this file name" : "the same document";
     return `entry ${entry.index} (${kind}${number === undefined ? "" : `, record ${number}`})`;
   };
   const names = [...others.slice(0, 5).map(describe), ...(others.length > 5 ? [`${others.length - 5} more`] : [])];
   const verb = replacement === undefined ? "revoke" : "replace";
-  const message = `Nothing was ${verb}d, because this would stay in force: ${names.join(", ")}. Use the option "all" to ${verb} that too, or "only" to ${verb} just this entry.`;
+  const message = `Nothing was ${verb}d, because this would stay in force: ${names.join(", ")}. Add --all to ${verb} that too, or --only to ${verb} this entry alone.`;
   throw new AttestryError("USAGE", message, { data: { entries: others.map(({ index }) => index) } });
-}
-
-/** @param record the entry whose record number a replacement keeps */
-function claimsFor(ended: Statement, record: Statement, request: EndingRequest): Ending["claims"] {
-  const { replacement, reason } = request;
-  const target = leafHash(ended.entry);
-  if (replacement === undefined)
-    return { digest: ended.digest, subject: ended.subject, relation: { kind: "revokes", target, reason } };
-
-  const { digest, contentType } = replacement;
-  const requestedNumber = record === request.target ? replacement.subject : undefined;
-  const subject = requestedNumber ?? recordNumberOf(record) ?? defaultSubject(digest);
-  return { digest, subject, ...(contentType && { contentType }), relation: { kind: "supersedes", target, reason } };
 }

@@ -29,11 +29,11 @@ export async function signAmendment(
 ): Promise<Uint8Array[]> {
   const { issuer } = target;
   const request = { target, signer: issuer, reason, replacement: content, scope: "record" } as const;
-  const { endings } = await planEnding(entrySourceOf(notary), request);
+  const plan = await planEnding(entrySourceOf(notary), request);
 
   const after = await notary.newestCheckpoint();
   const sharedClaims = { issuer, issuedAt: Math.floor(Date.now() / 1000), ...(after && { after }) };
-  return Promise.all(endings.map(({ claims }) => signStatement({ ...sharedClaims, ...claims }, key)));
+  return Promise.all(plan.claims.map((claims) => signStatement({ ...sharedClaims, ...claims }, key)));
 }
 
 /** Safe to repeat with the same statements. @throws the first refusal */

@@ -7,6 +7,7 @@ import {
   AttestryError,
   defaultSubject,
   encodeProofFile,
+  isAttestryError,
   parseStatement,
   type Statement,
   type StatementClaims,
@@ -112,23 +113,29 @@ export function createApiClientSigning(notary: Notary, now: () => number): ApiCl
   const endEntry: ApiClientSigning["endEntry"] = async (apiClientRequest, index, reason, replacement, scope) => {
     const target = await readOwnStatement(apiClientRequest.program, index);
     const request = { target, signer: target.issuer, reason, replacement };
-    const { existing, endings, remaining } = await planEnding(source, { ...request, scope });
+    const plan = await planEnding(source, { ...request, scope }).catch(toApiError);
 
-    for (const { claims } of endings) {
+    for (const claims of plan.claims) {
       // Programs find a replacement under the earlier subject, also if that is only the first version's hash.
       const subject = replacement && recordNumberOf(claims) === undefined ? target.subject : claims.subject;
       await submit(apiClientRequest, { ...replacement, ...claims, subject, issuedAt: now() });
     }
 
     // Another notary may have had the same request at the same moment. Both then answer with the earlier entry.
-    const earliest = existing ?? (await findExistingEnding(source, request));
+    const earliest = plan.existing ?? (await findExistingEnding(source, request));
     if (earliest === undefined) throw new AttestryError("FATAL_INTERNAL");
     return {
       ...(await readStoredProof(earliest)),
-      alsoEnded: endings.flatMap((ending) => ending.index ?? []),
-      stillInForce: remaining.map((entry) => entry.index),
+      alsoEnded: plan.others.map((entry) => entry.index),
+      stillInForce: plan.remaining.map((entry) => entry.index),
     };
   };
 
   return { notarize: submit, endEntry: (...args) => endLock.run(() => endEntry(...args)) };
+}
+
+/** The rules name options as the command does, and a server hides the message of a USAGE error. */
+function toApiError(error: unknown): never {
+  if (!isAttestryError(error) || !["USAGE", "CONFLICT_EXISTS"].includes(error.code)) throw error;
+  throw new AttestryError("CONFLICT_EXISTS", error.message.replaceAll(/--(all|only|force)\b/g, '"$1": true'));
 }

@@ -114,6 +114,7 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
     { entry, reason, ...flags }: Static<typeof revokeBody>,
     replacement?: FileDescription,
   ): Promise<NotarizedJson> {
+    if (flags.all && flags.only) throw new AttestryError("MALFORMED_REQUEST", '"all" and "only" exclude each other.');
     const scope = parseScope(flags);
     const { alsoEnded, stillInForce, ...result } = await asApiClient(request, (apiClientRequest) =>
       signing.endEntry(apiClientRequest, entry, reason, replacement, scope),
