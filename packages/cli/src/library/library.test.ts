@@ -74,6 +74,18 @@ test("a file is notarized once, and its verdict changes when it is superseded or
   assert.equal((await notarize(deed, { ...options, force: true })).status, "notarized");
 });
 
+test("verifyFile takes a proof in base64, as the HTTP API returns it", async () => {
+  const permit = file("base64.txt");
+  await notarize(permit, { ...user, key: clerk });
+  const text = readFileSync(`${permit}.proof`, "base64");
+
+  for (const proof of [text, Buffer.from(text)]) {
+    assert.equal((await verifyFile(readFileSync(permit), { ...user, proof })).verdict, "verified");
+    assert.equal((await verifyFile(Buffer.from("another"), { ...user, proof })).verdict, "altered");
+  }
+  await assert.rejects(verifyFile(permit, { ...user, proof: "0ops" }), { code: "USAGE_FILE" });
+});
+
 test("storing needs a token with the role creator, and the vault returns the file", async () => {
   const video = file("video.bin");
   await assert.rejects(notarize(video, { ...user, key: clerk, store: true }), { code: "POLICY_UNAUTHORISED" });

@@ -177,7 +177,7 @@ export interface SealedBytes extends NotarizedBytes, Pick<Sealed, "hasAddress"> 
 
 /** Where a file's proof is, and whom you trust. */
 export interface VerifyFileOptions extends NotaryOptions {
-  /** The proof's path or bytes. Default: `FILE.proof`; if that is missing, the notary is asked for one. */
+  /** The proof's path, bytes or base64 text. Default: `FILE.proof`; if that is missing, the server is asked for one. */
   readonly proof?: string | Uint8Array | undefined;
   /** For bytes: the file's name, by which a mail or ZIP archive is recognized. */
   readonly name?: string | undefined;

@@ -1,6 +1,6 @@
 /** The library's `verifyFile`. */
 import { basename } from "node:path";
-import { AttestryError, sha256, type Trust } from "@attestry/core";
+import { AttestryError, decodeSavedProof, encodeUtf8, sha256, type Trust } from "@attestry/core";
 import { reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { hashFile } from "../files/hash-file.ts";
@@ -45,9 +45,15 @@ export async function verifyFile(file: string | Uint8Array, options: VerifyFileO
   return verifyHashedFile({ ...exhibit, nonce, audience }, locateProof(exhibit.path, proof), context);
 }
 
+/** A proof as the HTTP API returns it. It begins with CBOR tag 18, and is longer than any file name. */
+const base64ProofPattern = /^0o[\sA-Za-z0-9+/=]{256,}$/;
+
 function locateProof(path: string | undefined, proof: VerifyFileOptions["proof"]): ProofLocation | undefined {
-  if (typeof proof === "string") return { path: proof, isRequired: true };
-  if (proof !== undefined) return { path: "the given proof", isRequired: true, bytes: proof };
+  if (typeof proof === "string" && !base64ProofPattern.test(proof)) return { path: proof, isRequired: true };
+  if (proof !== undefined) {
+    const bytes = decodeSavedProof(typeof proof === "string" ? encodeUtf8(proof) : proof);
+    return { path: "the given proof", isRequired: true, bytes };
+  }
   if (path === undefined) return undefined;
   return { path: withExportedFallback(proofPathFor({ path, relativePath: basename(path) })), isRequired: false };
 }
