@@ -65,7 +65,7 @@ test("in a folder, .git and exclusions are skipped and listed, and the output ca
     stdout,
     /\nChecked at 2.* UTC\.\nFor 2 .* keys came from the proofs themselves.*\nFor 2 .* revoked since\.\n2 files: 2 verified\.\n$/,
   );
-  const lost = await run(["verify", "s/a", "--offline", "--proof", "s/drafts"], here);
+  const lost = await run(["verify", "s/a", "--offline", "--proof", "s/drafts", "--verbose"], here);
   assert.match(lost.stdout, new RegExp(`no proof at s/drafts/a\\.proof.*\n  SHA-256 +${sum}\n  checked at +2.* UTC\n`));
   const refreshed = await runJson(["proof", "refresh", "s", ...notaryArgs], here);
   assert.deepEqual([refreshed.code, refreshed.values.map(({ proof }) => proof)], [0, ["s/a.proof", "s/in/b.proof"]]);

@@ -87,7 +87,7 @@ describe("anchors on the command line", () => {
     await ask(empty.url, "anvil_mine", "0x9");
     const forked = await verify(empty.url);
     assert.equal(forked.code, 1);
-    assert.match(forked.stdout, /NOT TRUSTED.*\n(.*\n)*.*✗ anchors/);
+    assert.match(forked.stdout, /NOT TRUSTED.*\n(.*\n)* {2}failed check {2}anchors/);
   });
 
   test("after a crash no node is left running, and the next start continues the same chain", async (t) => {

@@ -36,7 +36,7 @@ test("online, a proof shows the anchor that came later, unless that would spoil 
   const [asked] = await attestry(`verify deeds/a --trust trust.json --ledger ${url}`);
   assert.deepEqual([anchorOf(asked).status, asked.notAfter.independent, asked.warnings], ["pass", false, []]);
   const { stdout } = await run(["verify", "deeds/a", "--ledger", url, ...server], { home });
-  assert.match(stdout, /Nothing shows that anybody but the agency confirms it\..*attestry proof refresh/s);
+  assert.match(stdout, /Nothing shows that anyone but the agency confirms it\..*attestry proof refresh/s);
 
   const { logs } = JSON.parse(readFileSync(join(home, "trust.json"), "utf8"));
   const pin = (hash: string): void =>

@@ -37,16 +37,16 @@ export async function checkOriginal(
     const difference =
       comparison.what === "tracks" ? "its tracks differ" : `its ${comparison.what} differs at ${position}`;
     output.line(
-      `${output.style("red", "✗")} ${sanitize(path)} is not what its recipe makes of ${sanitize(original)}: ${difference}.`,
+      `${output.style("red", "✗")} ${sanitize(path)} is not the stated redaction of ${sanitize(original)}: ${difference}.`,
     );
     return 1;
   }
   const qualifier =
     comparison.result === "same"
       ? "byte for byte. Nothing else differs."
-      : "but for the noise of another encoder. A change that is as faint as that noise would not be seen.";
+      : "apart from the noise of another encoder. A change as faint as that noise would not be detected.";
   output.line(
-    `${output.style("green", "✓")} ${sanitize(path)} is what its recipe makes of ${sanitize(original)}, ${qualifier}`,
+    `${output.style("green", "✓")} ${sanitize(path)} is the stated redaction of ${sanitize(original)}, ${qualifier}`,
   );
   return 0;
 }

@@ -82,7 +82,7 @@ test("the verifier's own notary is asked only if the trust file has no address, 
   assert.deepEqual(own.requests, []);
   const report = await attestry("verify permit --trust", writeTrustFile("released.json", undefined), ...ownFolder);
   assert.deepEqual(report.asked, { url: own.url, source: "default" });
-  assert.match(report.summary, /The trust file has no notary's address.* current trust file.*--server/);
+  assert.match(report.summary, /The trust file names no server.* current trust file.*--server/);
 });
 
 test("a token is never sent to the trust file's address", async (t) => {
@@ -91,7 +91,7 @@ test("a token is never sent to the trust file's address", async (t) => {
   const trust = writeTrustFile("listed.json", listed.url);
   const report = await attestry(`verify deed --trust ${trust} --token-file token`, ...createOwnFolder("own", own.url));
   assert.deepEqual(listed.requests, []);
-  assert.match(report.summary, new RegExp(`only to a notary that you name.*--server ${listed.url}`));
+  assert.match(report.summary, new RegExp(`only to a server that you name.*--server ${listed.url}`));
   await runJson(["verify", "deed", "--trust", trust], { home, env: { ATTESTRY_TOKEN: "a-secret" } });
   assert.notEqual(listed.requests.length, 0);
   assert.doesNotMatch(JSON.stringify(listed.requests), /a-secret/);

@@ -46,8 +46,8 @@ export function chooseNotaries({ server, trust, own, hasCredentials }: NotaryCho
 
 function describeRemedy(trustFileUrl: string | undefined): string {
   return trustFileUrl === undefined
-    ? "The trust file has no notary's address, so this machine was asked. Get the agency's current trust file, or name its notary with --server."
-    : `A key or a token goes only to a notary that you name, so this machine was asked. To ask the trust file's notary, add --server ${trustFileUrl}`;
+    ? "The trust file names no server, so this machine was asked. Get the agency's current trust file, or name its server with --server."
+    : `A key or a token goes only to a server that you name, so this machine was asked. To ask the server in the trust file, add --server ${trustFileUrl}`;
 }
 
 /** @param connect is called at most once for each notary */

@@ -24,7 +24,7 @@ export async function addContentReports(
   const [first, ...rest] = await Promise.all(contents.map((document) => describeDocument(document, path, context)));
   if (first === undefined) return report;
   // A container's own signature shows neither, since anybody can sign it again.
-  const senderNote = `Nothing shows who sent them${hasManifestOfAll(contents) ? "" : ", or that they are all"}.`;
+  const senderNote = `Nothing shows who sent them${hasManifestOfAll(contents) ? "" : ", or that none is missing"}.`;
   const note = `${path} has no proof of its own, so each document in it gets its own verdict. ${senderNote}`;
   return { ...report, contents: [{ ...first, warnings: [note, ...first.warnings] }, ...rest] };
 }

@@ -148,7 +148,7 @@ test("a record is proven offline, and each changed byte is refused for the right
   const brief = await run(["verify", "deed.pdf", ...court], { home });
   assert.match(
     brief.stdout,
-    /^✓ deed\.pdf: verified\. Nobody was asked.*\n {2}signed by .*\n {2}existed by .*\n {2}ledger +block \d+ .*\n {2}who else +The time is confirmed by .*\n$/,
+    /^✓ deed\.pdf: verified\. No one was asked.*\n {2}signed by .*\n {2}existed by .*\n {2}ledger +block \d+ .*\n {2}who else +The time is confirmed by .*\n$/,
   );
   const shown = await run(["verify", "deed.pdf", ...court, "--verbose"], { home });
   assert.equal(shown.code, 0, shown.stdout);

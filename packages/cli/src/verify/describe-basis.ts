@@ -7,14 +7,14 @@ const signerTexts: Readonly<Record<VouchedBy["signer"], string>> = {
   trust_file: "Your trust file vouches for the signer",
   authority: "An authority that the notary accepts certifies the signer",
   log: "The notary alone vouches for the signer",
-  nobody: "Nobody vouches for the signer (the proof itself names its log's keys)",
+  nobody: "No one vouches for the signer (the proof itself names its log's keys)",
 };
 const timeTexts: Readonly<Record<VouchedBy["time"], string>> = {
   witnesses: "witnesses for the time",
   ledger: "a ledger for the time",
   authority: "a time stamp authority for the time",
   log: "the log's own clock for the time",
-  nobody: "nobody for the time",
+  nobody: "no one for the time",
 };
 
 export function describeBasis({ signer, time }: VouchedBy, report: FileReport): string {
@@ -36,7 +36,7 @@ export function describeOtherParties({ signer, time }: VouchedBy, report: FileRe
 
 export function describeConfirmations({ notAfter, confirmedBy = [], lateConfirmation }: FileReport): string[] {
   if (notAfter?.independent === false && notAfter.source !== "log" && confirmedBy.length === 0)
-    return ["Nothing shows that anybody but the agency confirms it."];
+    return ["Nothing shows that anyone but the agency confirms it."];
   const confirmations = confirmedBy.map(({ organizations, since, isTimeOnly, isOfRecord }) => {
     const names = formatList(organizations);
     if (isOfRecord)

@@ -62,7 +62,7 @@ export async function buildReport(
   const report = describeResult(judgement, { ...location, connection, describeChangedKeys });
   if (connection === undefined || "error" in connection) return report;
   if (report.verdict === "untrusted" && judgement.contact === "another_log" && isNotaryNamed && trust === undefined) {
-    const remedy = "If the paper is another agency's, use that agency's trust file (--trust).";
+    const remedy = "If the document is from another agency, use that agency's trust file (--trust).";
     return { ...report, summary: [report.summary, judgement.why, remedy].join(" ") };
   }
   const isOwnNotary = judgement.contact === "reached" && connection.mirror === undefined;

@@ -73,7 +73,8 @@ function isForUnseenFile(path: string, seenHashes: Set<string>): boolean {
 }
 
 export function missingFileReport(proof: string): FileReport {
-  const summary = "The file is missing; only its proof exists. Look for it in your backups, or in the vault.";
+  const summary =
+    "The file is missing; only its proof exists. Look for it in your backups, or in the server's stored files.";
   return createReport("not_found", "fail", summary, proof);
 }
 

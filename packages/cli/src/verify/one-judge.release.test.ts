@@ -243,7 +243,7 @@ test("the verdict says in short what it is based on", async (t) => {
   const alone = await run(["verify", "deed.pdf", "--offline"], { home });
   assert.match(
     alone.stdout,
-    /^\? deed\.pdf: verified\. NOBODY.*clock of an unknown notary.*Nobody vouches for the signer/s,
+    /^\? deed\.pdf: verified\. NOBODY.*clock of an unknown notary.*No one vouches for the signer/s,
   );
   const asked = await run(["verify", "deed.pdf", "--server", server.url], { home });
   const word =

@@ -1,12 +1,13 @@
 /** Formats a verdict as text for a terminal. */
 import { defaultSubject, encodeHex, type Verdict } from "@attestry/core";
 import type { UnknownCause } from "@attestry/core/client/judge";
-import { describeParticulars } from "@attestry/core/internal/report";
+import { describeParticulars, missingProofAdvice } from "@attestry/core/internal/report";
 import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { describeBasis, describeConfirmations, describeOtherParties } from "./describe-basis.ts";
+import { describeFailedChecks, describeNextStep } from "./describe-failure.ts";
 import { describeLedger } from "./describe-ledger.ts";
-import type { FileReport } from "./judge-exhibit.ts";
+import { exitCodeOf, type FileReport } from "./judge-exhibit.ts";
 import { listDifferences } from "./manifest-tracker.ts";
 
 const verdictLabels: Readonly<Record<Verdict, string>> = {
@@ -64,15 +65,18 @@ function verdictLabelOf(report: FileReport): string {
   return caveat === undefined ? verdictLabels[verdict] : `${verdictLabels[verdict]}, ${caveat}`;
 }
 
-/** Only what is in force is green. */
-function appearanceOf({ verdict, standing }: FileReport): {
+/** Only what is in force is green. An unknown standing passes only if the user did not ask about it. */
+function appearanceOf(
+  { verdict, standing }: FileReport,
+  mustBeInForce: boolean,
+): {
   color: "green" | "yellow" | "red";
   symbol: string;
 } {
   if (standing.state === "in_force") return { color: "green", symbol: "✓" };
   if (standing.state === "disputed") return { color: "yellow", symbol: "!" };
   if (standing.state === "unknown" && verdict === "verified")
-    return { color: "yellow", symbol: caveatLabels[standing.cause] === undefined ? "✓" : "?" };
+    return { color: "yellow", symbol: mustBeInForce || standing.cause in caveatLabels ? "?" : "✓" };
   return verdict === "incomplete" ? { color: "yellow", symbol: "?" } : { color: "red", symbol: "✗" };
 }
 
@@ -83,10 +87,10 @@ function unreadLabelOf({ container, isCutShort }: FileReport): string | undefine
 }
 
 const causeSentences: { readonly [cause in UnknownCause]?: string } = {
-  not_asked: "Nobody was asked whether it still holds.",
-  stale: "It may have ended since.",
+  not_asked: "No one was asked whether it is still in force.",
+  stale: "It may have been revoked or replaced since.",
   later_instruments: "On record.",
-  source: "Nobody has said whether the sealed document behind it still holds: ask that document's notary.",
+  source: "No one has said whether the sealed document behind it is still in force. Ask that document's notary.",
 };
 
 /** The standing, if the label does not say it. */
@@ -102,9 +106,9 @@ function standingSentenceOf(report: FileReport): string | undefined {
 }
 
 /** Scripts read the words up to the first period, so the standing is a sentence of its own. */
-function formatHeadline(file: string, report: FileReport, output: Output): string {
+function formatHeadline(file: string, report: FileReport, output: Output, mustBeInForce: boolean): string {
   const { verdict, currentAsOf, vouchedBy } = report;
-  const { color, symbol } = appearanceOf(report);
+  const { color, symbol } = appearanceOf(report, mustBeInForce);
   const isCurrent = verdict === "verified" && currentAsOf !== undefined && vouchedBy?.signer !== "nobody";
   const asOf = isCurrent ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
   const label = unreadLabelOf(report) ?? verdictLabelOf(report);
@@ -115,16 +119,51 @@ function formatHeadline(file: string, report: FileReport, output: Output): strin
 /** `hash` is for one of many files, `brief` for a single file, and `all` for `--verbose`. */
 export type DetailLevel = "hash" | "brief" | "all";
 
-export function formatVerdictLines(file: string, report: FileReport, output: Output, level: DetailLevel): string[] {
-  const { verdict, summary, vouchedBy } = report;
-  const headline = formatHeadline(file, report, output);
-  if (level === "brief" && verdict === "verified") return formatBriefLines(headline, report);
+export interface VerdictFormat {
+  readonly level: DetailLevel;
+  /** Whether `--in-force` was given. */
+  readonly mustBeInForce: boolean;
+}
+
+type Row = readonly [name: string, text: string];
+
+export function formatVerdictLines(file: string, report: FileReport, output: Output, format: VerdictFormat): string[] {
+  const { level, mustBeInForce } = format;
+  const headline = formatHeadline(file, report, output, mustBeInForce);
+  const nextStep = exitCodeOf(report, mustBeInForce) === 0 ? undefined : describeNextStep(report);
+  const lastLines = [
+    ...formatDifferenceLines(report),
+    ...(level === "all" ? [] : describeFailedChecks(report).map(formatDetailRow)),
+    ...(nextStep === undefined ? [] : [formatDetailRow(["what to do", nextStep])]),
+  ];
+
+  if (level === "all")
+    return [formatFirstLine(headline, report.summary, report), ...formatDetailLines(report, output), ...lastLines];
+  if (level === "brief" && report.verdict === "verified") return [...formatBriefLines(headline, report), ...lastLines];
+
+  // The row "what to do" replaces the long advice for a file without a proof.
+  const summary = report.summary.replace(` ${missingProofAdvice}`, "");
+  const details = level === "hash" ? formatHashLines(report) : identifyingRowsOf(report).map(formatDetailRow);
+  return [formatFirstLine(headline, summary, report), ...details, ...lastLines];
+}
+
+function formatFirstLine(headline: string, summary: string, report: FileReport): string {
+  const { verdict, vouchedBy } = report;
   const basis =
     verdict === "verified" && vouchedBy !== undefined
       ? ` ${describeBasis(vouchedBy, report)}`
       : describeOpenBasis(report);
-  const details = level === "hash" ? formatHashLines(report) : formatDetailLines(report, output, level);
-  return [`${headline} ${sanitize(summary + basis)}`, ...details];
+  return `${headline} ${sanitize(summary + basis)}`;
+}
+
+/**
+ * A negative verdict names the server that the trust file chose. It names the signer and the record only if the file
+ * is genuine, because they would otherwise lend credit to a forgery.
+ */
+function identifyingRowsOf(report: FileReport): Row[] {
+  const isGenuine = ["revoked", "superseded", "issuer_revoked"].includes(report.verdict);
+  const names = isGenuine ? ["signed by", "record", "asked"] : ["asked"];
+  return detailRowsOf(report).filter(([name]) => names.includes(name));
 }
 
 /** While a verdict is open, only what outsiders say tells a genuine old paper from a backdated one. */
@@ -162,19 +201,14 @@ function formatBriefLines(headline: string, report: FileReport): string[] {
   ];
 }
 
-/** The entry's details, and the checks with what each relies on. The reader of a negative verdict looks for its cause. */
-function formatDetailLines(report: FileReport, output: Output, level: DetailLevel): string[] {
+/** The entry's details, and the checks with what each relies on. */
+function formatDetailLines(report: FileReport, output: Output): string[] {
   const commonLines = [
     ...formatHashLines(report),
     formatDetailRow(["checked at", formatUtcTime(Math.floor(Date.now() / 1000))]),
   ];
   if (report.checks.length <= 1) return commonLines;
-  const rows = [...detailRowsOf(report).map(formatDetailRow), ...commonLines];
-  const showsOpenAnchors = level === "all" || report.verdict === "incomplete" || report.verdict === "untrusted";
-  const checks = report.checks.filter(
-    ({ name, status }) => showsOpenAnchors || name !== "anchors" || status !== "unknown",
-  );
-  return [...rows, "", ...formatCheckLines(checks, output)];
+  return [...detailRowsOf(report).map(formatDetailRow), ...commonLines, "", ...formatCheckLines(report.checks, output)];
 }
 
 function formatCheckLines(checks: FileReport["checks"], output: Output): string[] {
@@ -194,22 +228,19 @@ function formatHashLines({ hash }: FileReport): string[] {
 }
 
 /** For a manifest: a line for each file in which the folder differs from the manifest. */
-export function formatDifferenceLines({ manifest }: FileReport): string[] {
+function formatDifferenceLines({ manifest }: FileReport): string[] {
   return manifest === undefined ? [] : listDifferences(manifest).map(formatDetailRow);
 }
 
-function formatDetailRow([name, text]: readonly [string, string]): string {
+function formatDetailRow([name, text]: Row): string {
   return `  ${name.padEnd(14)}${sanitize(text)}`;
 }
 
-const newAnchorRow: [string, string] = [
-  "anchor from",
-  "the notary. To keep it in the proof, run: attestry proof refresh FILE",
-];
+const newAnchorRow: Row = ["anchor from", "the notary. To keep it in the proof, run: attestry proof refresh FILE"];
 
-function detailRowsOf(report: FileReport): [string, string][] {
+function detailRowsOf(report: FileReport): Row[] {
   const { statement, issuedBy, entry, notAfter, notBefore, source, proof, camera } = report;
-  const rows: [string, string][] = [];
+  const rows: Row[] = [];
   if (statement !== undefined && report.behindSteps === undefined) {
     const name = issuedBy?.role === "notary" ? (issuedBy.name ?? `the notary ${issuedBy.origin}`) : statement.issuer;
     rows.push(["signed by", issuedBy?.isKeyHeld ? `the notary for ${name}` : name]);

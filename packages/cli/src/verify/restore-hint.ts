@@ -7,6 +7,6 @@ export function withRestoreHint(report: FileReport, proofPath: string, file: str
   const isUnreadable =
     report.statement === undefined && report.checks.some(({ code }) => code?.startsWith("MALFORMED_"));
   if (!isUnreadable || !proofPath.endsWith(".proof")) return report;
-  const hint = `Restore it from a backup, or, unless it is of a recording or an extract: ${formatRestoreCommand(proofPath, file)}`;
+  const hint = `Restore it from a backup or, except for a recording or an extract, run: ${formatRestoreCommand(proofPath, file)}`;
   return { ...report, summary: `${report.summary} ${hint}` };
 }

@@ -1,9 +1,15 @@
-/** Reads standard input for `judgeContent`, which needs more than the hash of a PDF, a credential or a row's proof. */
+/** Verifies standard input. `judgeContent` needs more than the hash of a PDF, a credential or a row's proof. */
 import { maxSealedPdfLength } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
 import { contentOf, mayEmbedProof } from "@attestry/core/internal/judge";
 import { headerSearchBytes } from "@attestry/core/internal/proofs";
+import type { ExitCode } from "../command.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
+import { standardInput } from "../files/walk-files.ts";
+import { verifyHashedFile } from "../library/verify-hashed-file.ts";
+import type { HeldOutput } from "./check-marks.ts";
+import { createVerdictPrinter } from "./verdict-printer.ts";
+import type { VerifyRequest } from "./verify-files.ts";
 
 interface StandardInput extends Pick<Exhibit, "content"> {
   readonly digest: Uint8Array;
@@ -11,8 +17,20 @@ interface StandardInput extends Pick<Exhibit, "content"> {
   readonly firstBytesHex?: string;
 }
 
+export async function verifyStandardInput(
+  { options, locateProof, context }: VerifyRequest,
+  output: HeldOutput,
+): Promise<ExitCode> {
+  const input = { ...(await readStandardInput()), path: undefined, nonce: options.nonce, audience: options.audience };
+  const report = await verifyHashedFile(input, locateProof(undefined), context);
+
+  const printer = createVerdictPrinter(options, context, output);
+  printer.printVerdict(standardInput, report, "brief");
+  return printer.summary.exitCode();
+}
+
 /** Keeps the bytes only if `judgeContent` would read them from a file. */
-export async function readStandardInput(): Promise<StandardInput> {
+async function readStandardInput(): Promise<StandardInput> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   let isBuffering = true;

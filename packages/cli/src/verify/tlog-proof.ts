@@ -59,7 +59,7 @@ export async function checkProof(path: string, options: ProofCheckOptions, outpu
   const subject = options.entry ?? "The statement in the proof";
   output.line(
     sanitize(
-      `✓ ${subject} is entry ${proof.index} of the log ${origin}, cosigned by ${witnesses.join(", ") || "nobody"}.`,
+      `✓ ${subject} is entry ${proof.index} of the log ${origin}, cosigned by ${witnesses.join(", ") || "no one"}.`,
     ),
   );
   if (options.entry === undefined)
@@ -72,8 +72,12 @@ function readEmbeddedEntry(path: string, { extra = new Uint8Array() }: TlogProof
     return parseProofFile(extra).statement.entry;
   } catch (cause) {
     if (!isAttestryError(cause)) throw cause;
-    throw new AttestryError("USAGE", `${path} holds no statement. Name the file with the log's entry: --entry FILE`, {
-      cause,
-    });
+    throw new AttestryError(
+      "USAGE",
+      `${path} contains no statement. Name the file with the log's entry: --entry FILE`,
+      {
+        cause,
+      },
+    );
   }
 }

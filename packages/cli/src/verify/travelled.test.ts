@@ -105,7 +105,7 @@ test("any file travels with its proof in a signed container", { skip: noOpenssl 
   const whole = await online("verify", "plats.asice");
   const { signatures, skipped } = whole.values[0].container;
   assert.deepEqual([whole.code, whole.values.length, signatures[0].status, skipped.length], [0, 3, "intact", 3]);
-  assert.doesNotMatch(whole.stdout, /that they are all/);
+  assert.doesNotMatch(whole.stdout, /that none is missing/);
 
   const members = await Array.fromAsync(parseZip(bytes), async ({ name, read }) => [name, await read()] as const);
   // A stranger drops a file and signs again, with a certificate in the agency's name.
@@ -116,7 +116,7 @@ test("any file travels with its proof in a signed container", { skip: noOpenssl 
   };
   assert.equal((await resign(/^17/)).code, 1);
   const unlisted = await resign(/^17|^attestry-manifest/);
-  assert.match(unlisted.stdout + unlisted.stderr, /Nothing shows who sent them, or that they are all/);
+  assert.match(unlisted.stdout + unlisted.stderr, /Nothing shows who sent them, or that none is missing/);
   assert.doesNotMatch(unlisted.stdout + unlisted.stderr, /exactly the files/);
   writeFileSync(at("less.asice"), testZip(members.filter(([name]) => !name.includes("17.docx"))));
   const less = await run(["verify", "less.asice", ...notaryArgs], { home });

@@ -68,21 +68,21 @@ function* caveatsOf(
   { vouchedBy, checks, currentAsOf, standing }: FileReport,
   hasTrustFile: boolean,
 ): Generator<string> {
-  if (standing.state === "ended") yield `the paper is NOT IN FORCE: it is ${standing.reason}.`;
+  if (standing.state === "ended") yield `the document is NOT IN FORCE: it is ${standing.reason}.`;
   if (standing.state === "unknown" && standing.cause === "stored")
     yield "the proof shows that the file was stored, not that it was certified.";
-  if (standing.state === "disputed") yield "the paper is DISPUTED.";
+  if (standing.state === "disputed") yield "the document is DISPUTED.";
   if (
     standing.state === "unknown" &&
     ["other_notary", "register", "review", "later_instruments", "source", "pending", "attachment"].includes(
       standing.cause,
     )
   )
-    yield "nothing shows that the paper is in force.";
+    yield "nothing shows that the document is in force.";
   if (vouchedBy?.signer === "nobody")
-    yield "the log's keys came from the proofs themselves, and anybody can make both. So they do not count as in force. Use the agency's trust file (--trust).";
+    yield "the log's keys came from the proofs themselves, and anyone can forge both. So these files do not count as in force. Use the agency's trust file (--trust).";
   else if (!hasTrustFile) yield "the log's keys are those pinned at first contact; no trust file confirms them.";
   if (!checks.some(({ name, status }) => name === "later" && status === "unknown")) return;
   const since = currentAsOf === undefined ? "since" : "since their status proofs";
-  yield `no notary said whether they were superseded or revoked ${since}.`;
+  yield `no notary said whether they were replaced or revoked ${since}.`;
 }

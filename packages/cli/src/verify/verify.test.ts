@@ -104,6 +104,32 @@ describe("verify", { concurrency: 2 }, () => {
     );
   });
 
+  test("a negative verdict is no longer than a positive one, and --verbose has the rest", async () => {
+    const { home, file } = await notarized("short");
+    const verify = async (...args: string[]): Promise<string> =>
+      (await run(["verify", file, ...notaryArgs, ...args], { home })).stdout;
+    const positive = await verify();
+    writeFileSync(file, "another deed");
+
+    const negative = await verify();
+    assert.match(negative, /^✗ \S+ ALTERED\. .*\n {2}failed check {2}content: .*\n {2}what to do {4}Do not rely .*\n$/);
+    assert.ok(negative.split(/\s+/).length <= 1.1 * positive.split(/\s+/).length, negative);
+    assert.match(await verify("--verbose"), /^ {2}✗ content .*\n {2}· issuer_key /m);
+  });
+
+  test("a run that does not exit with 0 prints no check mark, whatever fails and whenever", async () => {
+    const { home, file } = await notarized("marks");
+    const verify = async (...args: string[]): Promise<string> => {
+      const { code, stdout } = await run(["verify", ...args, "--offline", "--data", notary.data], { home });
+      return `${code} ${stdout.match(/^[✓·✗?]/gm)?.join("")}`;
+    };
+    assert.equal(await verify(home), "0 ✓");
+    assert.equal(await verify(file, "--in-force"), "3 ?");
+    assert.equal(await verify(file, "missing.pdf"), "2 ·");
+    assert.equal(await verify(file, "--original", "missing.pdf"), "2 ·");
+    assert.equal(await verify(home, "--manifest"), "1 ·✗");
+  });
+
   test("a changed file is altered; a changed proof is invalid; neither depends on the network", async () => {
     const { home, file, proof } = await notarized("altered");
     writeFileSync(file, "another deed");
@@ -496,7 +522,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual(ofSecond.values[0].statement.signedAfter, signedAfter);
 
     const brief = await run(["verify", file, "--offline", "--data", notary.data], { home });
-    assert.match(brief.stdout, /: verified\. Nobody was asked whether it still holds\.$/m);
+    assert.match(brief.stdout, /: verified\. No one was asked whether it is still in force\.$/m);
     assert.doesNotMatch(brief.stdout, /^ {2}(✓|SHA-256)/m);
     const words = await run(["verify", file, "--offline", "--verbose"], { home });
     assert.match(words.stdout, /^ {2}existed by {4}\d{4}-.* UTC, by /m);

@@ -248,7 +248,7 @@ function appendFailureReason(check: Check, reason: string | undefined): Check {
 }
 
 const inconclusiveNote = "This says nothing about the file.";
-const missingProofAdvice =
+export const missingProofAdvice =
   "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches. To compare such a copy with the office's version, scan the QR code on the paper, or enter its number on the agency's site.";
 
 function reportWithoutProof(

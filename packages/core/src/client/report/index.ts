@@ -1,10 +1,11 @@
 /** `@attestry/core/internal/report`: the result of `judgeContent` as English text, and as JSON. */
 
+export { findBlockingCheck } from "../../verify/verdict.ts";
 export { describeParticulars } from "../../verify/verdict-summary.ts";
 export { type ContainerReport, describeContainer } from "./container-report.ts";
 export { describeValue } from "./describe-claims.ts";
 export { describeAttachments } from "./describe-related.ts";
-export { describeResult, describeWarning, type ReportContext } from "./describe-result.ts";
+export { describeResult, describeWarning, missingProofAdvice, type ReportContext } from "./describe-result.ts";
 export { describeRecipe, describeRedacted, describeSegments, formatSpan } from "./describe-segments.ts";
 export { describeStanding } from "./describe-standing.ts";
 export type { AskedNotary, FileReport } from "./file-report.ts";

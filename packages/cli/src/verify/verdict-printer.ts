@@ -1,0 +1,71 @@
+/** Prints the verdicts and errors of a run of `attestry verify`, and counts them for its exit code. */
+import { type AttestryError, isAttestryError } from "@attestry/core";
+import { describeAttachments, reportToJson } from "@attestry/core/internal/report";
+import { type Output, printError, sanitize } from "../terminal/output.ts";
+import type { HeldOutput } from "./check-marks.ts";
+import { exitCodeOf, type FileReport, type VerifyContext } from "./judge-exhibit.ts";
+import { type DetailLevel, formatVerdictLines, type VerdictFormat } from "./report-text.ts";
+import type { VerifyOptions } from "./verify-options.ts";
+import { createVerifySummary, type VerifySummary } from "./verify-summary.ts";
+
+export interface VerdictPrinter {
+  /** @param level how much to print without `--verbose` */
+  printVerdict(file: string, result: FileReport | AttestryError, level?: DetailLevel): void;
+  /** Explains, once for each newer trust file, that the given one is out of date. */
+  printOutdatedTrust(): Promise<void>;
+  readonly summary: VerifySummary;
+}
+
+export function createVerdictPrinter(
+  options: Pick<VerifyOptions, "inForce" | "verbose" | "trust">,
+  context: Pick<VerifyContext, "trust">,
+  output: HeldOutput,
+): VerdictPrinter {
+  const mustBeInForce = options.inForce === true;
+  const summary = createVerifySummary(context.trust !== undefined, mustBeInForce);
+  const outdatedByFingerprint = new Map<string, FileReport>();
+
+  return {
+    summary,
+    printVerdict(file, result, level = "hash") {
+      const exitCode = isAttestryError(result) ? result.facts.exit : exitCodeOf(result, mustBeInForce);
+      if (exitCode !== 0) output.markFailed();
+
+      if (isAttestryError(result)) {
+        summary.add(exitCode);
+        printFileError(file, result, output);
+        return;
+      }
+
+      summary.add(exitCode, result);
+      printReport(file, result, output, { level: options.verbose ? "all" : level, mustBeInForce });
+      if (result.outdatedTrust) outdatedByFingerprint.set(result.outdatedTrust.fingerprint, result);
+    },
+    async printOutdatedTrust() {
+      for (const report of outdatedByFingerprint.values()) {
+        const { formatOutdatedTrust } = await import("../trust/outdated-trust.ts");
+        for (const line of formatOutdatedTrust(report, options.trust ?? "")) output.line(sanitize(line));
+      }
+    },
+  };
+}
+
+function printFileError(file: string, error: AttestryError, output: Output): void {
+  if (output.json) output.printJson({ file, error: { code: error.code, message: error.message } });
+  else printError(error, output);
+}
+
+/** Warnings are printed for every verdict, and at every level of detail. */
+function printReport(file: string, report: FileReport, output: Output, format: VerdictFormat): void {
+  const attachmentLines = describeAttachments(report);
+  const lines = [
+    ...formatVerdictLines(file, report, output, format),
+    ...attachmentLines.map((line) => `  ${sanitize(line)}`),
+  ];
+  output.line(lines.join("\n"));
+
+  for (const warning of report.warnings.filter((text) => !attachmentLines.includes(text)))
+    output.note(sanitize(warning));
+
+  if (output.capturesValues) output.printJson(reportToJson(file, report));
+}
