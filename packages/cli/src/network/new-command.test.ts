@@ -56,7 +56,7 @@ test("for every kind, new warns when one folder holds several members' keys, and
   for (const kind of ["ethereum", "quorum", "fabric", "corda"]) {
     const { stderr } = await run(["network", "new", kind, "--kind", kind, "--members", "a,b"], { home });
     assert.match(stderr, /keys of all these members are in this folder.*only your own.*network invite/, kind);
-    assert.equal(stderr.includes("This kind is a preview"), kind === "quorum" || kind === "fabric", kind);
+    assert.equal(/^Preview: .* running nodes/m.test(stderr), kind === "quorum" || kind === "fabric", kind);
   }
 });
 

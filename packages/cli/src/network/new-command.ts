@@ -1,6 +1,7 @@
 /** `attestry network new`: a plan from options, or from a few questions. */
 import { join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { features, formatPreviewLabel } from "@attestry/core/internal/features";
 import type { PlanOptions } from "@attestry/network";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -140,9 +141,8 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
   const isForTrials = plan.kind === "ethereum" || plan.kind === "corda";
   if (isForTrials) output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
   if (plan.kind === "quorum" || plan.kind === "fabric") {
-    const product = plan.kind === "quorum" ? "Besu" : "Fabric";
     output.note(
-      `This kind is a preview: it was checked against ${product}'s source and mocks, and never run on ${product} itself. To try that, see docs/reference/tested.md#try-a-preview-on-the-real-programs.`,
+      `${formatPreviewLabel(plan.kind === "quorum" ? features.besu : features.fabric)} To try it, see docs/reference/tested.md#try-a-preview-on-the-real-programs.`,
     );
   }
   if (plan.members.length > 1) {

@@ -23,8 +23,14 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   const page = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
   await page.goto(server.makePortalLink().replace(url, new URL(page.url()).origin));
   await page.getByRole("heading", { name: "Three ways to begin" }).waitFor();
+  const ways = await page.locator('[aria-labelledby="ways"] li').allTextContents();
+  assert.deepEqual(
+    ways.map((text) => text.includes("Preview:")),
+    [false, true, true],
+  );
   await page.getByRole("link", { name: "Set up a nightly export" }).click();
   await page.getByRole("link", { name: "Recorded deeds and liens" }).waitFor();
+  await page.getByText("Preview:").waitFor();
   await page.goBack();
   await page.getByRole("link", { name: "Before you go live" }).click();
   const item = (check: string) => page.locator(`[data-check="${check}"]`);

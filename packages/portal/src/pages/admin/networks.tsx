@@ -7,6 +7,7 @@ import { Button, SubmitButton } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { StatusBadge } from "../../parts/icons.tsx";
+import { PreviewLabel } from "../../parts/preview-label.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { csrfOf, type Session } from "../../session.ts";
 import { useNumberFormat } from "../../shell.ts";
@@ -160,6 +161,8 @@ function PlanForm({
         value={kind}
         onChange={withAdviceReset(setKind)}
       />
+      {kind === "quorum" && <PreviewLabel feature="besu" />}
+      {kind === "fabric" && <PreviewLabel feature="fabric" />}
       <TextField
         id="network-members"
         label={words.members}
@@ -189,6 +192,7 @@ function PlanForm({
         value={selectedTarget}
         onChange={withAdviceReset(setTarget)}
       />
+      {selectedTarget !== "none" && <PreviewLabel feature="networkDeployment" />}
       {error?.code === "MALFORMED_REQUEST" && (
         <p class="field__error" role="alert">
           {words.refused}: <span lang="en">{error.message}</span>

@@ -1,10 +1,12 @@
 /** The page `guards`: each guard's last scan, its alarms, and its changes over time. Those with an alarm come first. */
+
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import type { PageProps } from "../../page-props.ts";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
+import { PreviewLabel } from "../../parts/preview-label.tsx";
 import { StaffOnly } from "../../parts/staff-only.tsx";
 import { Time } from "../../parts/time.tsx";
 import { fetchAs, hasPermission, type Session } from "../../session.ts";
@@ -46,6 +48,7 @@ function Guards({ words, session }: { readonly words: GuardWords; readonly sessi
     <div class="guards">
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
+      <PreviewLabel feature="guard" />
       {problem && <FailureAlert words={words} error={problem} />}
       {guards?.length === 0 && (
         <p>

@@ -1,8 +1,10 @@
 /** "Add to wallet": a QR code with which a person's wallet fetches a credential of their own record. */
+
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
+import { PreviewLabel } from "../../parts/preview-label.tsx";
 import { QrCode } from "../../parts/share-link.tsx";
 import { fetchSession } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
@@ -47,6 +49,7 @@ export function AddToWallet({ terms: { documents: words }, record: { register, n
           <p>
             <a href={offer}>{words.wallet.open}</a>
           </p>
+          <PreviewLabel feature="wallets" />
         </>
       )}
     </div>

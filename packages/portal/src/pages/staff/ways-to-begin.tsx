@@ -1,10 +1,12 @@
 /** The three ways for an office to begin. Administrators see them until the office has taken one. */
+
 import { createGuardClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { staffedRegisters } from "../../office.ts";
 import { Button } from "../../parts/button.tsx";
 import { Card } from "../../parts/card.tsx";
+import { PreviewLabel } from "../../parts/preview-label.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import type { Session } from "../../session.ts";
 import { useShell } from "../../shell.ts";
@@ -12,10 +14,11 @@ import { readStored, writeStored } from "../../storage.ts";
 import { useRemote } from "../../use-remote.ts";
 import { feedsHref, listOwnFeeds } from "../registers/feeds/feed-client.ts";
 
+/** Previews come last. */
 const ways = [
-  { name: "follow", href: feedsHref },
-  { name: "guard", href: "/manual/guard" },
-  { name: "keep", href: "/admin/registers" },
+  { name: "keep", href: "/admin/registers", preview: undefined },
+  { name: "follow", href: feedsHref, preview: "feeds" },
+  { name: "guard", href: "/manual/guard", preview: "guard" },
 ] as const;
 
 /** An office that only stores or certifies files takes none of the ways. */
@@ -49,10 +52,11 @@ export function WaysToBegin({ session }: { readonly session: Session }): VNode |
       <h2 id="ways">{words.heading}</h2>
       <p>{words.intro}</p>
       <ol class="home__cards home__cards--wide">
-        {ways.map(({ name, href }) => (
+        {ways.map(({ name, href, preview }) => (
           <Card key={name}>
             <h3>{words[name].title}</h3>
             <p>{words[name].text}</p>
+            {preview !== undefined && <PreviewLabel feature={preview} />}
             <a href={href}>{words[name].action}</a>
           </Card>
         ))}

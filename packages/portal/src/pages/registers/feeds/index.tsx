@@ -1,8 +1,10 @@
 /** The list of feeds. An administrator also finds here what has no feed yet. */
+
 import type { FeedState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { officeRegisters } from "../../../office.ts";
 import type { PageProps } from "../../../page-props.ts";
+import { PreviewLabel } from "../../../parts/preview-label.tsx";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { Table } from "../../../parts/table.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -48,6 +50,7 @@ export function Page({ words }: PageProps<FeedWords>): VNode {
     <div class="registers feeds">
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
+      <PreviewLabel feature="feeds" />
       {problem && <ProblemAlert error={problem} />}
       {session && !mayRead && <Refusal words={words} session={session} />}
       <p role="status">

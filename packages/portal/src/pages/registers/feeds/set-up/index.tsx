@@ -10,6 +10,7 @@ import { Button } from "../../../../parts/button.tsx";
 import { Field } from "../../../../parts/field.tsx";
 import { FileDrop } from "../../../../parts/file-drop.tsx";
 import { KeyText } from "../../../../parts/labeled-rows.tsx";
+import { PreviewLabel } from "../../../../parts/preview-label.tsx";
 import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
 import { useAction } from "../../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../../use-draft.ts";
@@ -30,7 +31,12 @@ import { TableSection } from "./table-section.tsx";
 export function Page({ words, route }: PageProps<FeedWords>): VNode {
   return (
     <FeedFrame words={words} route={route} permission="register:appoint" headingOf={words.setUp.heading}>
-      {(context) => <SetUp {...context} />}
+      {(context) => (
+        <>
+          <PreviewLabel feature="feeds" />
+          <SetUp {...context} />
+        </>
+      )}
     </FeedFrame>
   );
 }

@@ -1,0 +1,14 @@
+/** Spanish words of the label on a preview's pages. The reasons translate those of the table of features. */
+import type { words as en } from "../en/previews.ts";
+
+export const words: typeof en = {
+  label: "Versión preliminar:",
+  reasons: {
+    feeds: "Algunos expedientes cambiados o eliminados en una exportación nocturna todavía no activan una alarma.",
+    guard: "Algunas filas eliminadas e imágenes reemplazadas todavía no activan una alarma.",
+    wallets: "Las credenciales nunca se han probado con una billetera digital en un teléfono.",
+    besu: "Besu, GoQuorum y Reth nunca se han probado con nodos en funcionamiento.",
+    fabric: "Fabric nunca se ha probado con nodos en funcionamiento.",
+    networkDeployment: "Los archivos de despliegue de una red nunca se han usado en máquinas reales.",
+  },
+};
