@@ -9,6 +9,7 @@ import type { CommandModule } from "./command.ts";
 import { asAttestryError } from "./file-errors.ts";
 import { formatMainHelp, summarizeSubcommands } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
+import { addPreviewHelp } from "./preview-help.ts";
 import { createOutput, printError, sanitize, writeStdout } from "./terminal/output.ts";
 import { program as running } from "./terminal/program-output.ts";
 import { checkNoSingleQuotes } from "./terminal/single-quotes.ts";
@@ -281,6 +282,7 @@ export async function addCommand(program: Command, entry: CommandEntry): Promise
   for (const subcommand of command.commands)
     subcommand.showHelpAfterError(`(attestry ${entry.name} ${subcommand.name()} --help shows how it is used)`);
   summarizeSubcommands(command);
+  addPreviewHelp(command);
 }
 
 function reportError(thrown: unknown): number {
