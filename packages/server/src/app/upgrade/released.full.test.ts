@@ -47,6 +47,11 @@ const contents: Readonly<Record<ReleasedFormat, Content>> = {
     held: "held.txt",
     publicUrl: "http://localhost:18738",
   },
+  7: {
+    verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18738",
+  },
 };
 
 for (const format of releasedFormats)
@@ -133,4 +138,13 @@ test("a deed that 0.5.0 was fed is certified with its own day", { skip: noPdfTex
   });
   const text = textOf(await officeAt(url, token).stranger.paper("101", "certified-copy"));
   assert.match(text, /Received\s+January 5, 2026(?! at)/);
+});
+
+test("a feed of 0.6.0 that publishes only proofs keeps its records from the public", async (t) => {
+  const data = unpackReleased(7, temporaryFolder(t));
+  const { url, token } = await startTestServer(t, { data, publicUrl: "http://localhost:18738" });
+  const { anybody, staff } = officeAt(url, token);
+
+  assert.equal((await staff.record("instruments", "101")).number, "101");
+  await assert.rejects(anybody.record("instruments", "101"), { code: "NOT_FOUND" });
 });
