@@ -5,11 +5,16 @@ import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { standardInput } from "../files/walk-files.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions } from "../option-table.ts";
-import { withCheckMarkRule } from "../verify/check-marks.ts";
-import { verifyStandardInput } from "../verify/standard-input.ts";
-import { createVerifyContext } from "../verify/verify-context.ts";
-import { verifyFiles } from "../verify/verify-files.ts";
-import { checkVerifyOptions, createProofLocator, type VerifyOptions, verifyFlags } from "../verify/verify-options.ts";
+import { withCheckMarkRule } from "../verify-command/check-marks.ts";
+import { verifyStandardInput } from "../verify-command/standard-input.ts";
+import { createVerifyContext } from "../verify-command/verify-context.ts";
+import { verifyFiles } from "../verify-command/verify-files.ts";
+import {
+  checkVerifyOptions,
+  createProofLocator,
+  type VerifyOptions,
+  verifyFlags,
+} from "../verify-command/verify-options.ts";
 
 const notes: readonly string[] = [
   "Only a run that exits with 0 prints check marks. In any other run, a dot marks each file or check that passed. " +

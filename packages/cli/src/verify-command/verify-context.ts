@@ -5,9 +5,9 @@ import { dataFolder, nodeUrl, parseWholeNumber } from "../settings/cli-settings.
 import { loadPinStore } from "../settings/pin-store.ts";
 import type { Output } from "../terminal/output.ts";
 import { readTrustOptions } from "../trust/read-trust.ts";
-import { type ChosenNotary, chooseNotaries, withConnections } from "./choose-notary.ts";
-import { createFailFastFetch } from "./fail-fast-fetch.ts";
-import type { VerifyContext } from "./judge-exhibit.ts";
+import { type ChosenNotary, chooseNotaries, withConnections } from "../verify/choose-notary.ts";
+import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
+import type { VerifyContext } from "../verify/judge-exhibit.ts";
 import { isOneFile, type VerifyOptions } from "./verify-options.ts";
 
 export async function createVerifyContext(

@@ -2,11 +2,11 @@
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import { describeAttachments, reportToJson } from "@attestry/core/internal/report";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
+import { exitCodeOf, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
+import { type DetailLevel, formatVerdictLines, type VerdictFormat } from "../verify/report-text.ts";
+import { createVerifySummary, type VerifySummary } from "../verify/verify-summary.ts";
 import type { HeldOutput } from "./check-marks.ts";
-import { exitCodeOf, type FileReport, type VerifyContext } from "./judge-exhibit.ts";
-import { type DetailLevel, formatVerdictLines, type VerdictFormat } from "./report-text.ts";
 import type { VerifyOptions } from "./verify-options.ts";
-import { createVerifySummary, type VerifySummary } from "./verify-summary.ts";
 
 export interface VerdictPrinter {
   /** @param level how much to print without `--verbose` */

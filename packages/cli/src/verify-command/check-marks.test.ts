@@ -5,8 +5,8 @@ import type { Standing, UnknownCause } from "@attestry/core/client/judge";
 import { endReasons } from "@attestry/core/internal/proofs";
 import { unknownStanding } from "@attestry/core/internal/standing";
 import type { Output } from "../terminal/output.ts";
+import { exitCodeByVerdict, type FileReport } from "../verify/judge-exhibit.ts";
 import { withCheckMarkRule } from "./check-marks.ts";
-import { exitCodeByVerdict, type FileReport } from "./judge-exhibit.ts";
 import { createVerdictPrinter } from "./verdict-printer.ts";
 
 /** A record, so that the compiler asks for each new cause. */

@@ -5,7 +5,7 @@ import { asAttestryError } from "../file-errors.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { type HashedExhibit, verifyHashedFile } from "../library/verify-hashed-file.ts";
 import type { HashOutcome } from "../notarize/hash-pool.ts";
-import type { FileReport, VerifyContext } from "./judge-exhibit.ts";
+import type { FileReport, VerifyContext } from "../verify/judge-exhibit.ts";
 import type { ProofLocator } from "./verify-options.ts";
 
 /** Merges small groups of files that arrive within half a second, so that fewer requests go to the notary. */
