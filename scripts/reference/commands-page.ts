@@ -8,7 +8,7 @@ export async function buildCommandsPage(): Promise<string> {
   const rows = commands.map(({ name, summary }) => `| [${name}](#attestry-${name}) | ${summary} |`);
   return `# Commands
 
-What \`attestry COMMAND --help\` prints, for every command. \`npm run docs\` writes this page.
+What \`attestry COMMAND --help --all\` prints, for every command. \`npm run docs\` writes this page.
 
 The exit code is 0 for done or verified, 1 for a negative verdict, 2 for wrong usage, and 3 for unknown: try again later.
 

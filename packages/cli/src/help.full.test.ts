@@ -17,12 +17,12 @@ async function hasExamples(command: string[], help: string, home: string): Promi
   return below.length > 0 || new RegExp(`\\nExamples:\\n  .*attestry ${command.join(" ")}\\b`).test(help);
 }
 
-test("the overview names every command, and every command's help has examples", async (t) => {
+test("the full help names every command, and every command's help has examples", async (t) => {
   const home = temporaryHome(t);
-  const tour = await run([], { home });
+  const tour = await run(["--help", "--all"], { home });
   assert.equal(tour.code, 0);
   assert.equal(tour.stderr, "");
-  for (const same of [["--help"], ["help"], ["-h"]]) assert.deepEqual(await run(same, { home }), tour);
+  for (const same of ["help", "-h"]) assert.deepEqual(await run([same, "--all"], { home }), tour);
   for (const { name, summary } of commands) assert.ok(tour.stdout.includes(`  ${name.padEnd(10)} ${summary}\n`), name);
   const listed = /\nCommands:\n((?: .*\n)+)/.exec(tour.stdout)?.[1]?.match(/(?<=^ {2})\S+/gm);
   assert.deepEqual(listed?.toSorted(), commands.map(({ name }) => name).toSorted());

@@ -123,7 +123,10 @@ test("the manual's commands and options exist", async () => {
 
 /** Checks that a command line's command and options exist, and returns the number of options that it checked. */
 function checkCommand(program: Command, line: string, page: string): number {
-  const words = line.replace(/\s#.*$/, "").split(/\s+/);
+  const words = line
+    .replace(/\s#.*$/, "")
+    .replace("--help --all", "--help")
+    .split(/\s+/);
   let command = program;
   for (const word of words) {
     const next = command.commands.find((one) => one.name() === word || one.aliases().includes(word));

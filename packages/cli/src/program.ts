@@ -7,9 +7,10 @@ import { AttestryError } from "@attestry/core/errors";
 import { Command, CommanderError, Help } from "commander";
 import type { CommandModule } from "./command.ts";
 import { asAttestryError } from "./file-errors.ts";
-import { formatMainHelp, summarizeSubcommands } from "./help.ts";
+import { shortenHelp, summarizeSubcommands } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
 import { addPreviewHelp } from "./preview-help.ts";
+import { formatFullMainHelp, formatShortMainHelp } from "./main-help.ts";
 import { createOutput, printError, sanitize, writeStdout } from "./terminal/output.ts";
 import { program as running } from "./terminal/program-output.ts";
 import { checkNoSingleQuotes } from "./terminal/single-quotes.ts";
@@ -24,54 +25,66 @@ interface CommandEntry {
 export const commands: readonly CommandEntry[] = [
   {
     name: "demo",
-    summary: "try everything in an invented county, with a tour",
+    summary: "try Attestry in your browser, with sample data",
     load: async () => (await import("./commands/demo.ts")).createDemoCommand(commands),
   },
   {
     name: "init",
-    summary: "set up an office's notary, from a few questions",
+    summary: "set up a server for your agency",
     load: () => import("./commands/init.ts"),
   },
-  { name: "up", summary: "start a notary", load: () => import("./commands/up.ts") },
+  { name: "up", summary: "start the server", load: () => import("./commands/up.ts") },
   {
     name: "service",
-    summary: "run it under systemd or as a Windows service",
+    summary: "run the server under systemd or as a Windows service",
     load: () => import("./commands/service.ts"),
   },
   {
     name: "notarize",
     alias: "notarise",
-    summary: "notarize files: write FILE.proof beside each",
+    summary: "sign files, and write a proof for each",
     load: () => import("./commands/notarize.ts"),
   },
-  { name: "seal", summary: "notarize PDFs, and put each proof inside", load: () => import("./commands/seal.ts") },
+  { name: "seal", summary: "notarize PDFs, and embed the proof in each", load: () => import("./commands/seal.ts") },
   {
     name: "container",
     summary: "pack files and their proofs into a signed ASiC-E container",
     load: () => import("./commands/container.ts"),
   },
-  { name: "verify", summary: "verify files against their proofs", load: () => import("./commands/verify.ts") },
+  { name: "verify", summary: "check files against their proofs", load: () => import("./commands/verify.ts") },
   { name: "inspect", summary: "show what a proof file says", load: () => import("./commands/inspect.ts") },
-  { name: "find", summary: "search the notary's entries", load: () => import("./commands/find.ts") },
+  { name: "find", summary: "search the entries in the log", load: () => import("./commands/find.ts") },
   { name: "revoke", summary: "revoke a notarized file, with a reason", load: () => import("./commands/revoke.ts") },
   { name: "watch", summary: "notarize new files in a folder", load: () => import("./commands/watch.ts") },
   {
     name: "record",
-    summary: "sign a recording as it is made, also in an enclave",
+    summary: "sign a camera or sensor stream as it records",
     load: () => import("./commands/record.ts"),
   },
-  { name: "devices", summary: "enroll recorders, and show their status", load: () => import("./commands/devices.ts") },
+  {
+    name: "devices",
+    summary: "enroll cameras and other devices, and show their status",
+    load: () => import("./commands/devices.ts"),
+  },
   { name: "clip", summary: "cut a part out of a recording, with its proof", load: () => import("./commands/clip.ts") },
   { name: "key", summary: "create, import, list and replace keys", load: () => import("./commands/key.ts") },
-  { name: "issuer", summary: "manage who may register at a notary", load: () => import("./commands/issuer.ts") },
-  { name: "staff", summary: "invite people, give roles and offices", load: () => import("./commands/staff.ts") },
-  { name: "token", summary: "create and revoke tokens, open the portal", load: () => import("./commands/token.ts") },
-  { name: "proof", summary: "refresh proof files: add new confirmations", load: () => import("./commands/proof.ts") },
-  { name: "trust", summary: "make the trust file that an agency publishes", load: () => import("./commands/trust.ts") },
+  { name: "issuer", summary: "manage who may notarize on a server", load: () => import("./commands/issuer.ts") },
+  { name: "staff", summary: "invite staff, and assign roles and positions", load: () => import("./commands/staff.ts") },
+  {
+    name: "token",
+    summary: "create and revoke tokens, and open the portal",
+    load: () => import("./commands/token.ts"),
+  },
+  { name: "proof", summary: "add new confirmations to proof files", load: () => import("./commands/proof.ts") },
+  {
+    name: "trust",
+    summary: "create the trust file that an agency publishes",
+    load: () => import("./commands/trust.ts"),
+  },
   { name: "renew", summary: "renew proofs before their algorithms weaken", load: () => import("./commands/renew.ts") },
-  { name: "status", summary: "show a notary's status", load: () => import("./commands/status.ts") },
-  { name: "doctor", summary: "examine a notary, and suggest fixes", load: () => import("./commands/doctor.ts") },
-  { name: "notices", summary: "test how the people on duty are told", load: () => import("./commands/notices.ts") },
+  { name: "status", summary: "show the server's status", load: () => import("./commands/status.ts") },
+  { name: "doctor", summary: "diagnose problems, and suggest fixes", load: () => import("./commands/doctor.ts") },
+  { name: "notices", summary: "test the notices to the staff on duty", load: () => import("./commands/notices.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
   {
     name: "ledger",
@@ -80,34 +93,42 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: "network",
-    summary: "run a shared blockchain, also on Azure Government",
+    summary: "create and run a shared blockchain",
     load: () => import("./commands/network.ts"),
   },
   { name: "witness", summary: "run a witness that cosigns checkpoints", load: () => import("./commands/witness.ts") },
-  { name: "vault", summary: "list, get, hold and erase stored records", load: () => import("./commands/vault.ts") },
+  { name: "vault", summary: "list, get, hold and erase stored files", load: () => import("./commands/vault.ts") },
   {
     name: "register",
-    summary: "keep registers of land, births and court orders",
+    summary: "manage land, birth and court registers",
     load: () => import("./commands/register.ts"),
   },
   {
     name: "feed",
-    summary: "follow an office's own system by its nightly export",
+    summary: "notarize the records in an agency's nightly export",
     load: () => import("./commands/feed.ts"),
   },
-  { name: "guard", summary: "guard a database that you already have", load: () => import("./commands/guard.ts") },
+  { name: "guard", summary: "detect changes in an existing database", load: () => import("./commands/guard.ts") },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
-  { name: "export", summary: "write all data into an open folder", load: () => import("./commands/export.ts") },
-  { name: "backup", summary: "back up a notary while it runs", load: () => import("./commands/backup.ts") },
-  { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },
-  { name: "reopen", summary: "confirm who may use a restored notary", load: () => import("./commands/reopen.ts") },
-  { name: "join", summary: "add a notary to a shared database", load: () => import("./commands/join.ts") },
-  { name: "grant", summary: "give a database's roles their rights", load: () => import("./commands/grant.ts") },
+  {
+    name: "export",
+    summary: "export all data to a folder, in open formats",
+    load: () => import("./commands/export.ts"),
+  },
+  { name: "backup", summary: "back up a running server", load: () => import("./commands/backup.ts") },
+  { name: "restore", summary: "restore or move a server from a backup", load: () => import("./commands/restore.ts") },
+  { name: "reopen", summary: "confirm who may use a restored server", load: () => import("./commands/reopen.ts") },
+  { name: "join", summary: "add a server to a shared database", load: () => import("./commands/join.ts") },
+  { name: "grant", summary: "grant privileges to the database roles", load: () => import("./commands/grant.ts") },
   { name: "resubmit", summary: "register lost entries again", load: () => import("./commands/resubmit.ts") },
-  { name: "audit", summary: "check everything that a notary stores", load: () => import("./commands/audit.ts") },
+  { name: "audit", summary: "check everything that a server stores", load: () => import("./commands/audit.ts") },
   { name: "repair", summary: "fix stored data from the log and a backup", load: () => import("./commands/repair.ts") },
-  { name: "monitor", summary: "check a notary's log from outside", load: () => import("./commands/monitor.ts") },
-  { name: "mirror", summary: "copy a log as static files that answer", load: () => import("./commands/mirror.ts") },
+  { name: "monitor", summary: "check a server's log from outside", load: () => import("./commands/monitor.ts") },
+  {
+    name: "mirror",
+    summary: "copy the log to static files that any web server can serve",
+    load: () => import("./commands/mirror.ts"),
+  },
   {
     name: "install",
     summary: "add drivers (Azure, PostgreSQL, HSMs) or ledger nodes",
@@ -147,6 +168,7 @@ async function run(args: readonly string[]): Promise<number> {
     checkNoSingleQuotes(args);
     const program = await loadProgram(args);
     const { command, isUnknown } = findCommand(program, args);
+    if (args.some(isHelp) && !args.includes("--all")) useShortHelp(command);
     const normalizedArgs = isUnknown
       ? args.filter((arg) => !isHelp(arg))
       : moveIdsLast(command, joinListedIds(command, args));
@@ -246,6 +268,11 @@ function isHelp(arg: string): boolean {
   return arg === "--help" || arg === "-h";
 }
 
+function useShortHelp(command: Command): void {
+  if (command.parent === null) command.helpInformation = () => formatShortMainHelp(command);
+  else shortenHelp(command);
+}
+
 /** Finds the version only if `args` ask for it, since a clone runs git for that. */
 async function addVersion(program: Command, args: readonly string[]): Promise<void> {
   const isRequested = args.some((arg) => arg === "--version" || arg.startsWith("-V"));
@@ -269,7 +296,7 @@ function createProgram(): Command {
       outputError: (text, write) => write(text.replace(/^error: /, "attestry: ")),
     })
     .showSuggestionAfterError(true);
-  program.helpInformation = () => formatMainHelp(commands);
+  program.helpInformation = () => formatFullMainHelp(program);
   return program;
 }
 

@@ -1,0 +1,26 @@
+/** The options that `--help` shows, for each command that has more than twelve. `--help --all` shows them all. */
+export const commonOptions: Readonly<Record<string, string>> = {
+  init: "--data --yes --for --out --name --public-url --time-zone --registers --backup-to --tls-cert --tls-key --passphrase-file",
+  up: "--data --port --host --public-url --tls-cert --tls-key --passphrase-file --database --backup-to --no-ledger --json",
+  notarize: "--server --out --subject --exclude --manifest --supersedes --reason --store --purpose --key --json",
+  seal: "--server --out --subject --print-address --key --json",
+  container: "--out --server --key --pdf-certificate --pdf-key --json",
+  verify: "--in-force --proof --manifest --server --offline --trust --verbose --json",
+  record: "--config --name --out --segment --every --store --keep --server --key --json",
+  clip: "--from --to --without --blur --mute --reason --out --server --key --json",
+  "trust new": "--out --force --from --quorum --issuers --server --json",
+  witness: "--data --port --host --tls-cert --tls-key --passphrase-file --log --name --json",
+  "vault list": "--server --token-file --subject --record-class --case --text --from --to --limit --json",
+  "register import": "--server --token-file --dry-run --mapping --encoding --sheet --json",
+  "register find": "--server --token-file --holder --parcel --kind --from --to --json",
+  "register apply":
+    "--server --from --to --share --name --add --amount --text --end --set --instrument --key --dry-run --expect --json",
+  "register approve": "--server --key --token-file --answer --dry-run --expect --all --json",
+  "register identify": "--server --token-file --key --to --instrument --dry-run --expect --json",
+  "register rules": "--server --key --out --propose --update --approve --dry-run --json",
+  "register order": "--server --key --freeze --release --of --end --until --instrument --dry-run --expect --json",
+  "guard add": "--source --all --table --rule --password-file --token-file --key --server --json",
+  "guard run": "--every --host --port --token-file --key --server --json",
+  restore: "--from --data --passphrase-file --database --list --snapshot --rehearsal --json",
+  monitor: "--server --state --trust --issuer --notify --every --reports --json",
+};
