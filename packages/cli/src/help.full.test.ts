@@ -54,7 +54,7 @@ test("a mistyped command ends with exit code 2 and a suggestion on standard erro
     [["verify"], /^attestry: missing required argument 'path'\n/],
     [["verify", "a", "--ofline"], /^attestry: unknown option '--ofline'\n\(Did you mean --offline\?\)\n/],
     [["verify", "a", "--offline", "--server", "http://x"], /^attestry: --offline uses no network/],
-    [["notarize", "a", "--server", "ftp://x"], /^attestry: "ftp:\/\/x" is not a notary's address\./],
+    [["notarize", "a", "--server", "ftp://x"], /^attestry: "ftp:\/\/x" is not a server URL\./],
     [["notarize", "a", "--reason", "x"], /^attestry: --supersedes and --reason require each other\.\n$/],
     [["up", "--port", "70000"], /^attestry: --port takes a whole number from 0 to 65535, not "70000"\.\n$/],
     [["up", "--witness", "http://x"], /^attestry: --witness takes VKEY=URL/],

@@ -19,7 +19,7 @@ export const required = (help: string): { help: string; isRequired: true } => ({
 export const repeated = (help: string): { help: string; isRepeated: true } => ({ help, isRepeated: true });
 
 export const serverFlag = {
-  "--server <url>": "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+  "--server <url>": "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
 };
 
 /** @param flags by what the help shows for each, such as `--out <file>`, in the help's order */

@@ -37,7 +37,7 @@ test("the question about two writers stays on the terminal until it is answered"
     (text) => text.includes("1 or 2?"),
   );
   await pause(1000); // a person reads, while a progress line would be drawn ten times
-  assert.match(screen, /Which is your office, 1 or 2\? $/);
+  assert.match(screen, /Which is your production server, 1 or 2\? $/);
   child.stdin.write("1\n");
   assert.deepEqual(await once(child, "close"), [0, null]);
   assert.ok(screen.includes(`Restored snapshot 2 of ${office.notary.origin},`), screen);

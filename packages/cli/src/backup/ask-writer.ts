@@ -11,7 +11,9 @@ export const parseWriter = (text: string): number => parseWholeNumber(text, "--w
 export async function askWriter(error: unknown, output: Output): Promise<number> {
   const writers = isAttestryError(error) ? error.data["writers"] : undefined;
   if (!Array.isArray(writers) || output.json || !canPrompt()) throw error;
-  output.note("Two copies of the notary have written to this backup.");
+  output.note("Two copies of the server have written to this backup.");
   for (const writer of writers) output.note(`  ${sanitize(String(writer))}`);
-  return parseWriter(await withPrompts((prompt) => prompt("Which is your office, 1 or 2?", "", parseWriter)));
+  return parseWriter(
+    await withPrompts((prompt) => prompt("Which is your production server, 1 or 2?", "", parseWriter)),
+  );
 }

@@ -43,7 +43,7 @@ test("a passphrase never adopts the key of an unprotected backup, which anybody 
   writeFileSync(join(home, "pass"), "a long passphrase");
   const backup = ["backup", "--data", data, "--to", "backup"];
   const passphrase = ["--passphrase-file", "pass"];
-  assert.match((await run(backup, { home })).stderr, /anyone who can read backup has the notary's keys/);
+  assert.match((await run(backup, { home })).stderr, /anyone who can read backup has the server's keys/);
   const files = () => globSync(`${home}/backup/**`).sort();
   const before = files();
 

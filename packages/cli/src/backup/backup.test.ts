@@ -71,9 +71,9 @@ test("after a restore from a backup that lacks the newest entries", async (t) =>
       const reopen = async (...more: string[]) =>
         (await run(["reopen", "--server", url, "--data", "new", ...more], { home })).stdout;
       assert.match(await reopen(), /Tokens.* reader\n.*Issuers.* the clerk\n.*shielded names.*--confirm access/s);
-      assert.match(await reopen("--last-number", "land=No. 7"), /land: .* goes on with 8\.\n.*births: .* skips to/s);
+      assert.match(await reopen("--last-number", "land=No. 7"), /land: .* continues with 8\.\n.*births: .* skips to/s);
       assert.match(await reopen("--confirm", "access"), /^Repeat what was done.*--confirm all/s);
-      assert.match(await reopen("--confirm", "all"), /The notary is open/);
+      assert.match(await reopen("--confirm", "all"), /The server is open/);
       const again = await run(["resubmit", "scans", "--server", url], { home });
       assert.match(again.stdout, /lost.proof: entry 9\n.*1 registered again, 1 there already, 0 refused/);
       const proof = readProof(join(home, "scans/lost"));

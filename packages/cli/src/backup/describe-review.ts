@@ -3,46 +3,46 @@ import type { LastNumberQuestion, RestoreDecision, RestoreReview } from "@attest
 import { formatEntryCount } from "./backup-options.ts";
 import { describeLastNumbers } from "./last-numbers.ts";
 
-const isolationText = "It uses no backup, shared store, partner, ledger or mail.";
+const isolationText = "It uses no backup, shared store, partner, ledger or email.";
 
 export const textByTakeover: Readonly<Record<NonNullable<RestoreReview["takeover"]>, string>> = {
-  waiting: `This copy listens for the old notary, for two minutes at most. ${isolationText}`,
-  unknown: `The old notary's backup is out of reach or full, so this copy cannot tell whether that notary runs. ${isolationText}`,
-  rehearsal: `This copy is a rehearsal. ${isolationText} If the office is lost, restore it anew: attestry reopen --take-over would make all practice on this copy real.`,
-  replaced: "Another copy has taken over this notary's backup, so the work here is not backed up.",
+  waiting: `This copy is checking whether the old server still runs, for up to two minutes. ${isolationText}`,
+  unknown: `The old server's backup is unreachable or full, so this copy cannot tell whether that server runs. ${isolationText}`,
+  rehearsal: `This copy is a rehearsal. ${isolationText} If the production server is lost, restore the backup again, because attestry reopen --take-over would make all practice on this copy real.`,
+  replaced: "Another copy has taken over this server's backup, so the work here is not backed up.",
 };
 
 const stepByTakeover: typeof textByTakeover = {
-  waiting: "Next: nothing. If the old notary stays silent, this copy takes over by itself.",
-  unknown: "Next, if the old notary is gone: attestry reopen --take-over",
+  waiting: "Next: nothing. If the old server stays silent, this copy takes over by itself.",
+  unknown: "Next, if the old server is gone: attestry reopen --take-over",
   rehearsal: "Next, when you are done: stop this copy, and delete it.",
-  replaced: "Next, if this notary is the office and the other copy is stopped: attestry reopen --take-over",
+  replaced: "Next, if this server is the production server and the other copy is stopped: attestry reopen --take-over",
 };
 
 const stepByObstacle: Readonly<Record<NonNullable<RestoreDecision["obstacle"]>, string>> = {
-  "serve-only": "Next: start the notary without --serve-only.",
-  moved: "Next: go on with the notary to which this one was moved.",
-  "other-notaries": "Next: stop the other notaries of this database.",
+  "serve-only": "Next: start the server without --serve-only.",
+  moved: "Next: continue on the server that this one was moved to.",
+  "other-notaries": "Next: stop the other servers of this database.",
   "database-rights":
-    "Next: start the notary with the login of the database's owner in ATTESTRY_DATABASE, until it has its new name.",
+    "Next: start the server with the login of the database's owner in ATTESTRY_DATABASE, until it has its new name.",
 };
 
 const headingByKind = {
   person: "Staff and invitations (attestry staff):",
   token: "Tokens, certificates and devices (attestry token revoke):",
   issuer: "Issuers' keys (attestry issuer revoke):",
-  link: "Open links to evidence (withdraw them in the portal):",
+  link: "Open links to stored files (revoke them in the portal):",
 };
 
 /** What a backup may lack, and nobody but those who did it can know. */
-const accessActs = "departures, lost passkeys and changes of roles; revoked tokens and keys; withdrawn disclosures";
+const accessActs = "departures, lost passkeys and changes of roles; revoked tokens and keys; revoked disclosures";
 const recordActs = [
   "lost instruments, from their stamped copies (docs/operate/restore.md#record-a-lost-deed-again)",
-  "nightly exports: deliver the lost ones again, oldest first, and wait until they are taken",
+  "nightly exports: deliver the lost ones again, oldest first, and wait until they are processed",
   "shielded names and blacked-out areas; sealed records; erased names and files",
-  "revocations, holds, court orders, register steps, and changes of rules and officers",
+  "revocations, holds, court orders, register changes, and changes of rules and officers",
   "changes of fees, and of which kinds of document are withheld; subscriptions to alerts",
-  "replacements of the notary's keys, and changes of its settings",
+  "replacements of the server's keys, and changes of its settings",
 ];
 
 export function* describeReview(review: RestoreReview, lastNumbers: readonly LastNumberQuestion[]): Generator<string> {
@@ -51,14 +51,14 @@ export function* describeReview(review: RestoreReview, lastNumbers: readonly Las
   const decision = review.decision?.finding === "whole" ? undefined : review.decision;
   if (takeover !== undefined) yield textByTakeover[takeover];
   if (decision !== undefined) yield* describeDecision(decision);
-  if (closed === undefined) yield "The notary is open.";
-  else if (closed === "behind") yield "✗ The notary is closed, since it may lack entries of its log.";
+  if (closed === undefined) yield "The server is open.";
+  else if (closed === "behind") yield "✗ The server is closed, since it may lack entries of its log.";
   else yield* describeConfirmations(review);
   yield* describeLastNumbers(lastNumbers);
   if (takeover !== "rehearsal" && decision === undefined) yield* describeSuccessor(review);
   if (decision === undefined) yield describeNextStep(review);
   else if (decision.obstacle !== undefined) yield stepByObstacle[decision.obstacle];
-  else yield "Next, go on under a new name: attestry reopen --decide";
+  else yield "Next, continue under a new name: attestry reopen --decide";
 }
 
 function* describeDecision(decision: RestoreDecision): Generator<string> {
@@ -66,9 +66,9 @@ function* describeDecision(decision: RestoreDecision): Generator<string> {
   yield `This copy has ${formatEntryCount(treeSize)}.`;
   for (const { kind, name, treeSize: seenSize } of sightings)
     yield `  Seen by the ${kind} ${name}: ${seenSize === undefined ? "no answer" : formatEntryCount(seenSize)}.`;
-  if (finding === "unknown") yield "? Nothing proves that the old notary registered no more.";
+  if (finding === "unknown") yield "? Nothing proves that the old server registered no further entries.";
   else yield `✗ Entries are missing${missingEntries === undefined ? "" : `: at least ${missingEntries}`}.`;
-  if (problem !== undefined) yield `✗ No successor log could be begun. ${problem}`;
+  if (problem !== undefined) yield `✗ No successor log could be started. ${problem}`;
 }
 
 function* describeConfirmations({
@@ -91,16 +91,16 @@ function* describeConfirmations({
   for (const { register, record } of erasedValues)
     yield `  - the erasure or shielding in record ${record} of the register ${register}`;
   yield closed === "restored"
-    ? "The notary is closed, so nothing that is listed works yet."
+    ? "The server is closed, so nothing that is listed works yet."
     : "Staff, tokens and links work. The registers are closed to the public.";
 }
 
 function* describeSuccessor({ gap, partners = [] }: RestoreReview): Generator<string> {
   if (gap === undefined) return;
-  yield `Since ${gap.time}, the log goes on under a new name. Unless you have done so:`;
+  yield `Since ${gap.time}, the log continues under a new name. Unless you have done so:`;
   yield "  - publish the new trust file, /trust.json, wherever the old one is";
   yield "  - enroll the log with your witnesses and ledgers; attestry status shows its name and keys";
-  yield "  - have custodians send new links to evidence, and clients run attestry resubmit";
+  yield "  - have custodians send new links to stored files, and clients run attestry resubmit";
   if (partners.length > 0) yield `  - after the last confirmation, pair again with: ${partners.join(", ")}`;
 }
 

@@ -11,9 +11,9 @@ export function parseLastNumberOption(text: string): LastNumber {
 
 export function* describeLastNumbers(questions: readonly LastNumberQuestion[]): Generator<string> {
   if (questions.length === 0) return;
-  yield "Last numbers (--last-number REGISTER=NUMBER). Without one, a register skips enough that none is given out twice:";
+  yield "Last numbers (--last-number REGISTER=NUMBER). Without one, a register skips ahead so that no number is issued twice:";
   for (const { register, kind, known = "none", next, isAnswered } of questions)
     yield isAnswered
-      ? `  ${register}: the last ${kind} was given. It goes on with ${next}.`
+      ? `  ${register}: the last ${kind} was given. It continues with ${next}.`
       : `  ${register}: the last known ${kind} is ${known}. It skips to about ${next}.`;
 }

@@ -49,7 +49,7 @@ function* describeMissing(result: RestoreResult): Generator<string> {
   if (hasOldKeys)
     yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/operate/keys.md#the-logs-keys).";
   if (!hasExternalSources && !result.snapshot.isFinal)
-    yield "Not checked: what was registered after the backup. Once it runs, the notary asks its witnesses, partner offices and ledgers.";
+    yield "Not checked: what was registered after the backup. Once it runs, the server asks its witnesses, partner agencies and ledgers.";
 }
 
 function* describeRecords({
@@ -67,23 +67,23 @@ function* describeRecords({
     yield "object" in erasure
       ? `  ${erasure.subject ?? "an upload"}. Record that again: attestry vault erase ${erasure.object} --order ORDER --purpose TEXT`
       : `  values of record ${erasure.record} in the register ${erasure.register}, by order ${erasure.order}. The record is refused until you erase them again: attestry register erase ${erasure.register} ${erasure.record}`;
-  if (!snapshot.isFinal) yield `Anything erased or shielded after ${erasuresUntil} is back.`;
+  if (!snapshot.isFinal) yield `Anything erased or shielded after ${erasuresUntil} is visible again.`;
 }
 
 export const closedText =
-  "The copy is closed until you reopen it. Once it runs, it says how. It has a new admin.token.";
+  "The copy is closed until you reopen it. When you start it, it prints the next step. It has a new admin.token.";
 
 export function* describeRehearsal(data: string): Generator<string> {
   if (isRehearsalFolder(data))
-    yield "This copy is a rehearsal, and leaves the office alone. On the office's machine, start it with another --port.";
+    yield "This copy is a rehearsal, and does not affect the production server. On the same machine, start it with another --port.";
 }
 
 function* describeState({ successor, registers, needsConfirmation }: RestoreResult): Generator<string> {
   if (successor !== undefined) {
-    yield `The log goes on as ${successor.origin}, with the key ${successor.verifierKeys[0]}.`;
+    yield `The log continues as ${successor.origin}, with the key ${successor.verifierKeys[0]}.`;
     yield `Entry ${successor.index} names its predecessor: ${successor.announcement}`;
   }
-  if (!registers) yield "This copy registers nothing under the log's present name, since that log may have gone on.";
+  if (!registers) yield "This copy registers nothing under the log's present name, since that log may have continued.";
   if (needsConfirmation) yield closedText;
 }
 

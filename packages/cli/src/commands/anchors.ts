@@ -18,8 +18,11 @@ export function configure(command: Command): void {
       "Lists the log's checkpoints that were anchored on ledgers and stamped by time stamp authorities, newest first. " +
         "Each covers every entry before it. `attestry proof refresh` adds them to a proof file.",
     )
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
-    .option("--data <dir>", "the data folder whose notary is the default for --server")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
+    .option("--data <dir>", "use this data folder's server, unless --server is given")
     .option("--limit <n>", "show at most this many", "20")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, { "attestry anchors": "the newest anchors, with the state of each" });

@@ -13,7 +13,7 @@ import { type Output, sanitize, writeStdout } from "../terminal/output.ts";
 import { createProgress, formatCount, formatNumber } from "../terminal/progress.ts";
 
 const flags = {
-  "--data <dir>": "the data folder of a notary or a witness (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--data <dir>": "the data folder of a server or a witness (default: $ATTESTRY_DATA or ~/.attestry)",
   "--database <url>": "the database with the log (or set ATTESTRY_DATABASE)",
   "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
   "--passphrase-file <file>": "the passphrase of the stored files' keyring (or set ATTESTRY_PASSPHRASE)",
@@ -27,23 +27,23 @@ const notes: readonly string[] = [
   'A line that begins with "!" names an entry that its signer was not allowed to make. That needs no repair, but ' +
     "consider revoking the signer's key.",
   "You can audit a folder on a full disk, or a read-only snapshot that includes the -wal files. Do not start the " +
-    "notary during such an audit: that can cause false findings. If an earlier version wrote the files, the " +
+    "server during such an audit: that can cause false findings. If an earlier version wrote the files, the " +
     "temporary folder needs room for a copy.",
   "A removed checkpoint is noticed only once a later anchor, cosignature, administrative action or shutdown has " +
     "recorded it.",
   "It does not check the unused pages of a SQLite file over 32 MiB. SQLite's integrity_check does.",
   "With the built-in database, an audit or a backup slows imports into registers.",
-  "The notary's own daily audit resumes after an interruption of up to a week.",
-  "A clean result ends only an alarm that an earlier run of this command raised. No audit ends an alarm about a " +
+  "The server's own daily audit resumes after an interruption of up to a week.",
+  "A clean result clears only an alarm that an earlier run of this command raised. No audit clears an alarm about a " +
     "record that differs from its ledger.",
 ];
 
 export function configure(command: Command): void {
   command.description(
-    "Checks a notary's stored data. Derives every leaf hash, tile, root, checkpoint and index row from the entries again, " +
-      "then every custody event, row and segment of the stored files; replays registers by their rules; compares issuers, " +
-      "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
-      "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. In a witness's folder it checks the cosigned checkpoints.",
+    "Checks a server's stored data. It recomputes every leaf hash, tile, root, checkpoint and index row from the entries, " +
+      "then every custody event, row and segment of the stored files. It replays registers by their rules, compares issuers, " +
+      "tokens and record classes with the administrative actions in the log, and detects missing anchors and cosignatures. " +
+      "Each inconsistency is reported with the expected value. No data is changed, and the server may be running. In a witness's folder it checks the cosigned checkpoints.",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
@@ -62,7 +62,7 @@ const partLabels = {
   renewals: ["renewals", ""],
   files: ["the databases' files", ""],
   settings: ["issuers, tokens and anchors", ""],
-  vault: ["the vault", "records"],
+  vault: ["the stored files", "records"],
   registers: ["the registers", "records"],
 } as const;
 
@@ -70,7 +70,7 @@ async function audit({ output }: CommandContext, options: Options): Promise<Exit
   const data = dataFolder(options.data);
   // With the slash, a file of that name does not count.
   if (!existsSync(`${data}/`)) {
-    const message = `There is no folder ${data}, or it cannot be read. Name a notary's data folder with --data. Even with a database, an audit needs the keys in that folder.`;
+    const message = `There is no folder ${data}, or it cannot be read. Name a server's data folder with --data. Even with a database, an audit needs the keys in that folder.`;
     throw new AttestryError("USAGE_FILE", message, { data: { path: data } });
   }
   let progress = createProgress("Auditing", false);
@@ -119,7 +119,7 @@ async function audit({ output }: CommandContext, options: Options): Promise<Exit
 /** Turns NOT_FOUND into a usage error: a folder without a log is a wrong argument, not an inconsistency. */
 function explainMissingLog(error: unknown, data: string): unknown {
   if (!isAttestryError(error) || error.code !== "NOT_FOUND") return error;
-  const message = `${data} has no log, or it cannot be read. Name the notary's folder with --data and, where it has one, its database with --database.`;
+  const message = `${data} has no log, or it cannot be read. Name the server's folder with --data and, where it has one, its database with --database.`;
   return new AttestryError("USAGE_FILE", message, { data: { path: data }, cause: error });
 }
 
@@ -169,7 +169,7 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
     end({ head, vault, registers, witness, limits, unknown, unentitled }, findingCount) {
       const registersText =
         registers &&
-        `; ${formatCount(registers.records, "record")} of registers, ${formatNumber(registers.steps)} steps and rule files${registers.erased > 0 ? `, ${formatCount(registers.erased, "value")} erased on lawful orders` : ""}`;
+        `; ${formatCount(registers.records, "record")} of registers, ${formatNumber(registers.steps)} changes and rule files${registers.erased > 0 ? `, ${formatCount(registers.erased, "value")} erased on lawful orders` : ""}`;
       const vaultText =
         vault && `; ${formatCount(vault.objects, "stored object")}, ${formatCount(vault.events, "custody event")}`;
       const logText = `${formatCount(head?.size ?? 0, "entry", "entries")}, every tile, root, checkpoint and index row`;
@@ -181,7 +181,7 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
       if (findingCount === 0) output.line(`${output.style(["green", "bold"], successText)}: ${scope}.`);
       else output.line(`${output.style(["red", "bold"], `✗ ${failureText}`)}, named above: ${scope}.`);
       if (findingCount > 0 && witness === undefined)
-        output.line("  Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair.");
+        output.line("  Save the audit's report at /admin/audit first. Then stop the server, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${sanitize(origin)}: size ${treeSize}`);
       for (const entry of unentitled) output.line(`${output.style("yellow", "!")} ${sanitize(entry)}`);
       for (const limit of limits) {

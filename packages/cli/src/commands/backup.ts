@@ -21,13 +21,13 @@ import { createProgress, formatNumber, formatSize } from "../terminal/progress.t
 const flags = {
   "--to <position>":
     "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER (default: as in the settings)",
-  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
-  "--database <url>": "the notary's database, if it has one (or set ATTESTRY_DATABASE)",
+  "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--database <url>": "the server's database, if it has one (or set ATTESTRY_DATABASE)",
   "--keys <location>": "store the keys in this separate location",
-  "--passphrase-file <file>": "the notary's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
+  "--passphrase-file <file>": "the server's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
   "--keep <n>": "remove all but the newest n snapshots (default: keep all)",
   "--reread": "also read what earlier backups wrote, and replace what is damaged",
-  "--final": "before a move: the notary must be stopped, and this folder never registers again",
+  "--final": "before a move: the server must be stopped, and this folder never registers again",
   "--scratch <dir>": "folder for a temporary copy of the databases (default: the data folder)",
   "--json": "print one JSON object",
 };
@@ -35,15 +35,15 @@ const flags = {
 type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
-  "It deletes no snapshot during an alarm, or if it finds damage in the notary's data.",
+  "No snapshot is deleted during an alarm, or if the server's data is damaged.",
   "After an interruption, run it again.",
-  "The notary's own snapshots reread a part of a folder each time. A bucket relies on checksums: --reread downloads all of it.",
-  "On a shared database, one notary's backup covers all, and needs only SELECT.",
+  "Each automatic snapshot rereads a part of a backup folder. For a bucket, the server relies on checksums, and --reread downloads everything.",
+  "On a shared database, a backup of one server covers all servers, and needs only SELECT.",
 ];
 
 export function configure(command: Command): void {
   command.description(
-    "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
+    "Backs up everything that a server stores, as of one moment. The server may be running. Only what has changed since " +
       "the last backup is written; it is checked and encrypted (docs/operate/backup.md).",
   );
   addOptions(command, flags);
@@ -51,7 +51,7 @@ export function configure(command: Command): void {
     "attestry backup --data /var/lib/attestry --to /mnt/backup": "a full backup first, then incremental ones",
     "attestry backup --to /mnt/backup --keys /mnt/safe --keep 48": "separate keys; two days of hourly snapshots",
   });
-  addExitCodesHelp(command, "0 done · 1 the notary has damaged data, or less than the backup · 3 try again later");
+  addExitCodesHelp(command, "0 done · 1 the server's data is damaged, or older than the backup · 3 try again later");
   addNotesHelp(command, notes);
   setAction<Options>(command, backup);
 }
@@ -102,7 +102,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   for (const problem of snapshot.problems) output.line(sanitize(`  ${problem}`));
   if (!ok) output.line("  Run attestry audit, and attestry repair. No earlier snapshot was removed.");
   for (const { path, reason } of skippedFiles)
-    output.line(sanitize(`  Left out ${path}, which is not one of the notary's files, and cannot be read: ${reason}.`));
+    output.line(sanitize(`  Left out ${path}, which is not one of the server's files, and cannot be read: ${reason}.`));
   for (const warning of warnings) output.note(sanitize(`Warning: ${warning}`));
   if (repaired > 0) output.line(`  Damaged files in the backup: ${formatNumber(repaired)}. Check its storage.`);
   if (keptByStorage.erased > 0)
@@ -111,13 +111,13 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     );
   if (keptByStorage.snapshots > 0)
     output.line(`  Old snapshots that are kept until their lock ends: ${formatNumber(keptByStorage.snapshots)}.`);
-  if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
+  if (snapshot.isFinal) output.line("  This folder can no longer register anything. Next: attestry restore.");
   const lockWarning = locks && (await import("@attestry/server/internal/set-up")).describeLockWarning(locks);
   if (lockWarning !== undefined) output.note(sanitize(`Warning: ${lockWarning}`));
   if (!isProtected) {
     const keysLocation = sanitize(settings.keysLocation ?? settings.location);
     output.note(
-      `Warning: anyone who can read ${keysLocation} has the notary's keys. Back up to a new location with a passphrase: --passphrase-file FILE.`,
+      `Warning: anyone who can read ${keysLocation} has the server's keys. Back up to a new location with a passphrase: --passphrase-file FILE.`,
     );
   }
   return ok ? 0 : 1;

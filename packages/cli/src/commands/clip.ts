@@ -44,7 +44,7 @@ const notes: readonly string[] = [
   "A change counts from up to a second before it until the next key frame. Playback of changed seconds was tested " +
     "only in players that are built on ffmpeg.",
   "With --redacted and no seconds named, each changed track is taken whole from your edit. Such a copy REVEALS the " +
-    "original's header and captions if that was recorded with --channels. A copy without any original picture is " +
+    "original's header and captions if the original was recorded with --channels. A copy without any original picture is " +
     '"incomplete".',
   "After --without, the clip resumes at the next key frame; a stream with only one cannot resume. About 20 ms of the " +
     "cut sound may remain, or 0.4 seconds in MPEG-TS.",
@@ -58,10 +58,10 @@ export function configure(command: Command): void {
   const collect = (text: string, previous: readonly string[] = []): string[] => [...previous, text];
   command
     .description(
-      "Writes a part of a recording, and PART.proof: it shows that all of the part is as it was signed, and from where in which " +
-        "recording, without the rest. A video begins at a key frame, so the part may be longer than asked for, and so may a cut. " +
-        "No key and no notary are needed.\n\n" +
-        "With --box, --blur, --mute, --recipe or --redacted, and for the seconds of other formats than MP4 and MPEG-TS, you sign for the whole " +
+      "Writes a part of a recording, and PART.proof. The proof shows, without the rest of the recording, that the part is unchanged " +
+        "and where it came from. A video starts at a key frame, so a part or a cut may be longer than you asked for. " +
+        "No key and no server are needed.\n\n" +
+        "With --box, --blur, --mute, --recipe or --redacted, and for the seconds of formats other than MP4 and MPEG-TS, you sign for the whole " +
         "new file. Its proof shows what is original, and what you changed and why. That needs ffmpeg.",
     )
     .argument("<recording>", "the recording, with its proof beside it")
@@ -73,15 +73,15 @@ export function configure(command: Command): void {
     .option("--mute <range>", "silence the sound: 20s-25s; may be repeated", collect)
     .option("--box <place>", "fill left,top,width,height throughout, in percent: 40,10,20,25; may be repeated", collect)
     .option("--recipe <file>", "boxes that move and ranges to mute, each with its reason, as JSON")
-    .option("--keep-embedded", "release the captions and the maker's data in the pictures' stream")
+    .option("--keep-embedded", "keep the captions and the manufacturer's data in the video stream")
     .option("--reason <text>", "why it is redacted; public in the log, so no personal data")
-    .option("--redacted <video>", "the recording as your editor wrote it; name the changed seconds with --blur")
+    .option("--redacted <video>", "the recording as edited in your video editor; name the changed seconds with --blur")
     .option("--changed <numbers>", "which channels to change: 2 (default: all of their kind, or those that differ)")
     .requiredOption("--out <file>", "file for the part; its proof goes beside it")
     .option("--proof <file>", "the recording's proof, or the folder of proofs (default: RECORDING.proof)")
     .option(
       "--server <url>",
-      "for a redaction: the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+      "for a redaction: the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
     )
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
@@ -106,7 +106,7 @@ async function clip({ output }: CommandContext, options: Options, path: string):
     throw new AttestryError("USAGE", "--out names the recording itself. Name another file.");
   for (const outputPath of [out, `${out}.proof`])
     if (existsSync(outputPath))
-      throw new AttestryError("CONFLICT_EXISTS", `${outputPath} is there already. Name another file, or remove it.`);
+      throw new AttestryError("CONFLICT_EXISTS", `${outputPath} already exists. Name another file, or remove it.`);
   const proofPath = await findRecordingProof(path, options.proof);
   const proof = parseProofAt(proofPath, readProofBytes(proofPath));
   const { recording } = proof;
@@ -164,7 +164,7 @@ async function clip({ output }: CommandContext, options: Options, path: string):
   warnOfRangesAfterEnd(options, proof, output);
   if (proof.receipts.length === 0)
     output.note(
-      `${sanitize(proofPath)} has no receipt yet, so ${sanitize(out)} cannot be verified. Let attestry record register the recording, then make the clip again.`,
+      `${sanitize(proofPath)} has no receipt yet, so ${sanitize(out)} cannot be verified. Let attestry record register the recording, then create the clip again.`,
     );
   return 0;
 }
@@ -239,14 +239,17 @@ function parseRedactionRequest(options: Options, clipChoice: ClipChoice): Redact
   const mute = (options.mute ?? []).map((text) => parseRangeOption("--mute", text));
   if (!isRedaction(options) && (options.changed ?? reason) !== undefined) {
     const optionName = reason === undefined ? "--changed" : "--reason";
-    throw new AttestryError("USAGE", `${optionName} requires --redacted, --blur or --mute: what is changed.`);
+    throw new AttestryError("USAGE", `${optionName} requires --redacted, --blur or --mute, to say what is changed.`);
   }
   if (editedPath !== undefined && (options.box ?? recipeFile) !== undefined)
     throw new AttestryError("USAGE", "--redacted takes the picture from your edit, so it excludes --box and --recipe.");
   if (isRedaction(options) && [clipChoice, ...blur, ...mute].some(({ unit }) => unit === "bytes"))
     throw new AttestryError("USAGE", "In a redaction, positions are times like 10s or 1:30.");
   if (blur.length + mute.length + boxTexts.length > 0 && !reason?.trim())
-    throw new AttestryError("USAGE", 'A redaction says why. Add a reason without personal data: --reason "a minor"');
+    throw new AttestryError(
+      "USAGE",
+      'A redaction needs a reason. Add a reason without personal data: --reason "a minor"',
+    );
   const toSpans = (ranges: readonly RecordingSpan[]): RecordingSpan[] => ranges.map(({ from, to }) => ({ from, to }));
   return {
     clipChoice,

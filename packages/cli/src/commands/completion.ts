@@ -13,7 +13,7 @@ export function createCompletionCommand(loadProgram: (args: readonly string[]) =
       command
         .description(
           "Prints a script with which your shell completes commands and options at the Tab key. " +
-            "The script asks Attestry each time, so it stays right after an upgrade.",
+            "The script asks Attestry each time, so it stays current after an upgrade.",
         )
         .addArgument(new Argument("<shell>", "your shell").choices(Object.keys(shellScripts)))
         .addOption(new Option("--suggest", "for the script; exits with 1 if there is nothing to suggest").hideHelp());

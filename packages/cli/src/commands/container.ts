@@ -34,7 +34,10 @@ export function configure(command: Command): void {
     )
     .argument("<path...>", "files, folders, or quoted globs")
     .requiredOption("--out <file>", "the container; its name ends in .asice")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--data <dir>", "data folder with your key and settings (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
   addSettings(addIdentityOptions(command), [settingGroups.pdf]);

@@ -24,11 +24,14 @@ export function configure(command: Command): void {
   command
     .description(
       "Prints who stored, read, exported, held, released or erased a record, when, and for what purpose, and checks each event: " +
-        "its hash must be in the log, signed by the notary's own key. Requires a token with the role custodian or auditor.\n\n" +
+        "its hash must be in the log, signed by the server's own key. Requires a token with the role custodian or auditor.\n\n" +
         "Only attestry audit, which reads the whole log, can detect that the newest events are missing.",
     )
     .argument("<what>", "a file, its proof, its SHA-256 hash, or an object's id")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)");
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    );
   addAdministratorOptions(command).option("--json", "print one JSON object with the events");
   addExamplesHelp(command, {
     "attestry custody deed.pdf": "of every stored object with this file's content",
@@ -63,7 +66,7 @@ const problemMessages: Readonly<Record<CustodyProblem, string>> = {
   proof: "Its proof is not valid.",
   another_entry: "Its proof is of another entry.",
   another_signer:
-    "Its entry is not signed by the notary's own key of that time. If that key was replaced, attestry audit says what is missing.",
+    "Its entry is not signed by the server's own key of that time. If that key was replaced, attestry audit says what is missing.",
   another_statement: "Its entry is not a statement about this event.",
   open: "Its proof is incomplete.",
 };

@@ -20,12 +20,12 @@ interface Options {
 const portalFolder = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 
 const notes: readonly string[] = [
-  "It empties its folder if its first start was interrupted, or if a new version has other chapters.",
-  "Starting it on another port cancels the pending applications in its registers.",
+  "The demo empties its folder if its first start was interrupted, or if a new version has other chapters.",
+  "Starting the demo on another port cancels the pending applications in its registers.",
 ];
 
 const missingToolHints = {
-  ffmpeg: "With ffmpeg installed, a new county's redacted video covers the driver, and you can redact videos yourself.",
+  ffmpeg: "With ffmpeg installed, the sample video in a new demo hides the driver, and you can redact videos yourself.",
   geth: "With geth (attestry install geth), the tour also runs a ledger network of several agencies.",
 };
 
@@ -35,10 +35,10 @@ export function createDemoCommand(commands: CommandList): CommandModule {
     configure(command: Command): void {
       command
         .description(
-          "Starts a notary with a local chain, fills it with an invented county, pairs it with an invented neighboring " +
-            "office, and prints the address of a tour. It answers on this machine alone. Ctrl-C stops it; starting it again continues.",
+          "Starts a server with a local blockchain and sample data for a fictional county, pairs it with a fictional partner " +
+            "agency, and prints the URL of a tour. Only this machine can connect. Press Ctrl-C to stop, and run it again to continue.",
         )
-        .option("--data <dir>", "a new or empty folder, or an earlier demo's (default: ~/.attestry-demo)")
+        .option("--data <dir>", "a new or empty folder, or the folder of an earlier demo (default: ~/.attestry-demo)")
         .option("--port <n>", "port; 0 picks a free one (default: 8090, or a free one if that is taken)")
         .option("--json", "print one JSON object once the tour is ready");
       addExamplesHelp(command, {
@@ -68,9 +68,11 @@ async function runDemo(
     program: [process.execPath, ...process.argv.slice(1, 2)],
     run: (args) => runCaptured(commands, args),
     hasGeth: async () => (await import("@attestry/network/internal/geth")).hasGeth(),
-    onFilling: () => output.note("Making Larkspur County: parcels, deeds, court orders and recordings …"),
+    onFilling: () => output.note("Creating Larkspur County: parcels, deeds, court orders and recordings …"),
     onFailure: ({ message }) =>
-      output.note(`The county's office could not be filled, so its doors stay shut: ${sanitize(message)}`),
+      output.note(
+        `The sample data for the county's portal could not be created, so its roles cannot be opened: ${sanitize(message)}`,
+      ),
   });
   const runningDemo = await Promise.race([starting, interrupted]);
   if (runningDemo === undefined) {
@@ -84,7 +86,7 @@ async function runDemo(
   ${output.style("bold", tour)}
 
 Its data is in ${sanitize(data)}; delete that folder for a new county.
-Ctrl-C stops it; starting it again continues.`);
+Press Ctrl-C to stop. Start it again to continue.`);
   for (const tool of await runningDemo.listMissingTools()) output.line(missingToolHints[tool]);
   flushCompileCache(); // After a first start, Node would otherwise hold 20 MB of compiled code in memory until the end
   await interrupted;

@@ -36,12 +36,12 @@ interface Options extends AdministratorOptions {
 
 const serverOption = [
   "--server <url>",
-  "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+  "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
 ] as const;
 
 export function configure(command: Command): void {
   command.description(
-    "Enrolls recorders and shows their status. An administrator creates a code. The device uses it to enroll a key that is generated there " +
+    "Enrolls cameras and other devices, and shows their status. An administrator creates a code. The device uses it to enroll a key that is generated on the device " +
       "and never leaves it. The device's name is public.",
   );
   const listCommand = addCommonOptions(
@@ -51,7 +51,7 @@ export function configure(command: Command): void {
   setAction<Options>(listCommand, ({ output }, options) => listDevices(options, output));
   const addCommand = addCommonOptions(command.command("add").description("Creates a code that enrolls one device."));
   addCommand.argument("<name>", "the device's name: public, so no personal data");
-  addCommand.option("--record-class <name>", "the class of everything that it stores (attestry vault classes)");
+  addCommand.option("--record-class <name>", "the class of everything that the device stores (attestry vault classes)");
   addExamplesHelp(addCommand, { "attestry devices add cam-7": "prints a code that enrolls it once, valid for a day" });
   setAction<Options>(addCommand, ({ output }, options, name) => addDevice(options, name as string, output));
   const setClassCommand = addCommonOptions(
@@ -76,11 +76,11 @@ export function configure(command: Command): void {
   configureSetSilence(command);
   const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes a device's key and token."));
   revokeCommand.argument("<name>", "the device's name, as listed");
-  revokeCommand.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was taken back");
+  revokeCommand.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was returned");
   revokeCommand.option(...sinceOption);
   addExamplesHelp(revokeCommand, {
     'attestry devices revoke cam-7 --since 2026-12-18T16:00Z --reason "stolen from a car"':
-      "nothing that it signed since counts",
+      "signatures made after that time are not valid",
   });
   setAction<Options>(revokeCommand, ({ output }, options, name) => revokeDevice(options, name as string, output));
   const enrollCommand = command
@@ -95,14 +95,14 @@ export function configure(command: Command): void {
     .option("--passphrase-file <file>", "encrypt the key (or set ATTESTRY_PASSPHRASE); attestry record needs it too")
     .option("--json", "print one JSON object");
   addExamplesHelp(enrollCommand, {
-    "attestry devices enroll CODE --server https://records.example.gov": "on the recorder itself",
+    "attestry devices enroll CODE --server https://records.example.gov": "on the device itself",
   });
   setAction<EnrollOptions>(enrollCommand, ({ output }, options, code) => enrollDevice(options, code as string, output));
 }
 
 function configureSetSilence(devices: Command): void {
   const command = addCommonOptions(
-    devices.command("set-silence").description("Says how long a device may be silent before the checks warn."),
+    devices.command("set-silence").description("Sets how long a device may be silent before the checks warn."),
   );
   command.argument("<name>", "the device's name, as listed");
   command.argument("<time>", 'such as 15min, 18h or 4d; or "unlimited"; or "default"');
@@ -111,9 +111,9 @@ function configureSetSilence(devices: Command): void {
     "attestry devices set-silence cam-7 unlimited": "it is retired, but its key stays valid",
   });
   addNotesHelp(command, [
-    "By default a device may be silent for 15 minutes once it has been on for a whole day. Any other may be off for " +
+    "By default a device may be silent for 15 minutes once it has been on for a whole day. Any other device may be off for " +
       "60 days, or for one day if uploads were waiting. After a clean stop it may be silent for any time, or for an " +
-      "hour if it had been on for a week. A time that you set holds after a clean stop too.",
+      "hour if it had been on for a week. A time that you set also applies after a clean stop.",
   ]);
   setAction<Options>(command, async ({ output }, options, name, time) => {
     checkFormat("<name>", name as string, tokenName);
@@ -231,7 +231,7 @@ function describeBacklog(report: DeviceReport, health: DeviceState["health"]): s
   const isRegistered = waiting === 0 || waitedFor < usualWaitSeconds;
   const pending = isRegistered ? undefined : `${waiting} segments pending for ${formatDuration(waitedFor)}`;
   const unstored = uploads === 0 ? undefined : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`;
-  if (health !== "away" && health !== "silent") return [pending ?? "all registered", unstored ?? "no upload waits"];
+  if (health !== "away" && health !== "silent") return [pending ?? "all registered", unstored ?? "no uploads waiting"];
   // No report has the file that was open when the power was cut, or what is recorded out of reach.
   const known = [pending, unstored].filter((text) => text !== undefined);
   return known.length > 0 ? known : ["backlog unknown"];
@@ -251,7 +251,7 @@ function describeDevice(device: DeviceState): string[] {
     ...describeBacklog(report, health),
     diskSize === 0 ? "disk unknown" : `disk ${Math.round((100 * diskFree) / diskSize)} % free`,
     Math.abs(clockAhead) < 60
-      ? "clock right"
+      ? "clock correct"
       : `clock ${formatDuration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`,
   ];
   return [`${name}  ${statusTexts.join(" · ")}`, ...problems.map((problem) => `  ! ${problem}`)];

@@ -11,8 +11,8 @@ import { openWindowsKey } from "../settings/vbs-key.ts";
 import { sanitize } from "../terminal/output.ts";
 
 const flags = {
-  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA; without --server, ~/.attestry)",
-  "--database <url>": "the notary's database, if it has one (or set ATTESTRY_DATABASE)",
+  "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA; without --server, ~/.attestry)",
+  "--database <url>": "the server's database, if it has one (or set ATTESTRY_DATABASE)",
   ...serverFlag,
   "--strict": "count warnings as failures",
   "--json": "print one JSON object with ok and checks",
@@ -31,20 +31,20 @@ const resultSymbols = {
 } as const;
 
 export function configure(command: Command): void {
-  addAttestOptions(command, "try this hardware attestation, not a notary").description(
-    "Examines a notary: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses, anchors, staff and trust file. " +
+  addAttestOptions(command, "test this kind of hardware attestation, instead of a server").description(
+    "Examines a server: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses, anchors, staff and trust file. " +
       "Reports what to fix. It changes no data, and needs no passphrase.\n\n" +
-      "With --attest it examines this machine's hardware instead: it tries each step of getting and checking evidence, " +
+      "With --attest it examines this machine's hardware instead: it tries each step of getting and checking an attestation, " +
       "and prints the entry for a trust file.",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry doctor --data /var/lib/attestry": "on the notary's machine, as its user",
+    "attestry doctor --data /var/lib/attestry": "on the server's machine, as its user",
     "attestry doctor --server https://notary.example.gov": "from outside, through its proxy",
-    "attestry doctor --attest sev-snp --json": "on a recorder: a report on its hardware, without secrets",
+    "attestry doctor --attest sev-snp --json": "on a camera or other device: a hardware report, without secrets",
   });
   addExitCodesHelp(command, "0 no check failed · 1 at least one failed, timed out or ended with an error");
-  addNotesHelp(command, ["Checking a notary through its proxy leaves one refused request in the security log."]);
+  addNotesHelp(command, ["Checking a server through its proxy leaves one refused request in the security log."]);
   setAction<Options>(command, runDoctor);
 }
 

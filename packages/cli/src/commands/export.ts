@@ -16,8 +16,11 @@ export function configure(command: Command): void {
         "tables for another system, the trust file, and a page that explains them. Run it again to continue after an " +
         "interruption, or to bring the folder up to date.",
     )
-    .argument("<folder>", "a new or empty folder, or that of an earlier export")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .argument("<folder>", "a new or empty folder, or the folder of an earlier export")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option(
       "--token-file <file>",
       "a token with the roles custodian and registrar (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
@@ -30,9 +33,9 @@ export function configure(command: Command): void {
     "0 complete · 1 something could not be exported · 2 wrong usage · 3 interrupted; run it again",
   );
   addNotesHelp(command, [
-    "The folder is not encrypted, and holds what the public may not see.",
-    "Sealed records need --key, with the key of an official whom the register's rules let read them.",
-    "A later run removes what was erased, and moves what the notary has lost into the folder earlier.",
+    "The folder is not encrypted, and contains data that is not public.",
+    "Sealed records need --key, with the key of an official who may read them under the register's rules.",
+    'A later run removes what was erased, and moves what the server has lost into the subfolder "earlier".',
   ]);
   setAction<ReadingOptions>(command, (context, options, folder) => exportAll(context, options, String(folder)));
 }
@@ -70,9 +73,9 @@ async function exportAll({ output }: CommandContext, options: ReadingOptions, fo
   output.line(
     isComplete
       ? sanitize(
-          `The export is complete. Open README.html in ${quotePath(folder)} before you pass it on: it holds closed records.`,
+          `The export is complete. Open README.html in ${quotePath(folder)} before you pass it on: it contains closed records.`,
         )
-      : "The export is NOT complete. If anything is damaged or missing, the notary's operator can mend it with attestry repair. Then run this command again.",
+      : "The export is NOT complete. If anything is damaged or missing, the server's operator can fix it with attestry repair. Then run this command again.",
   );
   return isComplete ? 0 : 1;
 }

@@ -7,12 +7,12 @@ import { addExamplesHelp } from "../help.ts";
 
 export function configure(command: Command): void {
   command.description(
-    "A feed takes the nightly export of an office's own system: new rows become records with their images, marked " +
+    "A feed reads the nightly export that an agency's own system writes. New rows become records with their images, marked " +
       "corrections become versions, and every other difference raises an alarm (docs/format/feed.md).",
   );
   addExamplesHelp(command, {
     "attestry feed send instruments /srv/exports/tonight": "from the machine that has the export",
-    "attestry feed status instruments": "the last night, and the open alarms",
+    "attestry feed status instruments": "the last export, and the open alarms",
   });
   configureSetUp(command);
   configureApproval(command);

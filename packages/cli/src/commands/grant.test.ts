@@ -6,7 +6,7 @@ import { run, temporaryHome } from "../../test-kit/program.ts";
 test("missing or unusable roles and addresses are refused with the cure", async (t) => {
   const home = temporaryHome(t);
   const cases: readonly (readonly [args: readonly string[], said: RegExp])[] = [
-    [[], /Name the notaries' role with --to/],
+    [[], /Name the role for the servers with --to/],
     [["--to", ""], /take a role's name/],
     [["--auditor", "two\nlines"], /take a role's name/],
     [["--to", "a", "--auditor", "a"], /the same role/],

@@ -8,26 +8,26 @@ import { databaseUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
 
 const flags = {
-  "--database <url>": "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)",
+  "--database <url>": "the server's database, with its owner as the user (or set ATTESTRY_DATABASE)",
   "--data <dir>": "take the database from this folder's settings (default: $ATTESTRY_DATA or ~/.attestry)",
-  "--to <role>": "the role of the notaries, which cannot change or delete an entry of the log",
+  "--to <role>": "the role for the servers, which cannot change or delete an entry of the log",
   "--auditor <role>": "the role for audits, which can only read",
   "--dry-run": "print the SQL and change nothing; the user need not be the owner",
-  "--json": "print one JSON object with granted, revoked, sql and perhaps advice",
+  "--json": "print one JSON object with granted, revoked, sql and any advice",
 };
 
 type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
   command.description(
-    "Gives roles in PostgreSQL, or users in SQL Server, exactly the rights that notaries and audits need. It takes away " +
+    "Gives roles in PostgreSQL, or users in SQL Server, exactly the rights that servers and audits need. It takes away " +
       "their other rights on Attestry's tables, and says which. If a role would still have more, for example as a member " +
       "of another role, nothing is changed. It covers the tables that exist, so repeat it after each upgrade " +
       "(docs/set-up/databases.md).",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry grant --to attestry --auditor attestry_audit": "with the owner's address in ATTESTRY_DATABASE",
+    "attestry grant --to attestry --auditor attestry_audit": "with the owner's database URL in ATTESTRY_DATABASE",
     "attestry grant --to attestry --dry-run": "prints the SQL, for the database's administrator",
   });
   setAction<Options>(command, grant);
@@ -57,7 +57,7 @@ async function grant({ output }: CommandContext, options: Options): Promise<Exit
     const lines = [`${isDryRun ? "Takes" : "Took"} from ${role}: ${describeRights(rights)}.`];
     if (role === auditorRole && rights.some(({ right }) => right === "INSERT"))
       lines.push(
-        `A notary that runs as ${role} can no longer register. If one does, name that role with --to instead.`,
+        `A server that runs as ${role} can no longer register. If one does, name that role with --to instead.`,
       );
     for (const line of lines) output.line(`${isDryRun ? "-- " : ""}${sanitize(line)}`);
   }
@@ -65,7 +65,7 @@ async function grant({ output }: CommandContext, options: Options): Promise<Exit
     output.line([...script, ...advice.map((line) => line.replace(/^(?!--)/, "-- "))].join("\n")); // they end sessions
     return 0;
   }
-  if (notaryRole !== undefined) output.line(`The role ${sanitize(notaryRole)} has the rights that a notary needs.`);
+  if (notaryRole !== undefined) output.line(`The role ${sanitize(notaryRole)} has the rights that a server needs.`);
   if (auditorRole !== undefined) output.line(`The role ${sanitize(auditorRole)} has the rights that an audit needs.`);
   for (const line of advice) output.line(line);
   return 0;
@@ -73,9 +73,12 @@ async function grant({ output }: CommandContext, options: Options): Promise<Exit
 
 function checkRoles({ to, auditor }: Options): void {
   if (to === undefined && auditor === undefined)
-    throw new AttestryError("USAGE", "Name the notaries' role with --to, the role for audits with --auditor, or both.");
+    throw new AttestryError(
+      "USAGE",
+      "Name the role for the servers with --to, the role for audits with --auditor, or both.",
+    );
   if ([to, auditor].some((name) => name !== undefined && !/^\P{Cc}+$/u.test(name)))
     throw new AttestryError("USAGE", "--to and --auditor take a role's name: not empty, without control characters.");
   if (to === auditor)
-    throw new AttestryError("USAGE", "--to and --auditor name the same role. Give audits their own, which only reads.");
+    throw new AttestryError("USAGE", "--to and --auditor name the same role. Give audits a separate, read-only role.");
 }

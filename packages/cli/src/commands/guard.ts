@@ -13,7 +13,7 @@ import { addExamplesHelp } from "../help.ts";
 export function configure(command: Command): void {
   command.description(
     "A guard reads an existing database with SELECT alone, registers its state in the log, and names each row that " +
-      "changed. The application stays as it is, and no value leaves this machine (docs/set-up/guard.md).",
+      "changed. The application needs no changes, and no value leaves this machine (docs/set-up/guard.md).",
   );
   addExamplesHelp(command, {
     "attestry guard add county --source sqlite:county.db --all --rule deeds:append-only": "once",

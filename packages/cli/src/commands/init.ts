@@ -34,8 +34,8 @@ interface Options extends Partial<DeploymentOptions> {
 
 const notes: readonly string[] = [
   "With --for azure, Azure shows a guided form only if it can read both files. Put them into a blob container that " +
-    "allows CORS, and run init again with that address as --files-url.",
-  "On Azure, an image of your own needs the drivers azure and postgres. The notary there uses a ledger only if you " +
+    "allows CORS, and run init again with that URL as --files-url.",
+  "On Azure, a custom image needs the drivers azure and postgres. The server there uses a ledger only if you " +
     "name one to init.",
 ];
 
@@ -44,32 +44,38 @@ export function configure(command: Command): void {
   const { join: _, ...storageRows } = storage.settingsByName;
   command
     .description(
-      "Sets up an office's notary. It asks what no option answers, writes settings.yaml and the keys, and prints a recovery " +
+      "Sets up a server for your agency. It asks a few questions, writes settings.yaml and the keys, and prints a recovery " +
         "sheet and the first administrator's link. It never overwrites keys or settings; if it is interrupted, run it again " +
         "(docs/set-up/go-live.md#1-answer-the-questions).",
     )
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option(
       "--yes",
-      "ask nothing, and take the defaults: this machine's time zone, no registers, backups in DIR-backups, no public time stamps",
+      "skip the questions, and use the defaults: this machine's time zone, no registers, backups in DIR-backups, no public time stamps",
     )
     .addOption(
-      new Option("--for <place>", "make no keys here: write a template for Azure, or a chart for Kubernetes")
+      new Option(
+        "--for <place>",
+        "write a template for Azure or a chart for Kubernetes, instead of setting up this machine",
+      )
         .choices(["azure", "kubernetes"])
         .conflicts("data"),
     )
     .option("--out <dir>", "with --for: the folder for those files (default: attestry-PLACE)")
     .option("--region <name>", "with --for azure (default: usgovvirginia)")
-    .option("--files-url <url>", "with --for azure: where you will put the files, so that the portal shows their form")
+    .option(
+      "--files-url <url>",
+      "with --for azure: where you will put the files, so that the Azure portal shows a form",
+    )
     .option(
       "--notices <file>",
-      "with --for: a YAML file with the whole section notices, as for Microsoft 365's OAuth (docs/operate/notices.md#on-azure-or-kubernetes)",
+      "with --for: a YAML file with the whole notices section, for example for Microsoft 365 OAuth (docs/operate/notices.md#on-azure-or-kubernetes)",
     )
     .option("--name <text>", "the agency's name")
-    .option("--mail-server <host:port>", "the server that sends notices of failures")
-    .option("--mail-to <address>", "who gets them")
-    .option("--mail-from <address>", "their sender (default: the same address)")
-    .option("--mail-user <name>", "the user name at that server")
+    .option("--mail-server <host:port>", "the mail server that sends failure notices")
+    .option("--mail-to <address>", "the email address that receives the notices")
+    .option("--mail-from <address>", "the sender's email address (default: the same address)")
+    .option("--mail-user <name>", "the user name on the mail server")
     .option("--mail-password-file <file>", "file with that user's password");
   addSettings(command, [
     office,
@@ -81,10 +87,10 @@ export function configure(command: Command): void {
     pdf,
   ]).option("--json", "print one JSON object");
   addExamplesHelp(command, {
-    "attestry init --data /var/lib/attestry": "asks its questions",
+    "attestry init --data /var/lib/attestry": "interactive setup",
     'attestry init --name "Kent County" --public-url records.example.gov --registers land --backup-to /mnt/backup --yes':
-      "HTTPS through Caddy, whose configuration it writes",
-    "attestry init --for azure": "a template for Azure Government, and the portal's link",
+      "HTTPS through Caddy; also writes the Caddy configuration",
+    "attestry init --for azure": "a template for Azure Government, and a link to the Azure portal",
   });
   addNotesHelp(command, notes);
   const readCliValues = (): CliValues =>
@@ -140,7 +146,10 @@ async function init({ output }: CommandContext, options: Options, cliValues: Cli
 
 function checkCanPrompt(skipPrompts: boolean): void {
   if (!skipPrompts && !canPrompt())
-    throw new AttestryError("USAGE", "There is no terminal to ask on. Give the answers as options, and add --yes.");
+    throw new AttestryError(
+      "USAGE",
+      "There is no terminal for the questions. Give the answers as options, and add --yes.",
+    );
 }
 
 async function promptAndWrite(data: string, cliValues: CliValues, skipPrompts: boolean, output: Output): Promise<void> {

@@ -10,7 +10,7 @@ import { installLibraries } from "../settings/install-libraries.ts";
 const notes: readonly string[] = [
   "A ledger's programs are never taken from the PATH. To use your own, set ATTESTRY_GETH, ATTESTRY_BESU_HOME (26.7.1 or later, with Java " +
     "25), ATTESTRY_FABRIC_HOME (3.1.4 or later) or ATTESTRY_CORDA.",
-  "Each download is compared with a checksum, and the command says with which. Attestry has its own SHA-256 of Corda, " +
+  "Each download is checked against a checksum, and the command says which one. Attestry has its own SHA-256 of Corda, " +
     "Fabric and Java; those of Fabric and Java 25 come from third parties. Besu, and Java 11 for macOS, are compared " +
     "with the SHA-256 beside the download, and geth with an MD5. These detect damage, but not a forgery on that server.",
 ];
@@ -23,13 +23,13 @@ export function configure(command: Command): void {
   command
     .description(
       "Installs optional libraries from npm's registry, beside this program. Install them again after each update " +
-        `of Attestry.\n\n${formatList(addOns)}\n\nOr downloads a ledger's programs from their makers, into your cache.\n\n${formatList(ledgerPrograms)}` +
+        `of Attestry.\n\n${formatList(addOns)}\n\nOr downloads a ledger's programs from their publishers, into your cache.\n\n${formatList(ledgerPrograms)}` +
         "\n\nfabric installs both: the libraries, and then fabric-nodes.",
     )
     .addArgument(
       new Argument("<name>", "what to install").choices([...Object.keys(addOns), ...Object.keys(ledgerPrograms)]),
     )
-    .option("--from <place>", "for a ledger's programs: a folder or a mirror's address that has the makers' files")
+    .option("--from <place>", "for a ledger's programs: a folder or a mirror URL that has the publishers' files")
     .option("--libraries-only", "for fabric: leave out the programs, which only a trial network needs")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {

@@ -41,9 +41,9 @@ interface Options extends AdministratorOptions {
 }
 
 export function configure(command: Command): void {
-  command.description("Manages the issuers whose statements a notary registers.");
+  command.description("Manages the issuers whose statements a server registers.");
   const addCommand = addCommonOptions(
-    command.command("add").description("Enrolls a key, or everybody with a certificate under a root."),
+    command.command("add").description("Enrolls a key, or everyone with a certificate under a root."),
     true,
   );
   addCommand.option("--key <key>", "the public key: a PEM file, or its text from `attestry key list`");
@@ -51,7 +51,7 @@ export function configure(command: Command): void {
   addCommand.option("--name <uri>", "name in the statements (default for a key: its thumbprint)", tidyText);
   addExamplesHelp(addCommand, {
     "attestry issuer add --key clerk.pem --name https://clerk.example.gov": "enrolls a key",
-    "attestry issuer add --root agency-ca.pem": "everybody with a certificate under that root may register",
+    "attestry issuer add --root agency-ca.pem": "everyone with a certificate under that root may register",
   });
   setAction<Options>(addCommand, ({ output }, options) => addIssuer(options, output));
   const listCommand = addCommonOptions(
@@ -60,7 +60,7 @@ export function configure(command: Command): void {
   );
   addExamplesHelp(listCommand, { "attestry issuer list": "who may register, with the ids that revoke takes" });
   setAction<Options>(listCommand, ({ output }, options) => listIssuers(options, output));
-  const revokeCommand = addCommonOptions(command.command("revoke").description("Ends an enrollment."), true);
+  const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes an enrollment."), true);
   revokeCommand.argument("<id>", "the id from `attestry issuer list`, or the key's thumbprint");
   revokeCommand.requiredOption("--reason <text>", "why");
   revokeCommand.option(...sinceOption);
@@ -73,10 +73,10 @@ export function configure(command: Command): void {
 function addCommonOptions(command: Command, withToken: boolean): Command {
   command.option(
     "--server <url>",
-    "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+    "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
   );
   if (withToken) addAdministratorOptions(command);
-  else command.option("--data <dir>", "the data folder whose notary is the default for --server");
+  else command.option("--data <dir>", "the data folder whose server is the default for --server");
   return command.option("--json", "print one JSON object");
 }
 

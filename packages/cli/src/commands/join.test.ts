@@ -42,14 +42,14 @@ test("a join file copies a notary's keys and settings to a new folder", async (t
       ["up", "--join", file, "--data", join(newHome, "third"), "--database", "none"],
       options,
     );
-    assert.match(stderr, /third.settings\.yaml, line 1: "endPendingApplications" confirms every start/);
+    assert.match(stderr, /third.settings\.yaml, line 1: "endPendingApplications" would apply to every start/);
   });
 
   await t.test("the new folder runs the same log, and cannot join twice", async (t) => {
     assert.equal((await run(["join", file, "--data", data], options)).code, 0);
     assert.equal(statSync(join(data, "keys/log-es256.pem")).mode & 0o077, 0);
     assert.match(readFileSync(join(data, "agency.json"), "utf8"), /Lake County/);
-    assert.match((await run(["join", file, "--data", data], options)).stderr, /has a notary's keys already/);
+    assert.match((await run(["join", file, "--data", data], options)).stderr, /already has server keys/);
     const alone = await run(["up", "--data", data, "--port", "0", "--no-ledger"], { home });
     assert.match(alone.stderr, /there is no log in .* name that with --database/);
     assert.ok(!existsSync(join(data, "log.db")));

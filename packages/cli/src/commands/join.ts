@@ -9,8 +9,8 @@ import { dataFolder } from "../settings/cli-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 
 const flags = {
-  "--export": "write the file, from the folder of a notary that has started at least once",
-  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--export": "write the file, from the folder of a server that has started at least once",
+  "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
   "--passphrase-file <file>": "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)",
   "--json": "print one JSON object",
 };
@@ -20,13 +20,13 @@ type Options = OptionsOf<typeof flags>;
 export function configure(command: Command): void {
   command
     .description(
-      "Gives a new notary the keys and settings of one that uses a shared database. They travel in a join file, " +
-        "which the keys' passphrase encrypts. One file serves any number of notaries (docs/set-up/several-notaries.md#add-a-notary).",
+      "Gives a new server the keys and settings of one that uses a shared database. They travel in a join file, " +
+        "which is encrypted with the passphrase of the keys. One file serves any number of servers (docs/set-up/several-notaries.md#add-a-notary).",
     )
     .argument("<file>", "the join file");
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry join --export notary.join --data /var/lib/attestry": "on a notary that runs",
+    "attestry join --export notary.join --data /var/lib/attestry": "on a running server",
     "attestry join notary.join --data /var/lib/attestry": "on the new machine; then attestry up",
     "attestry up --join notary.join --data /var/lib/attestry": "joins and starts, in one command",
   });
@@ -42,16 +42,18 @@ async function joinNotary({ output }: CommandContext, options: Options, file: st
   if (options.export === true) {
     const files = await withPassphrase(settings, writeJoinFile);
     output.printJson({ file, files });
-    output.line(sanitize(`Wrote ${file}. With the passphrase it gives all keys, so keep the two apart.`));
     output.line(
-      sanitize(`On each new notary: attestry up --join ${quotePath(file)}, with this notary's other options.`),
+      sanitize(`Wrote ${file}. Anyone with this file and the passphrase has all keys, so keep the two apart.`),
+    );
+    output.line(
+      sanitize(`On each new server: attestry up --join ${quotePath(file)}, with this server's other options.`),
     );
     return 0;
   }
   if (!(await withPassphrase(settings, applyJoinFile)))
-    throw new AttestryError("CONFLICT_EXISTS", `${data} has a notary's keys already. Name a new folder: --data DIR.`);
+    throw new AttestryError("CONFLICT_EXISTS", `${data} already has server keys. Name a new folder: --data DIR.`);
   output.printJson({ data });
-  output.line(sanitize(`${data} has the notary's keys and settings.`));
-  output.line("Start it with attestry up, with the same --database and other options as the first notary.");
+  output.line(sanitize(`${data} has the server's keys and settings.`));
+  output.line("Start it with attestry up, with the same --database and other options as the first server.");
   return 0;
 }

@@ -51,7 +51,7 @@ export function configure(command: Command): void {
   importCommand.argument("<pem>", "the key file");
   importCommand.option("--open-with-file <file>", "file with the key's current passphrase");
   addExamplesHelp(importCommand, {
-    "attestry key import earlier.pem --out officer.pem": "a key that another program made",
+    "attestry key import earlier.pem --out officer.pem": "a key that another program created",
   });
   setAction<Options>(importCommand, ({ output }, options, pem) => importKey(options, pem as string, output));
   const listCommand = command

@@ -25,13 +25,13 @@ interface TrustOptions {
 
 const accountNotes: readonly string[] = [
   "To replace the account: run this with --key NEW, and have the new account voted in. Then set ledgerKey to NEW, " +
-    "restart the notary, and have the old account voted out.",
+    "restart the server, and have the old account voted out.",
 ];
 
 const deployNotes: readonly string[] = [
   "If the node needs a password, put it into the node's URL.",
-  "A notary calls the node four times a minute, and every two seconds while an anchor waits.",
-  'A notary refuses a contract with other code. In a clone, "node packages/ledger/src/evm/compile.ts" reproduces the ' +
+  "A server calls the node four times a minute, and every two seconds while an anchor waits.",
+  'A server refuses a contract with other code. In a clone, "node packages/ledger/src/evm/compile.ts" reproduces the ' +
     "bytecode.",
   "To keep registers on the ledger, a Reth node needs --rpc.eth-proof-window 256.",
 ];
@@ -40,9 +40,9 @@ const dryRunHelp = "send no vote; show the change, and the command that votes fo
 
 const approveRulesNotes: readonly string[] = [
   "It checks the officers' signatures against the rules that the contract has, so name your own node.",
-  "That check fails for a notary up to 0.5.0, which does not show the signatures, and for one that was restored to " +
-    "older rules than the ledger's. Upgrade the notary, or restore a newer backup. If neither is possible, confirm " +
-    "the long id and all office holders with the officers themselves, and add --unchecked.",
+  "That check fails for a server of version 0.5.0 or older, which does not show the signatures, and for one that was restored to " +
+    "older rules than the ledger's. Upgrade the server, or restore a newer backup. If neither is possible, confirm " +
+    "the long id and the holders of all positions with the officers themselves, and add --unchecked.",
 ];
 
 export function configure(command: Command): void {
@@ -77,13 +77,13 @@ export function configure(command: Command): void {
       .option("--key <file>", "key of the sending account (default: keys/ledger.key in the data folder)")
       .option(
         "--max-gas-price <gwei>",
-        "the most that it pays for a unit of gas (default: the notary's setting, or 50)",
+        "the most that it pays for a unit of gas (default: the server's setting, or 50)",
       )
       .option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)")
       .option("--json", "print one JSON object");
 
   const deployCommand = addLedgerCommand("deploy", "Deploys the contract: a new one, or a replacement.")
-    .option("--notary <url>", "register this notary's log and its key in the contract")
+    .option("--notary <url>", "register this server's log and its key in the contract")
     .option("--member <address...>", "the first members (default: those of the replaced contract, or the sender)")
     .option("--writer <member=account...>", "accounts that anchor, each with its member (default: the sender)")
     .option("--replaces <address>", "copy this contract's logs, members and writers");
@@ -110,14 +110,14 @@ export function configure(command: Command): void {
   )
     .argument("<change>", "add-member, remove-member, add-writer, remove-writer or set-log-key")
     .argument("[address...]", "the account; for add-writer the member and the account; nothing for set-log-key")
-    .option("--notary <url>", "set-log-key: register this notary's log, or change its key to the notary's current one")
+    .option("--notary <url>", "set-log-key: register this server's log, or change its key to the server's current one")
     .option("--origin <name>", "set-log-key without --notary: the log's name")
     .option("--log-key <key>", "and its ES256 key: a PEM file, or its text from `attestry key list`");
   addExamplesHelp(proposeCommand, {
     "attestry ledger propose add-member 0xMEMBER --ledger URL --contract 0x5FbD…": "adds an agency",
-    "attestry ledger propose add-writer 0xMEMBER 0xACCOUNT --ledger URL --contract 0x5FbD…": "and its notary",
+    "attestry ledger propose add-writer 0xMEMBER 0xACCOUNT --ledger URL --contract 0x5FbD…": "and its server",
     "attestry ledger propose set-log-key --notary http://127.0.0.1:8080 --ledger URL --contract 0x5FbD…":
-      "registers a log, or replaces its key when that is lost",
+      "registers a log, or replaces its key if the key is lost",
   });
   addNotesHelp(proposeCommand, ["Once a member is removed, its writers and its approvals no longer count."]);
   setAction(proposeCommand, proposeChange);
@@ -139,13 +139,13 @@ export function configure(command: Command): void {
     "Replaces a log's key, with a signature of the current one.",
   )
     .requiredOption("--origin <name>", "the log's name")
-    .requiredOption("--present <file>", "its current private key (keys/log-es256.pem of its notary)")
+    .requiredOption("--present <file>", "its current private key (keys/log-es256.pem on its server)")
     .requiredOption("--log-key <key>", "its next ES256 key: a PEM file, or its text from `attestry key list`")
     .option("--passphrase-file <file>", "file with the current key's passphrase (or set ATTESTRY_PASSPHRASE)");
   const rotateExample =
     "attestry ledger rotate-log-key --ledger http://node.example:8545 --contract 0x5FbD… " +
     "--origin records.example.gov/log --present old.pem --log-key new.pem";
-  addExamplesHelp(rotateCommand, { [rotateExample]: "the present key consents" });
+  addExamplesHelp(rotateCommand, { [rotateExample]: "the current key signs the change" });
   setAction<ContractOptions>(rotateCommand, rotateLogKey);
 
   addConnect(command);
@@ -159,7 +159,7 @@ export function configure(command: Command): void {
         "member to confirm them.",
     )
     .requiredOption("--corda <url=token>", "the bridge of a member's node, and a file with its token")
-    .option("--name <text>", "the network's name (default: its notary's name)")
+    .option("--name <text>", "the network's name (default: the name of its Corda notary)")
     .option("--json", "print one JSON object");
   addExamplesHelp(trustCommand, {
     "attestry ledger trust --corda https://bridge.example.gov:8443=bridge.token":
@@ -172,8 +172,8 @@ export function configure(command: Command): void {
     "Approves the rules of a register that is on the ledger, for the sender's member.",
   )
     .argument("<register>", "its name: land")
-    .argument("[proposal]", "the id that you were sent (default: the rules that wait for the ledger)")
-    .requiredOption("--notary <url>", "the notary that keeps it")
+    .argument("[proposal]", "the id that you were sent (default: the rules that are waiting for the ledger)")
+    .requiredOption("--notary <url>", "the server that keeps the register")
     .option("--dry-run", dryRunHelp)
     .option("--unchecked", "vote without checking the officers' signatures; needs the long id");
   addExamplesHelp(approveRulesCommand, {

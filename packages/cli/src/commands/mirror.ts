@@ -19,8 +19,8 @@ import { readTrust } from "../trust/read-trust.ts";
 
 const flags = {
   "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",
-  "--data <dir>": "the data folder whose notary is the default for --server",
-  "--to <location>": "a folder, s3://BUCKET/FOLDER, or the address of a container in Blob Storage",
+  "--data <dir>": "the data folder whose server is the default for --server",
+  "--to <location>": "a folder, s3://BUCKET/FOLDER, or the URL of a container in Blob Storage",
   "--every <seconds>": "run as a service, with this pause between passes",
   "--keep <seconds>": { help: "how long replaced files stay, for readers and caches", defaultValue: "3600" },
   "--trust <file>": "trust file with the log's keys (default: follow those of the first pass)",
@@ -32,24 +32,24 @@ type Options = OptionsOf<typeof flags>;
 const portalFolder = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 
 const notes: readonly string[] = [
-  "Each pass adds one entry to the notary's log. At the default rate limit, the first pass takes three hours for a " +
+  "Each pass adds one entry to the server's log. At the default rate limit, the first pass takes three hours for a " +
     "million entries that were registered one by one. We calculate that ten million entries write 17 GB of index, of " +
     "which 450 MB remain.",
   "If the log's keys were stolen and replaced, give a trust file with the new keys. A successor log needs a new --to.",
   "If you upload the folder yourself, keep the order in docs/format/mirror.md, and delete old files last. No cache " +
     "may keep v1/status longer than --keep.",
-  "A mirror cannot ask a register's ledger for changes that the notary has lost. If the notary's version predates " +
+  "A mirror cannot ask a register's ledger for changes that the server has lost. If the server's version predates " +
     "mirrors, a mirror can hide that a signer was revoked.",
 ];
 
 export function configure(command: Command): void {
   command
     .description(
-      "Copies a notary's log as static files, and checks what it copies. Behind any web server they answer attestry verify, " +
-        "proof refresh and monitor, and have a page that verifies. Run it again to copy what is new. Anybody can run it: it needs no account.",
+      "Copies a server's log as static files, and checks what it copies. On any web server, these files serve attestry verify, " +
+        "proof refresh and monitor, and include a page for verifying files. Run it again to copy what is new. Anyone can run it: it needs no account.",
     )
     .usage("<url> --to <location> [options]")
-    .argument("[url]", "the notary's address, or another mirror's");
+    .argument("[url]", "the URL of the server, or of another mirror");
   addOptions(command, flags);
   addExamplesHelp(command, {
     "attestry mirror https://notary.example.gov --to /var/www/mirror": "one pass",
@@ -68,7 +68,7 @@ async function runMirror(context: CommandContext, options: Options, address?: st
   const { to } = options;
   const { output } = context;
   if (!address || !to)
-    throw new AttestryError("USAGE", "Name the notary, and where the copy goes: attestry mirror URL --to FOLDER");
+    throw new AttestryError("USAGE", "Name the server, and where the copy goes: attestry mirror URL --to FOLDER");
   const url = serverUrl(address);
   const intervalSeconds =
     options.every === undefined ? undefined : parseWholeNumber(options.every, "--every", 1, 604_800);

@@ -25,11 +25,11 @@ import { readPolicy, readTrust } from "../trust/read-trust.ts";
 
 const flags = {
   "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",
-  "--data <dir>": "the data folder whose notary is the default for --server",
+  "--data <dir>": "the data folder whose server is the default for --server",
   "--state <file>": "where the monitor keeps its checkpoint; the first run creates it",
   "--from <file>": "first run only: start at this checkpoint, proof or report (default: the first entry)",
   "--trust <file>": "trust file: the log's keys, witnesses, issuers and ledgers",
-  "--policy <file>": "C2SP policy file with the witnesses; those with an address are asked directly",
+  "--policy <file>": "C2SP policy file with the witnesses; those with a URL are asked directly",
   "--ledger <url>": repeated("check EVM anchors with this JSON-RPC node; may be repeated"),
   "--issuer <name>": repeated("list each entry under this name; may be repeated, and is remembered"),
   "--notify <url>": "post reports with findings or listed entries to this webhook (or set ATTESTRY_NOTIFY)",
@@ -55,12 +55,12 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   command
     .description(
-      "Follows a notary's log from the checkpoint that the last run saved. It checks that the log only grew, its cosignatures " +
+      "Follows a server's log from the checkpoint that the last run saved. It checks that the log only grew, its cosignatures " +
         "and anchors, the signature of each new entry, and the roots of its map of current state. A signed report says what was found, and what was not covered. " +
-        "Anybody can run it: it needs no account.",
+        "Anyone can run it: it needs no account.",
     )
     .usage("<url> --state <file> [options]")
-    .argument("[url]", "the notary's address");
+    .argument("[url]", "the server's URL");
   addOptions(command, flags)
     .addOption(new Option("--check <report>", "check the signature of a report, and show it").conflicts("state"))
     .addOption(new Option("--signer <vkey>", "for --check: the key of the monitor that wrote it").conflicts("state"))
@@ -86,7 +86,7 @@ async function startMonitor(context: CommandContext, options: Options, address: 
   if (!address || !stateFile)
     throw new AttestryError(
       "USAGE",
-      "Name the notary, and a file for the monitor's state: attestry monitor URL --state FILE",
+      "Name the server, and a file for the monitor's state: attestry monitor URL --state FILE",
     );
   const url = serverUrl(address);
   const intervalSeconds =
@@ -105,7 +105,7 @@ async function startMonitor(context: CommandContext, options: Options, address: 
     if (startCheckpoint !== undefined && state.saved.log !== undefined)
       throw new AttestryError(
         "USAGE",
-        `${stateFile} has a checkpoint already. Leave out --from, or name a new file with --state.`,
+        `${stateFile} already has a checkpoint. Leave out --from, or name a new file with --state.`,
       );
     const signer = await loadReportSigner(options, `${stateFile}.key`);
     checkWritable(join(reportsFolder, "report.txt"));
@@ -125,7 +125,7 @@ async function startMonitor(context: CommandContext, options: Options, address: 
 
 /** The signed checkpoint in a file. */
 function readStartCheckpoint(path: string): string {
-  return parseOptionValue(`--from ${path} is no checkpoint, proof or report`, () => {
+  return parseOptionValue(`--from ${path} is not a checkpoint, proof or report`, () => {
     if (/proof(\.\d+)?$/.test(path)) return encodeNote(toTlogProof(readProofBytes(path)).checkpoint);
     const note = readNote(path);
     const report = parseReport(note);

@@ -15,8 +15,8 @@ import { formatSize } from "../terminal/progress.ts";
 
 const filesFlags = {
   "--for <target>": required("azure, compose, kubernetes or systemd"),
-  "--with-notary": "for azure: notary, portal, database, storage and sign-in beside the nodes",
-  "--files-url <url>": "for azure: where you will put your member's folder, so that the portal shows its form",
+  "--with-notary": "for azure: also deploy the server, portal, database, storage and sign-in beside the nodes",
+  "--files-url <url>": "for azure: where you will put your member's folder, so that the Azure portal shows a form",
   "--out <folder>": required("output folder; after a change to the plan, only changed files are written"),
   "--dry-run": "show what would change, without writing",
 };
@@ -26,7 +26,7 @@ type FilesOptions = OptionsOf<typeof filesFlags>;
 const statusNotes: readonly string[] = [
   "On Fabric, only the member that runs an orderer sees that it is down.",
   "On Besu, an anchor waits ten seconds if the node that should propose the next block is down.",
-  "On Corda, a successful test anchor ends the alert CordaAnchorsFail.",
+  "On Corda, a successful test anchor clears the alert CordaAnchorsFail.",
 ];
 
 const filesNotes: readonly string[] = [
@@ -49,7 +49,7 @@ const filesNotes: readonly string[] = [
 
 export function configure(command: Command): void {
   command.description(
-    "Runs a ledger network for notaries to anchor on. Each member has its own nodes and keys. More in docs/trust/networks.md.",
+    "Runs a ledger network for servers to anchor on. Each member has its own nodes and keys. More in docs/trust/networks.md.",
   );
   addNew(command);
   const upCommand = addFolderCommand(command, "up", "Starts the stopped nodes and waits until they produce blocks.");
@@ -118,7 +118,9 @@ async function startNodes(context: CommandContext, _options: object, dir: string
   for (const { name, url } of nodes) output.line(`${name}  ${url}`);
   noteForTools(output, chain, nodes[0]?.url, dir);
   if (warning !== undefined) output.note(warning);
-  output.note(nextStep ?? `The network runs. Stop this machine's nodes with attestry network down ${quotePath(dir)}.`);
+  output.note(
+    nextStep ?? `The network is running. Stop this machine's nodes with attestry network down ${quotePath(dir)}.`,
+  );
   output.note(`Anchor on it: attestry up --network ${quotePath(dir)}`);
   return 0;
 }

@@ -19,15 +19,18 @@ interface Options extends AdministratorOptions {
 
 export function configure(command: Command): void {
   command.description(
-    "The notary tells the people on duty when stored data differs from its log, or one of its checks warns. " +
-      "The section notices in its settings says how (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+    "The server notifies the staff on duty when stored data differs from its log, or a check raises a warning. " +
+      "Configure this in the notices section of its settings (docs/operate/notices.md#send-notices-by-email-or-webhook).",
   );
   const testCommand = addAdministratorOptions(command.command("test"))
-    .description("Makes the notary read those settings again, and send a test notice.")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
-    .option("--to <address>", "mail this address instead, to try sending outside the agency")
+    .description("Makes the server read those settings again, and send a test notice.")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
+    .option("--to <address>", "send to this email address instead, to test sending outside the agency")
     .option("--json", "print one JSON object with ok and results");
-  addExamplesHelp(testCommand, { "attestry notices test": "sends a test notice by mail and to the webhook" });
+  addExamplesHelp(testCommand, { "attestry notices test": "sends a test notice by email and to the webhook" });
   addExitCodesHelp(testCommand, "0 every receiver accepted it · 1 one did not");
   setAction<Options>(testCommand, sendTest);
 }
@@ -38,13 +41,13 @@ async function sendTest({ output }: CommandContext, options: Options): Promise<E
   if (results.length === 0)
     throw new AttestryError(
       "USAGE",
-      "Nobody is told: fill in notices in the notary's settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+      "No one is notified: fill in notices in the server's settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
     );
   const ok = results.every(({ problem }) => problem === undefined);
   output.printJson({ ok, results });
   for (const { channel, problem, recipients } of results) {
     for (const { address, isAccepted, status } of recipients ?? [])
-      if (isAccepted) output.line(sanitize(`✓ The mail was accepted for ${address} (${status}).`));
+      if (isAccepted) output.line(sanitize(`✓ The email was accepted for ${address} (${status}).`));
     if (problem !== undefined) output.line(sanitize(`✗ ${problem}`));
     else if (recipients === undefined) output.line(sanitize(`✓ The ${channel} was accepted.`));
   }

@@ -56,7 +56,7 @@ const flags = {
   ...serverFlag,
   "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",
   "--max-age <seconds>": {
-    help: "the greatest age of the status proof; the notary reuses one that young",
+    help: "the maximum age of the status proof; the server reuses any newer one",
     defaultValue: "10",
   },
   "--no-status": "fetch no status proof",
@@ -78,9 +78,9 @@ export function configure(command: Command): void {
     .command("refresh")
     .summary("Adds what is new: cosignatures, anchors, time stamps, later statements, a status proof.")
     .description(
-      "Fetches each proof again, checks that it proves the same entry, and replaces the old file. The notary " +
+      "Fetches each proof again, checks that it proves the same entry, and replaces the old file. The server " +
         "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept. A status proof shows " +
-        "offline as of when nothing had superseded or revoked the entry.",
+        "offline that the entry had not been replaced or revoked at a stated time.",
     )
     .argument("<proof...>", "proof files, the files beside them, PDFs with proof, or folders");
   addOptions(refreshCommand, flags);
@@ -98,13 +98,18 @@ export function configure(command: Command): void {
     .argument("<register>", "the register's name")
     .argument("<record>", "the number, exactly as the register would write it")
     .option("--out <file>", "save the proof")
-    .addOption(new Option("--proof <file>", "check this saved proof, and ask no notary").conflicts(["out", "server"]))
+    .addOption(
+      new Option("--proof <file>", "check this saved proof, without contacting a server").conflicts(["out", "server"]),
+    )
     .option("--trust <file>", "trust file (default: the pinned keys of known logs)")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print the result as JSON");
   addExamplesHelp(absenceCommand, {
-    "attestry proof absence land 9999 --out none.status": "asks the notary, and saves its proof",
+    "attestry proof absence land 9999 --out none.status": "asks the server, and saves its proof",
     "attestry proof absence land 9999 --proof none.status --trust court.json": "without a network",
   });
   addExitCodesHelp(
@@ -264,12 +269,12 @@ async function refreshProof(
   if (fetchedBytes === undefined)
     throw new AttestryError(
       "NOT_FOUND",
-      `That notary does not have the statement of ${path} as entry ${indexes.join(" or ")}.`,
+      `That server does not have the statement of ${path} as entry ${indexes.join(" or ")}.`,
     );
   const freshProof = parseProofFile(fetchedBytes);
   const faultOf = (proof: Uint8Array): Promise<string | undefined> => findFault(proof, [oldProof, freshProof], options);
   const fault = await faultOf(fetchedBytes);
-  if (fault !== undefined) throw new AttestryError("VERIFY_UNTRUSTED", `The notary's proof is refused: ${fault}`);
+  if (fault !== undefined) throw new AttestryError("VERIFY_UNTRUSTED", `The server's proof is refused: ${fault}`);
   // A damaged proof is replaced as a whole. A proof that is only outdated (signed by an earlier log, or with keys that
   // were since stolen) keeps its cosignatures, anchors and segments, because it may hold their only copy.
   const isOutdated =
@@ -336,7 +341,7 @@ async function fetchProof(
     return isOwnLog ? undefined : await withinRate(() => findInherited(notary, status, oldProof));
   } catch (cause) {
     if (!isAttestryError(cause) || !cause.code.startsWith("MALFORMED_")) throw cause;
-    const message = "The server's answer is not a proof. Check the notary's address.";
+    const message = "The server's answer is not a proof. Check the server's URL.";
     throw new AttestryError("UNAVAILABLE_SERVER", message, { cause });
   }
 }

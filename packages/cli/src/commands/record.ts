@@ -30,24 +30,24 @@ const flags = {
   "--config <file>": "record the sources in this file until stopped",
   "--name <name>": "the device's name; it is public, so no personal data",
   "--out <dir>": "folder for the recordings and their proofs",
-  "--public-names": "put the names of files into the public log, for good (default: a keyed hash of each name)",
+  "--public-names": "put the names of files into the public log, permanently (default: a keyed hash of each name)",
   "--segment <size>": 'length of a segment: seconds (2s), bytes (64k) or "100 messages" (default: 2s)',
-  "--every <time>": "poll the address at this interval, as for GTFS-realtime: 15s; each response is a segment",
+  "--every <time>": "poll the URL at this interval, as for GTFS-realtime: 15s; each response is a segment",
   "--channels": "sign each video track separately, so that one can be removed later (attestry clip)",
   "--length <time>": "start a new recording after this time: 1h",
   "--register-every <time>":
     'register a running recording this often, besides at its start and end: 10s, or "segment" for each one (default: 1min)',
   "--store":
-    "also upload the recordings to the notary's stored files; on a full disk the oldest uploaded recording is deleted",
+    "also upload the recordings to the server's stored files; on a full disk the oldest uploaded recording is deleted",
   "--keep <size>": "with --store: delete the oldest uploaded recordings above this size, such as 50G",
   "--bandwidth <size>": "with --store: upload limit per second, such as 500k",
   "--max-silence <time>":
-    "how long a live source may deliver nothing before that is a problem: 12h (docs/files/devices.md#what-a-recorder-reports)",
+    "how long a live source may be silent before a problem is reported: 12h (docs/files/devices.md#what-a-recorder-reports)",
   "--health <address>": "serve a status page and metrics: a port, or HOST:PORT",
   ...serverFlag,
   "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
   "--token-file <file>":
-    "file that holds your token, role creator (default: the enrolled device's, $ATTESTRY_TOKEN, or admin.token in the data folder)",
+    "file with a token that has the role creator (default: the enrolled device's token, $ATTESTRY_TOKEN, or admin.token in the data folder)",
   "--json": "print one JSON line per recording",
 };
 
@@ -58,22 +58,22 @@ type Options = OptionsOf<typeof flags> &
 
 const notes: readonly string[] = [
   "--attest-from is by default /dev/attestation for sgx, /sys/kernel/config/tsm/report for tdx and sev-snp, " +
-    "0x81000003 for azure-vm, and 0x81010002 for tpm. For azure-token and vbs, give Azure Attestation's address.",
+    "0x81000003 for azure-vm, and 0x81010002 for tpm. For azure-token and vbs, give the URL of Azure Attestation.",
   "Hardware attestation needs Intel's or AMD's certificates. If they cannot be downloaded when a finished recording is " +
-    "registered, its evidence stays unproven. Azure's machines ask the metadata service; --collateral azure=URL " +
-    "changes its address.",
+    "registered, its attestation stays unproven. Azure's machines ask the metadata service; --collateral azure=URL " +
+    "changes that service's URL.",
   'In the --config file, paths are relative to that file. "data" and "bandwidth" go at the top level. "every", ' +
     '"length" (default: 1h), "registerEvery", "channels", "publicNames", "maxSilence" and a feed\'s "headers" go into a source.',
   "A segment that is counted in messages lasts at most a minute. With --segment in bytes, frames are not signed.",
   "In a folder, a file is signed once it has not changed for five seconds. Fragmented MP4, MPEG-TS and logs are " +
     "signed as they grow. Hidden, empty, .part and system files and links are skipped.",
-  "If copying stalls, or an MPEG-TS file was copied without its date, the recorder waits up to two minutes. It then " +
+  "If copying stalls, or an MPEG-TS file was copied without its date, the command waits up to two minutes. It then " +
     "signs the file, with a warning.",
   "The key that hides the names of files is file-names.key in the data folder. A name whose proof is in --out " +
     "already keeps the form in which it was signed, and so do its sidecars.",
   "If a file name is reused, the new proof is NAME.proof.1. But a file that still has over half of its signed " +
     "content counts as edited, unless it only grew.",
-  "An MQTT 5 broker is asked to keep messages for a week while the recorder is disconnected.",
+  "An MQTT 5 broker is asked to keep messages for a week while the device is disconnected.",
   "--health also serves /metrics. Exit code 3 means that something is not registered yet.",
 ];
 
@@ -85,15 +85,15 @@ export function configure(
   command
     .description(
       "Records on a device: splits the input into segments, signs each segment's hash as it ends, and registers the newest with the " +
-        "notary once a minute when online. At the end, DIR holds the content and the proof of all its segments. For an existing " +
+        "server once a minute when online. At the end, DIR holds the content and the proof of all its segments. For an existing " +
         "file, only the proof is written. attestry verify then reports what is missing or changed, and where.\n\n" +
-        "Recording also works offline. After a power cut, or if the notary was unreachable, the next run with the same " +
+        "Recording also works offline. After a power cut, or if the server was unreachable, the next run with the same " +
         "name and folder finishes the pending work. Without a source it does only that.",
     )
     .argument(
       "[source]",
       'a file, a folder that a camera fills, "-" for standard input, MQTT topics as mqtt://HOST/TOPIC, a feed (with --every), or ' +
-        "an address that ffmpeg reads",
+        "a URL that ffmpeg reads",
     );
   addOptions(command, flags);
   addIdentityOptions(addAttestOptions(command));
@@ -124,7 +124,7 @@ async function record(context: CommandContext, options: Options, settings: Recor
   const outFolder = ensureFolder(settings.outFolder);
   const device = readDeviceToken(target.data, target.server);
   const tokenOptions = usesVault ? chooseVaultToken({ ...options, ...target }, device) : undefined;
-  if (device.refusal !== undefined) output.note(`This recorder's status is not reported. ${device.refusal}`);
+  if (device.refusal !== undefined) output.note(`This device's status is not reported. ${device.refusal}`);
   const stop = new AbortController();
   context.untilInterrupted().then(() => stop.abort());
   const attester = await createAttesterFromOptions(options, target.data, output);

@@ -63,9 +63,9 @@ const answerDescription = "as an official: your answer to a question about the d
 
 export function configure(command: Command): void {
   command.description(
-    "A register keeps records, such as a title's owners and liens. Each step is applied for, signed by everyone whom the register's " +
-      "rules require, decided by those rules, and logged. An extract proves offline that every step back to the first followed them. " +
-      "The notary's rules engine decides alone, unless the register is on a ledger, whose contract then decides as well.",
+    "A register keeps records, such as a title's owners and liens. Each change starts as an application. Everyone whom the register's " +
+      "rules require signs it, the rules decide it, and the log records it. An extract proves offline that every change followed the rules. " +
+      "The server's rules engine decides alone, unless the register is on a ledger, whose contract then decides as well.",
   );
   addExamplesHelp(command, {
     "attestry register import land titles.csv --dry-run": "shows which rows of an older register can be imported",
@@ -103,7 +103,7 @@ function addImport(command: Command): void {
   importCommand.argument("<file>", "the table");
   importCommand.option(
     "--dry-run",
-    "change nothing; show the records that it would make, and every row that cannot be imported",
+    "change nothing; show the records that it would create, and every row that cannot be imported",
   );
   importCommand.option("--mapping <file>", "the column mapping, as --dry-run proposes it (JSON)");
   importCommand.option("--encoding <name>", "the file's encoding, if not Unicode: windows-1252, iso-8859-2, …");
@@ -151,14 +151,14 @@ function addShow(command: Command): void {
     });
     printRecord(record, output, links?.linkedFrom, standing);
     if (links?.incomplete)
-      output.note("The notary is still indexing, so records that link to this one may be missing.");
+      output.note("The server is still indexing, so records that link to this one may be missing.");
     return 0;
   });
   addFind(command);
   addDayBook(command);
   const extractCommand = addReaderKeyOptions(addRecordCommand(command, "extract"));
   extractCommand.description(
-    "Writes a certified extract as a PDF, and its proof beside it. With --key it writes your own extract: the PDF alone, with what you may see. attestry verify checks them.",
+    "Writes a certified extract as a PDF, and its proof beside it. With --key it writes a personal extract: only the PDF, with what you may see. attestry verify checks both kinds.",
   );
   extractCommand.requiredOption("--out <file>", "where to write the PDF");
   extractCommand.option("--lang <code>", "en, or es to add a Spanish translation", "en");
@@ -190,11 +190,11 @@ async function writeExtract(
 function addApplications(command: Command): void {
   const applyCommand = addRegisterOptions(command.command("apply")).argument(
     "<number>",
-    "the record's; new: the office assigns one",
+    'the record\'s number, or "new" to let the agency assign one',
   );
   applyCommand.argument("<step>", "transfer, charge, split, declare, seal, …: attestry register steps lists them");
   applyCommand.description(
-    "Applies for a step and signs it with your key. It is registered once all required parties have signed.",
+    "Applies for a change and signs it with your key. It is registered once all required parties have signed.",
   );
   applyCommand.option(
     "--from <holder>",
@@ -225,11 +225,11 @@ function addApplications(command: Command): void {
   );
   applyCommand.option(
     "--set <name=value...>",
-    "sets particulars; they are kept encrypted. An empty date, as in last-day=, removes it",
+    "sets details; they are kept encrypted. An empty date, as in last-day=, removes it",
   );
   applyCommand.option("--parcel <number:area...>", "the land of a new record, with its square meters");
   applyCommand.option("--into <record=parcels...>", "the records that a split or merge opens: 4711a=P1:400,P2:60");
-  applyCommand.option("--assign", "the office numbers the records that you call new, or new-1, new-2, …");
+  applyCommand.option("--assign", "the agency numbers the records that you call new, or new-1, new-2, …");
   applyCommand.option("--notified", "completes a birth that a hospital has reported, and that you cannot see yet");
   applyCommand.option("--with <record...>", "the other records to merge");
   applyCommand.option("--holds <record=key...>", "the holder of a record in --into (default: the current holders)");
@@ -265,7 +265,7 @@ function addApplications(command: Command): void {
   });
   applyCommand.addHelpText(
     "after",
-    "What each step may change, and who must approve: attestry register steps <register>\n",
+    "What each change type does, and who must approve: attestry register steps <register>\n",
   );
   applyCommand.option("--answer <text>", answerDescription);
   addReviewOptions(addSignerOptions(applyCommand));
@@ -277,11 +277,11 @@ function addApplications(command: Command): void {
   approveCommand.description("Shows an application, and signs it with your key.");
   addSignerOptions(approveCommand);
   approveCommand.option("--token-file <file>", "a registrar's token, to see every name and value before you sign");
-  approveCommand.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
+  approveCommand.option("--lift <entry...>", "as a court: entries that would block the change, to be overridden");
   approveCommand.option("--answer <text>", answerDescription);
   addReviewOptions(approveCommand);
   approveCommand.addOption(
-    new Option("--all", "also the applications that were lodged with it to identify the same person").conflicts("lift"),
+    new Option("--all", "also the applications that were filed with it to identify the same person").conflicts("lift"),
   );
   addExamplesHelp(approveCommand, {
     "attestry register approve land 18 --key buyer.pem --dry-run":
@@ -308,7 +308,7 @@ function addRefuse(command: Command): void {
   refuseCommand.requiredOption("--reason <text>", "for the parties");
   addReviewOptions(refuseCommand);
   addExamplesHelp(refuseCommand, {
-    'attestry register refuse land 18 --reason "the deed is not signed"': "ends the application",
+    'attestry register refuse land 18 --reason "the deed is not signed"': "refuses the application",
   });
   setAction<Options & { readonly dryRun?: boolean; readonly expect?: string }>(
     refuseCommand,

@@ -31,7 +31,7 @@ interface Options extends AdministratorOptions {
 const loadRenewalModule = (): Promise<typeof import("@attestry/server/renewal")> => import("@attestry/server/renewal");
 
 const logNotes: readonly string[] = [
-  "With --vault, each read of a stored record is logged. The notary's rate limit applies.",
+  "With --vault, each read of a stored file is logged. The server's rate limit applies.",
   "It does not cover an extract's history or a redacted file's source. \"renew files\" does.",
 ];
 
@@ -43,7 +43,7 @@ const filesNotes: readonly string[] = [
 export function configure(command: Command): void {
   command.description(
     "Covers proofs with a newer hash and a few new signatures, so that they still count when SHA-256, P-256 or an " +
-      "authority's key has become weak. It must be done before that (docs/operate/keys.md#renew-evidence).",
+      "authority's key has become weak. Renew them before that happens (docs/operate/keys.md#renew-evidence).",
   );
   const addCommand = (name: string, description: string): Command =>
     command
@@ -57,17 +57,20 @@ export function configure(command: Command): void {
       .option("--tsa <url=roots...>", "have it stamped by this RFC 3161 authority; roots: a PEM file")
       .option("--hash <name>", renewalHashes.join(" or "), renewalHashes[0]);
   const keyCommand = addCommand("key", "Creates an ML-DSA-87 key that signs renewals.")
-    .argument("<file>", "where to write it; keep it separate from the notary")
+    .argument("<file>", "where to write it; keep it separate from the server")
     .option("--no-passphrase", "do not encrypt the key");
   addExamplesHelp(keyCommand, { "attestry renew key renewal.pem": "a new key that signs renewals" });
   setAction(keyCommand, createKey);
   const logCommand = addSigningCommand(
     "log",
-    "Renews all proofs of a running notary, which serves the renewal from then on.",
+    "Renews all proofs of a running server, which serves the renewal from then on.",
   )
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--data <dir>", "its data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--vault", "also read each stored record, and hash it again")
+    .option("--vault", "also read each stored file, and hash it again")
     .option("--token-file <file>", "file with a token that may read them (default: admin.token in the data folder)");
   addExamplesHelp(logCommand, {
     "attestry renew log --key renewal.pem --tsa https://tsa.example.gov=roots.pem": "renews the log's entries",
@@ -79,7 +82,7 @@ export function configure(command: Command): void {
     .option("--proof <dir>", "the folder of their proofs, if those are not beside them");
   addExamplesHelp(filesCommand, {
     "attestry renew files deeds/ --key renewal.pem --tsa https://tsa.example.gov=roots.pem":
-      "renews the proofs of a folder's files; needs no notary",
+      "renews the proofs of a folder's files; needs no server",
   });
   addNotesHelp(filesCommand, filesNotes);
   setAction(filesCommand, renewPaths);
@@ -142,7 +145,7 @@ async function renewWholeLog({ output }: CommandContext, options: Options): Prom
     onProgress: progress.addFiles,
   }).finally(progress.finish);
   printResult(output, renewalSigner, status.treeSize, { path });
-  output.line(sanitize(`The notary serves it from ${path}. Back that up: a lost renewal cannot be recreated later.`));
+  output.line(sanitize(`The server serves it from ${path}. Back that up: a lost renewal cannot be recreated later.`));
   return 0;
 }
 

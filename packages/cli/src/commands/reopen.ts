@@ -26,38 +26,44 @@ interface Options extends AdministratorOptions {
 export function configure(command: Command): void {
   addAdministratorOptions(command)
     .description(
-      "After a restore, the notary is closed. This lists who would be let in again and what must " +
-        "be repeated, and then confirms it. The portal does the same: attestry token link (docs/operate/restore.md#reopen).",
+      "After a restore, the server is closed. This lists who would regain access and what must " +
+        "be repeated, and lets you confirm both. You can also do this in the portal: attestry token link (docs/operate/restore.md#reopen).",
     )
-    .option("--decide", "first begin a successor log, as the portal does, since entries may be missing")
+    .option("--decide", "first start a successor log, as the portal does, since entries may be missing")
     .addOption(
       new Option(
         "--confirm <scope>",
-        "access: all that is listed works again; all: the registers also open to the public",
+        "access: restore access for everything listed; all: also open the registers to the public",
       ).choices(["access", "all"]),
     )
     .option(
       "--last-number <register=number...>",
-      "the last number that a register gave out: a counter's instrument, or else its application",
+      "the last number that a register issued: an instrument number at a recording desk, otherwise an application number",
     )
-    .option("--take-over", "say that no other copy runs, so that this one uses the backup, partners, ledgers and mail")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--take-over",
+      "confirm that no other copy is running, so that this one uses the backup, partners, ledgers and email",
+    )
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {
     "attestry reopen --data /var/lib/attestry-new": "only lists",
-    "attestry reopen --data /var/lib/attestry-new --decide": "goes on under a new name, if entries may be missing",
+    "attestry reopen --data /var/lib/attestry-new --decide": "continues under a new name, if entries may be missing",
     "attestry reopen --data /var/lib/attestry-new --last-number instruments=2026-000057":
-      "so that the counter skips no more",
+      "so that the recording desk skips no numbers",
     "attestry reopen --data /var/lib/attestry-new --confirm access":
-      "once you have ended again what was ended after the backup",
+      "after you have repeated the revocations that were made after the backup",
     "attestry reopen --data /var/lib/attestry-new --confirm all":
-      "once the clerks have shielded, sealed and erased again",
+      "after the clerks have repeated any shielding, sealing and erasure",
   });
   addExitCodesHelp(command, "0 listed, or confirmed · 3 the copy lacks entries, and stays closed");
   addNotesHelp(command, [
-    "Without --decide, a confirmation keeps the log's name, and so does any change made with admin.token before it. " +
-      "The numbers of lost entries are then given out again. If a lost proof turns up, run --decide.",
-    "A rehearsal always gets a new name. So does a copy that cannot tell whether the old notary runs, unless you add --take-over.",
+    "Without --decide, a confirmation keeps the log's name, as does any earlier change made with admin.token. " +
+      "The numbers of lost entries are then issued again. If a lost proof turns up, run --decide.",
+    "A rehearsal always gets a new name. So does a copy that cannot tell whether the old server runs, unless you add --take-over.",
   ]);
   setAction<Options>(command, reopen);
 }
@@ -84,7 +90,9 @@ async function mayBeRehearsal(client: RestoreClient, output: Output): Promise<bo
   let review = await client.review();
   if (review.decision === undefined) return false;
   if (review.takeover === "waiting") {
-    output.note("Listening for the old notary, for two minutes at most. If you know that it is gone, add --take-over.");
+    output.note(
+      "Checking whether the old server still runs, for up to two minutes. If you know that it is gone, add --take-over.",
+    );
     const isSettled = async (): Promise<boolean> => {
       review = await client.review();
       return review.takeover !== "waiting";

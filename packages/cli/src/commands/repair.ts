@@ -12,12 +12,12 @@ import { databaseUrl, dataFolder, parseWholeNumber } from "../settings/cli-setti
 import { type Output, sanitize } from "../terminal/output.ts";
 
 const flags = {
-  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
-  "--database <url>": "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)",
-  "--from <location>": "a backup: a folder, or its address on S3 or in Blob Storage",
-  "--snapshot <n>": "take from this snapshot (default: the newest without known damage)",
+  "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--database <url>": "the server's database, with its owner as the user (or set ATTESTRY_DATABASE)",
+  "--from <location>": "a backup: a folder, or its URL on S3 or in Blob Storage",
+  "--snapshot <n>": "restore from this snapshot (default: the newest without known damage)",
   "--keys <location>": "the location of the backup's keys, if stored separately",
-  "--original <file...>": "put back stored files that no backup has, from copies with the same hash",
+  "--original <file...>": "restore stored files that no backup has, from copies with the same hash",
   "--write-off <name...>": "give up lost applications that an earlier repair named, such as land/48",
   "--reason <text>": "why they are written off; the record of actions keeps it",
   "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
@@ -28,20 +28,20 @@ const flags = {
 type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
-  "Sessions, invitations and unfinished uploads that were tampered with must be made again.",
+  "Sessions, invitations and unfinished uploads that were tampered with must be created again.",
   "--write-off abandons the whole application, even if only its objections or names were lost. The number of a " +
-    "record that it would have created stays blocked. So does a record whose change a ledger had already accepted.",
+    "record that it would have created stays blocked. A record also stays blocked if a ledger had already accepted its change.",
   "Writing off land/subscriptions abandons lost subscriptions to alerts. Tell owners to subscribe again.",
   "While a record is blocked, its freeze stays in force, its stored files are kept, and its extracts still verify.",
-  "If the registers' data is missing altogether, registers stay off until you restore it. Empty ones would give out " +
+  "If the registers' data is missing altogether, registers stay off until you restore it. Empty registers would issue " +
     "the same numbers again.",
 ];
 
 export function configure(command: Command): void {
   command.description(
-    "Fixes the data of a stopped notary. First it audits the data as it is, and keeps the findings as evidence. Then it " +
-      "rebuilds all that follows from the log, keeps each edited row as evidence, and " +
-      "names what only a backup can bring back. With --from it takes just that from the backup; nothing newer is lost. " +
+    "Fixes the data of a stopped server. First it audits the data as it is, and keeps the findings as evidence. Then it " +
+      "rebuilds everything that can be derived from the log, keeps each edited row as evidence, and " +
+      "names what only a backup can bring back. With --from, it takes only those items from the backup, so nothing newer is lost. " +
       "It ends with an audit (docs/operate/audit.md#repair-a-notary).",
   );
   addOptions(command, flags);
@@ -108,7 +108,7 @@ function printResult(result: RepairResult, output: Output): void {
   const cross = output.style("red", "✗");
   if (result.report !== undefined)
     output.line(`The findings from before the repair are kept in ${sanitize(result.report)}.`);
-  for (const item of mended) output.line(`Mended: ${sanitize(item)}`);
+  for (const item of mended) output.line(`Fixed: ${sanitize(item)}`);
   for (const name of writtenOff) output.line(`Written off: ${sanitize(name)}. Its parties must apply again.`);
   if (evidence !== undefined) output.line(`What was replaced is kept in ${sanitize(evidence)}.`);
   for (const item of needsBackup) output.line(`${cross} Only a backup can bring back ${sanitize(item)}.`);
@@ -116,7 +116,7 @@ function printResult(result: RepairResult, output: Output): void {
     output.line(`${cross} ${sanitize(message)}`);
   if (ok) {
     const verdict = mended.length + writtenOff.length === 0 ? "✓ Nothing needed repair" : "✓ Repaired";
-    output.line(`${output.style(["green", "bold"], verdict)}: the audit finds no inconsistencies. Start the notary.`);
+    output.line(`${output.style(["green", "bold"], verdict)}: the audit finds no inconsistencies. Start the server.`);
     return;
   }
   const advice =
@@ -125,7 +125,7 @@ function printResult(result: RepairResult, output: Output): void {
       : `Snapshot ${snapshot} does not have it. Try another: --snapshot ${passedOver[0] ?? "N"}.`;
   const isLost = needsBackup.length + findings.length > 0;
   output.line(
-    `${output.style(["red", "bold"], "✗ Not all is mended.")} ${isLost ? advice : "See docs/operate/audit.md#what-it-cannot-fix."}`,
+    `${output.style(["red", "bold"], "✗ Not everything was fixed.")} ${isLost ? advice : "See docs/operate/audit.md#what-it-cannot-fix."}`,
   );
   if (canWriteOff.length === 0) return;
   output.line("If no backup has them, these can be written off, all of a register at once. They lose their priority:");

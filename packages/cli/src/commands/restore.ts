@@ -76,28 +76,28 @@ const copyOptions = [
 ];
 
 const notes: readonly string[] = [
-  'If entries are known to be missing, verdicts on earlier papers say "revocation not checked" until attestry reopen --confirm all.',
+  'If entries are known to be missing, verdicts on earlier documents say "revocation not checked" until attestry reopen --confirm all.',
   "They also say so while a verifier's trust file lacks the log's new name, and after a theft of keys.",
   'To fetch proofs under the log\'s old name, restore the backup once more, and run "attestry up --serve-only" on it.',
   "If the log's keys were replaced after the backup, Fabric and Corda cannot show what was anchored under the new " +
     "keys.",
-  "To tell a running notary of a loss, post a saved checkpoint to /log/checkpoint, as text/plain. Its answers then " +
+  "To tell a running server of a loss, post a saved checkpoint to /log/checkpoint, as text/plain. Its answers then " +
     "have the header x-attestry-behind.",
 ];
 
 function addCommonOptions(command: Command): void {
   command
-    .option("--from <position>", "the backup: a folder, or its address on S3 or in Blob Storage")
+    .option("--from <position>", "the backup: a folder, or its URL on S3 or in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
     .option("--list", "only list the snapshots")
     .option("--snapshot <n>", "restore this snapshot, without later changes (default: the newest state)")
-    .option("--rehearsal", "for practice: the copy leaves the office alone, even while that is switched off")
+    .option("--rehearsal", "for practice: the copy never affects the production server, even while that server is off")
     .addOption(
       new Option(
         "--trial",
-        "with --data of the notary itself: restore its backup into a scratch folder, audit and remove it",
+        "test the backup of the server in --data: restore it to a scratch folder, audit it, and remove the copy",
       ).conflicts([...copyOptions, ...ledgerOptions]),
     )
     .option("--json", "print one JSON object; with --list, one for each snapshot");
@@ -111,16 +111,16 @@ function addRareOptions(command: Command): void {
     .option("--region <name>", "for S3: the bucket's region")
     .option("--credentials-file <file>", "for S3: file with the access key, in Amazon's format")
     .option("--allow-unprotected", "accept a backup without a passphrase, although one was given")
-    .option("--writer <n>", "if two copies have written to the backup: which is the office")
+    .option("--writer <n>", "if two copies have written to the backup: which one is the production server")
     .addOption(
-      new Option("--copied", "other tools have put --data back: only close it, as after any restore").conflicts([
+      new Option("--copied", "another tool has restored --data: only close it, as after any restore").conflicts([
         "from",
         "trial",
         ...copyOptions,
         ...ledgerOptions,
       ]),
     )
-    .option("--keep-object-store", "keep using the object store in vault.json, once the old notary is gone")
+    .option("--keep-object-store", "keep using the object store in vault.json, once the old server is gone")
     .addOption(
       new Option(
         "--object-store <file>",
@@ -135,7 +135,7 @@ function addRareOptions(command: Command): void {
 /** Programs find a command's options in its help, so these stay listed, without explanations. */
 function addSupersededOptions(command: Command): void {
   command
-    .optionsGroup("Not needed, since reopening does their work:")
+    .optionsGroup("Optional, since reopening makes the same checks:")
     .option("--successor <origin>")
     .option("--witness <url...>")
     .option("--proofs <path...>");
@@ -146,7 +146,7 @@ function addSupersededOptions(command: Command): void {
 export function configure(command: Command): void {
   command.description(
     "Creates a data folder from a backup, and audits it. The copy is closed until you reopen it, except after a " +
-      "planned move. While the old notary runs, the copy is a rehearsal (docs/operate/restore.md#taking-over).",
+      "planned move. While the old server runs, the copy is a rehearsal (docs/operate/restore.md#taking-over).",
   );
   addCommonOptions(command);
   addRareOptions(command);
@@ -212,7 +212,7 @@ async function closeCopy(output: Output, options: Options, passphrase: string | 
   const backupTime = await markAsCopied({ data, database, passphrase }, options.rehearsal);
   output.printJson({ ok: true, backupTime, needsConfirmation: true });
   for (const line of [
-    `The copy has what was done until ${backupTime}.`,
+    `The copy includes all changes until ${backupTime}.`,
     closedText,
     ...describeRehearsal(data),
     describeNextStep({ data, database }),
@@ -279,7 +279,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
   }
   if (result.hasLeftObjectStore && result.recordsPlace === "database" && options.objectStore === undefined)
     output.note(
-      "Warning: this notary kept its stored files in an object store, and the copy keeps them in its database, which suits only a few gigabytes. For more, restore with --object-store FILE or --keep-object-store.",
+      "Warning: this server kept its stored files in an object store, and the copy keeps them in its database, which suits only a few gigabytes. For more, restore with --object-store FILE or --keep-object-store.",
     );
   for (const path of unreadProofs) output.note(sanitize(`${path} cannot be read as a proof, and was not compared.`));
   const findingCount = options.prepare
@@ -334,7 +334,7 @@ async function auditCopy(
         ? erasure.object === location.object
         : erasure.register === location["register"] && erasure.record === location["record"],
     );
-  output.line("\nAuditing the copy. The notary can be started meanwhile.");
+  output.line("\nAuditing the copy. The server can be started meanwhile.");
   let findingCount = 0;
   for await (const finding of auditData(options)) {
     if (isExpected(finding) || notArrived.some(({ object }) => object === finding.at.object)) continue;

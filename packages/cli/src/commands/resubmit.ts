@@ -18,11 +18,14 @@ export function configure(command: Command): void {
   command
     .description(
       "Registers the signed statements in proof files again, with the log that took over after a loss of data. Neither the " +
-        "files nor the issuer's key are needed. The proofs stay as they are, and prove the first time. Safe to repeat.",
+        "files nor the issuer's key are needed. The proofs stay as they are, and still prove the original time. Safe to repeat.",
     )
     .argument("<path...>", "proof files, the files beside them, or folders")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
-    .option("--data <dir>", "the data folder whose notary is the default for --server")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
+    .option("--data <dir>", "the data folder whose server is the default for --server")
     .option("--json", "print one JSON object per statement, each on its own line");
   addExamplesHelp(command, { "attestry resubmit scans/": "every proof below that folder" });
   setAction(command, resubmit);
@@ -83,7 +86,7 @@ async function resubmit(
 }
 
 const notaryStatementMessage =
-  "The notary made this statement about its own data. If it is lost, repeat the act, or ask for a new extract.";
+  "The server made this statement about its own data. If it is lost, repeat the action, or ask for a new extract.";
 
 /** The notary's own events are not resubmitted: the log would then claim an action that the notary has no record of. */
 function isNotaryStatement({ contentType = "", extract }: Statement): boolean {

@@ -27,7 +27,7 @@ const installNotes: readonly string[] = [
 
 export function configure(command: Command): void {
   command.description(
-    "Runs a notary or a witness as a service: under systemd, or on Windows. It starts with the machine, and again after a failure.",
+    "Runs a server or a witness as a service: under systemd, or on Windows. It starts with the machine, and again after a failure.",
   );
   const addCommand = (name: string, description: string): Command =>
     command
@@ -50,9 +50,12 @@ export function configure(command: Command): void {
     .option("--tls-password-file <file>", "file with the password of that .pfx file")
     .option(
       "--caddy [url]",
-      "write the configuration for Caddy, which gets the certificate (default: the settings' address)",
+      "write the configuration for Caddy, which gets the certificate (default: the URL in the settings)",
     )
-    .option("--user <name>", "under systemd, run as this user (default: the folder's owner; for root's, a new user)")
+    .option(
+      "--user <name>",
+      "under systemd, run as this user (default: the folder's owner; a new user if root owns it)",
+    )
     .option(...dryRunOption);
   addExamplesHelp(installCommand, {
     "attestry service install --data /var/lib/attestry": "with the settings that attestry init wrote",
@@ -76,7 +79,7 @@ export function configure(command: Command): void {
       "also after a change of its settings, once it is stopped",
       start,
     ],
-    ["stop", "Stops the service in order. It starts again with the machine.", "before a repair or a restore", stop],
+    ["stop", "Stops the service cleanly. It starts again with the machine.", "before a repair or a restore", stop],
     ["uninstall", "Stops and removes the service.", "its data and keys stay", uninstall],
   ] as const;
   for (const [name, description, exampleHelp, action] of subcommands) {
@@ -147,7 +150,7 @@ async function install({ output }: CommandContext, options: Options, extraArgs: 
   const { log } = manager.status(name);
   const lastStep =
     role === "witness"
-      ? `Accept a notary: attestry witness accept NOTARY_ADDRESS --data ${quotePath(dataDir)}. The log has your fingerprint.`
+      ? `Accept a server: attestry witness accept SERVER_URL --data ${quotePath(dataDir)}. The service's log shows your fingerprint.`
       : `Open the link that attestry init printed. For another: attestry staff invite NAME --role administrator --data ${quotePath(dataDir)}`;
   const nextSteps = [...tlsPlan.manualSteps, ...installPlan.manualSteps, ...listMissingSetup(service), lastStep];
   output.printJson({
@@ -160,9 +163,10 @@ async function install({ output }: CommandContext, options: Options, extraArgs: 
     warnings,
     next: nextSteps,
   });
-  output.line(`${output.style(["green", "bold"], `The ${role} runs as the service ${name}.`)} It starts with the machine.
+  const program = role === "witness" ? "witness" : "server";
+  output.line(`${output.style(["green", "bold"], `The ${program} runs as the service ${name}.`)} It starts with the machine.
 
-  address   ${sanitize(publicUrl)}
+  URL       ${sanitize(publicUrl)}
   data      ${sanitize(dataDir)}
   account   ${account}
   log       ${sanitize(log ?? "")}
@@ -170,7 +174,7 @@ async function install({ output }: CommandContext, options: Options, extraArgs: 
 Next:
 ${nextSteps.map((text, index) => `  ${index + 1}. ${sanitize(text)}`).join("\n")}
 
-To look after it: attestry service status${nameOption}`);
+To check it: attestry service status${nameOption}`);
   return 0;
 }
 
@@ -178,7 +182,7 @@ function listMissingSetup({ role, dataDir }: Service): string[] {
   return [
     ...(role === "notary" && !hasNoticeChannel(dataDir)
       ? [
-          'Fill in "notices" in the settings, and restart. Until then, nobody is told of a failure (docs/operate/notices.md#send-notices-by-email-or-webhook).',
+          'Fill in "notices" in the settings, and restart. Until then, no one is notified of a failure (docs/operate/notices.md#send-notices-by-email-or-webhook).',
         ]
       : []),
     ...(process.env["NODE_EXTRA_CA_CERTS"]

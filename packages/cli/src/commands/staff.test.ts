@@ -30,17 +30,17 @@ test("staff are invited, appointed, listed and removed by name", async (t) => {
   await staff(0, "appoint", "berg", "land", "senior");
   assert.match(
     await staff(0, "list"),
-    /Olga Reyes: registrar:land, creator \(has a passkey\)\n {2}land, officer: in office/,
+    /Olga Reyes: registrar:land, creator \(has a passkey\)\n {2}land, officer: holds the position/,
   );
   assert.match(await staff(2, "roles", "berg", "--none"), /Olga Berg is the last administrator/);
-  assert.match(await staff(2, "remove", "reyes"), /Give the whole name: "Olga Reyes"/);
+  assert.match(await staff(2, "remove", "reyes"), /Give the full name: "Olga Reyes"/);
   const notary = createNotaryClient({ url: server.url, token: server.token });
   await notary.addIssuer({ key: createIssuer().signer.publicKey, issuer: "Olga Reyes" });
   assert.match(await staff(2, "remove", "Olga Reyes", "--require-successor"), /7 days.*Appoint a successor first/s);
   assert.match(await staff(2, "remove", "Olga Reyes", "--require-successor", "--now"), /Give either/);
   const removed = await staff(0, "remove", "Olga Reyes");
   assert.match(removed, /no role \(left .*removal proposed.*without this passkey/s);
-  assert.match(removed, /withdrawn keys: Olga Reyes/);
+  assert.match(removed, /revoked keys: Olga Reyes/);
 });
 
 test("the options for what a person gave out, and for a lost office", async (t) => {
@@ -62,7 +62,7 @@ test("the options for what a person gave out, and for a lost office", async (t) 
   await t.test("--keep ends all tokens but those, and an unknown one changes nothing", async () => {
     const dashedId = "-VAAAAAAAAAAAAAA";
     assert.match(await staff(2, "remove", "Eva", "--keep", "Scanner", dashedId), /Eva has no token .* "-VA+"/);
-    assert.match(await staff(0, "roles", "Eva", "--none", "--keep", permits.id, "Scanner"), /ended tokens: Spare\n/);
+    assert.match(await staff(0, "roles", "Eva", "--none", "--keep", permits.id, "Scanner"), /revoked tokens: Spare\n/);
     assert.deepEqual(await listTokens(), ["Permits", "Scanner"]);
   });
 

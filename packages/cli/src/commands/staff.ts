@@ -49,27 +49,31 @@ const rolesHelp =
 export function configure(command: Command): void {
   command.description(
     "Staff sign in to the portal, and sign their approvals, with a passkey. Every change is recorded in the log. " +
-      "The page Administration, People does the same.",
+      "You can also manage staff in the portal, under Administration > People.",
   );
   const addCommand = (name: string, description: string, examples: Readonly<Record<string, string>>): Command => {
     const subcommand = command.command(name).description(description);
     subcommand.option(
       "--server <url>",
-      "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
     );
     addAdministratorOptions(subcommand).option("--json", "print one JSON object");
     addExamplesHelp(subcommand, examples);
     return subcommand;
   };
-  const personHelp = "their name, or a part that fits only them";
+  const personHelp = "their name, or a unique part of it";
   const daysOption = ["--days <n>", "how long the link works, at most 30", "7"] as const;
-  const endOption = ["--end", "also end the tokens and disclosure links that they gave out"] as const;
-  const keepOption = ["--keep <id...>", "end all of those but these, by id or by a token's name"] as const;
+  const endOption = ["--end", "also revoke the tokens and disclosure links that they issued"] as const;
+  const keepOption = ["--keep <id...>", "revoke all of those except these, by id or by a token's name"] as const;
 
-  const inviteCommand = addCommand("invite", "Gives a link with which a person makes their passkey. It works once.", {
-    'attestry staff invite "Olga Reyes" --role registrar:land creator':
-      "she works in the land register, and stores records",
-  });
+  const inviteCommand = addCommand(
+    "invite",
+    "Prints a link that a person opens to create their passkey. The link works once.",
+    {
+      'attestry staff invite "Olga Reyes" --role registrar:land creator':
+        "she works in the land register, and stores records",
+    },
+  );
   inviteCommand
     .argument("<name>", "as colleagues know them")
     .option("--role <role...>", rolesHelp)
@@ -79,7 +83,7 @@ export function configure(command: Command): void {
     return printInvitation(await inviting.catch(rethrowRefusalAsUsageError("staff invite")), output);
   });
 
-  const listCommand = addCommand("list", "Lists the staff, with their roles and offices.", {
+  const listCommand = addCommand("list", "Lists the staff, with their roles and positions.", {
     "attestry staff list": "who works here",
   });
   setAction<Options>(listCommand.option("--all", "include those who have left"), ({ output }, options) =>
@@ -99,17 +103,18 @@ export function configure(command: Command): void {
 
   const appointCommand = addCommand(
     "appoint",
-    "Proposes a person for offices, under the register's rules. Their name becomes public.",
+    "Proposes a person for positions, under the register's rules. Their name becomes public.",
     {
-      "attestry staff appoint Olga land officer": "at once for the first officers; later those in office approve it",
+      "attestry staff appoint Olga land officer":
+        "takes effect at once for the first officers; later, the current officers must approve it",
       "attestry staff appoint Olga land senior --recover": "she replaces the only senior officer's lost passkey",
     },
   ).option(
     "--recover",
-    "replace the offices' ended passkeys without their approval; that takes another holder, the recovery key, or 30 days of public notice (docs/operate/office-recovery.md#replace-the-passkeys)",
+    "replace the revoked passkeys in these positions without their approval; this requires another holder, the recovery key, or 30 days of public notice (docs/operate/office-recovery.md#replace-the-passkeys)",
   );
-  const dismissCommand = addCommand("dismiss", "Proposes that a person leaves offices, under the register's rules.", {
-    "attestry staff dismiss Olga land officer": "those in office approve it",
+  const dismissCommand = addCommand("dismiss", "Proposes that a person leaves positions, under the register's rules.", {
+    "attestry staff dismiss Olga land officer": "the current officers must approve it",
   });
   for (const [subcommand, direction] of [
     [appointCommand, "joins"],
@@ -139,10 +144,14 @@ export function configure(command: Command): void {
     });
   }
 
-  const resetCommand = addCommand("reset", "Ends a lost passkey and its sessions, and gives a link for a new one.", {
-    "attestry staff reset Olga": "her new passkey is then proposed for the old one's offices",
-    "attestry staff reset Olga --end": "it may have been stolen, so her tokens and links end too",
-  });
+  const resetCommand = addCommand(
+    "reset",
+    "Revokes a lost passkey, ends its sessions, and prints a link for a new one.",
+    {
+      "attestry staff reset Olga": "her new passkey is then proposed for the positions of the old one",
+      "attestry staff reset Olga --end": "the passkey may have been stolen, so her tokens and links are revoked too",
+    },
+  );
   setAction<Options>(
     resetCommand
       .argument("<name>", personHelp)
@@ -165,23 +174,22 @@ export function configure(command: Command): void {
 
   const removeCommand = addCommand(
     "remove",
-    "Records that a person has left: ends their sessions, roles, invitations, tokens, disclosure links and enrolled keys, and proposes their removal from each office.",
+    "Records that a person has left: revokes their sessions, roles, invitations, tokens, disclosure links and enrolled keys, and proposes their removal from each position.",
     {
-      'attestry staff remove "Olga Reyes"':
-        "repeat it to propose a removal again that has expired; what was kept stays",
+      'attestry staff remove "Olga Reyes"': "if a proposed removal expires, run it again; kept tokens and links stay",
     },
   );
   addNotesHelp(removeCommand, [
-    "On a terminal, it asks which tokens to keep, and whether a needed officer's access must end now. Without a terminal, or with --json, it asks nothing: access ends at once, with all that --keep does not name.",
+    "On a terminal, it asks which tokens to keep, and whether a needed officer's access must end now. Without a terminal, or with --json, it asks nothing: access ends at once, and everything that --keep does not name is revoked.",
   ]);
   setAction<Options>(
     removeCommand
-      .argument("<name>", "their whole name")
+      .argument("<name>", "their full name")
       .option(
         "--keep <id...>",
-        "tokens and disclosure links that go on working, by id or by a token's name; you take the tokens over",
+        "tokens and disclosure links that keep working, by id or by a token's name; you become the owner of the tokens",
       )
-      .option("--end", "end all their tokens without asking")
+      .option("--end", "revoke all their tokens without asking")
       .option("--now", "end their access without asking, even if a register needs them to approve a successor")
       .option("--require-successor", "change nothing while a register needs them to approve a successor"),
     ({ output }, options, name) => removeMember(options, name as string, output),
@@ -248,7 +256,7 @@ function toOfficeChanges(
   return offices.flatMap((office) => {
     if (direction === "joins" && party !== undefined) return [{ office, party, how: direction }];
     if (direction === "joins")
-      throw new AttestryError("USAGE", `${name} has no passkey. They make one with their link.`);
+      throw new AttestryError("USAGE", `${name} has no passkey. They create one with their link.`);
     const heldOffices = person.offices.filter(
       (appointment) =>
         appointment.register === register && appointment.office === office && appointment.state !== "joining",

@@ -38,20 +38,23 @@ interface Options extends AdministratorOptions {
 }
 
 const notes: readonly string[] = [
-  'If a ledger "has seen this log with" more or other entries, the notary has stopped registering. Either the log ' +
-    "was restored from an old copy (docs/operate/restore.md#when-lost-entries-turn-up), or two notaries use the same log name.",
+  'If a ledger "has seen this log with" more or different entries, the server has stopped registering. Either the log ' +
+    "was restored from an old copy (docs/operate/restore.md#when-lost-entries-turn-up), or two servers use the same log name.",
 ];
 
 export function configure(command: Command): void {
   addAdministratorOptions(command)
-    .description("Shows a notary's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .description("Shows a server's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option(
       "--check",
-      "exit with 1 when one of the notary's checks fails, such as those of stored data, backups and certificates, or cannot be made, or if a device, guard or feed does not work",
+      "exit with 1 if a server check (such as stored data, backups or certificates) fails or cannot run, or if a device, guard or feed is not working",
     )
-    .option("--json", "print the notary's status as one JSON object");
-  addExamplesHelp(command, { "attestry status": "of the notary on this machine" });
+    .option("--json", "print the server's status as one JSON object");
+  addExamplesHelp(command, { "attestry status": "of the server on this machine" });
   addNotesHelp(command, notes);
   setAction<Options>(command, showStatus);
 }
@@ -79,12 +82,12 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
   if (status.repairNeeded) showAlarms(status, output);
   if (status.guardAlarm) showGuards(guards, output);
   if (status.backupAlarm)
-    output.line(`${output.style(["red", "bold"], "The backups fail.")} attestry doctor says why.`);
+    output.line(`${output.style(["red", "bold"], "Backups are failing.")} attestry doctor says why.`);
   const hasAlarm = status.repairNeeded || status.guardAlarm || status.backupAlarm || problem !== undefined;
   for (const { check, message } of failures ?? [])
     output.line(`${output.style("red", "✗")} ${check}: ${sanitize(message)}`);
   if (failures === undefined && status.checkAlarm && !hasAlarm)
-    output.line(`${output.style(["red", "bold"], "A check fails.")} attestry doctor says which.`);
+    output.line(`${output.style(["red", "bold"], "A check is failing.")} attestry doctor says which.`);
   const hasFailure = failures === undefined ? status.checkAlarm : failures.length > 0;
   return options.check === true && (hasAlarm || hasFailure) ? 1 : 0;
 }
@@ -135,9 +138,9 @@ function showGuards(guards: readonly GuardState[] | "unknown" | undefined, outpu
     return;
   }
   const heading = output.style(["red", "bold"], "A guard has raised an alarm.");
-  output.line(`${heading} An officer looks into it, and runs attestry guard acknowledge.`);
+  output.line(`${heading} An officer must investigate, and then run attestry guard acknowledge.`);
   if (guards === undefined)
-    output.line("  Registrars, auditors and administrators see what it concerns: --token-file FILE.");
+    output.line("  Registrars, auditors and administrators can see the details: --token-file FILE.");
   for (const line of guards?.flatMap(formatGuardLines) ?? []) output.line(`  ${line}`);
 }
 
@@ -150,8 +153,8 @@ const alarmKindLabels: Readonly<Record<Alarm["kind"], string>> = {
 };
 
 function showAlarms({ alarms = [] }: NotaryStatus, output: Output): void {
-  output.line(`${output.style(["red", "bold"], "Stored data needs repair.")} Its operator runs attestry repair.`);
-  if (alarms.length === 0) output.line("  Administrators and auditors see what it concerns: --token-file FILE.");
+  output.line(`${output.style(["red", "bold"], "Stored data needs repair.")} The operator must run attestry repair.`);
+  if (alarms.length === 0) output.line("  Administrators and auditors can see the details: --token-file FILE.");
   for (const { time, kind, what: alarmSubject } of alarms.slice(0, maxAlarmsShown))
     output.line(sanitize(`  ${time}  ${alarmKindLabels[kind] ?? kind}: ${alarmSubject}`));
   if (alarms.length > maxAlarmsShown)
@@ -168,9 +171,9 @@ function formatStatusLines(status: NotaryStatus, output: Output): [string, strin
   const statusSymbol = (isGood: boolean): string => (isGood ? output.style("green", "✓") : output.style("yellow", "!"));
   const problem = anchoring?.problem;
   const leaderText =
-    leader === undefined ? "none leads" : `${leader.name}${leader.isThisNotary ? ", this one," : ""} leads`;
+    leader === undefined ? "no leader" : `${leader.name}${leader.isThisNotary ? ", this one," : ""} leads`;
   const notariesLine: [string, string] = [
-    "notaries",
+    "servers",
     `${statusSymbol(leader !== undefined)} ${notaries} running; ${sanitize(leaderText)}`,
   ];
   return [

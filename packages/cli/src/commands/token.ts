@@ -41,7 +41,7 @@ const dayMs = 24 * 60 * 60 * 1000;
 
 export function configure(command: Command): void {
   command.description(
-    "Tokens give programs access to a notary's stored files and administration, each with its own roles; so do client certificates. Every " +
+    "Tokens give programs access to a server's stored files and administration, each with its own roles; so do client certificates. Every " +
       "change is recorded in the log.",
   );
   const addCommand = addCommonOptions(
@@ -68,7 +68,9 @@ export function configure(command: Command): void {
   addExamplesHelp(revokeCommand, { "attestry token revoke ID": "it stops working at once" });
   setAction<Options>(revokeCommand, ({ output }, options, id) => revokeToken(options, id as string, output));
   const takeOverCommand = addCommonOptions(
-    command.command("take-over").description("Makes you a token's owner, so that it outlasts its maker's rights."),
+    command
+      .command("take-over")
+      .description("Makes you a token's owner, so that it keeps working after its creator loses access."),
   );
   takeOverCommand.argument("<id>", "the id from `attestry token list`");
   addExamplesHelp(takeOverCommand, { "attestry token take-over ID": "its secret and its roles stay the same" });
@@ -83,7 +85,7 @@ export function configure(command: Command): void {
 function addCommonOptions(command: Command): Command {
   command.option(
     "--server <url>",
-    "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+    "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
   );
   return addAdministratorOptions(command).option("--json", "print one JSON object");
 }
@@ -149,7 +151,7 @@ async function makeLink(options: Options, output: Output): Promise<ExitCode> {
 
 function describeOwner({ madeBy, owner, needsOwner, lostRoles }: AccessToken): string {
   return [
-    madeBy && `, made by ${madeBy}`,
+    madeBy && `, created by ${madeBy}`,
     owner && owner !== madeBy && `, taken over by ${owner}`,
     needsOwner && "; it has no owner: take it over, or revoke it",
     lostRoles && `; lost with its owner's rights: ${lostRoles.join(", ")}`,

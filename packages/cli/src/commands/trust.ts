@@ -41,32 +41,35 @@ interface ExportOptions {
 }
 
 const exportNotes: readonly string[] = [
-  "A policy leaves out issuers, ledgers, stolen keys, and the ML-DSA key of whoever has an Ed25519 key. Of a log and " +
+  "A policy leaves out issuers, ledgers, stolen keys, and the ML-DSA key of any signer that has an Ed25519 key. Of a log and " +
     "a successor with the same key, it has only the successor. It cannot say at what size a key was replaced.",
-  "It has no addresses of witnesses. Add them for Tessera.",
+  "It has no witness URLs. Add them for Tessera.",
 ];
 
 export function configure(command: Command): void {
   command.description("A trust file names the logs, witnesses and issuers that a verifier relies on.");
   const newCommand = command
     .command("new")
-    .summary("Makes a notary's trust file, to be published.")
+    .summary("Creates a server's trust file, to be published.")
     .description(
-      "Makes a trust file with the notary's keys, address, witnesses, ledgers and time stamp authorities, and says what it left out.",
+      "Creates a trust file with the server's keys, URL, witnesses, ledgers and time stamp authorities, and says what it left out.",
     )
     .option("--out <file>", "where to write it", "trust.json")
     .option("--force", "replace that file if it exists")
     .option("--from <file>", "the earlier trust file: keep its logs and ledgers, and all that no option replaces")
-    .option("--quorum <n>", "how many of the notary's witnesses must have cosigned (default: more than half)")
+    .option("--quorum <n>", "how many of the server's witnesses must have cosigned (default: more than half)")
     .addOption(
       new Option("--policy <file>", "take witnesses and quorum from this C2SP policy file").conflicts("quorum"),
     )
-    .option("--issuers", "trust only the keys that are enrolled now (default: whomever the notary enrolls)")
+    .option("--issuers", "trust only the keys that are enrolled now (default: any issuer that the server enrolls)")
     .option("--issuer-root <file...>", "trust issuers with a certificate under this root")
     .option("--revoker <issuer...>", "this issuer may revoke the records of others, as a court does")
     .option("--ledger-file <file...>", "trust the ledger that this JSON file describes")
     .option("--time-stamp-root <file...>", "trust time stamps under this root")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print the result as JSON");
   addExamplesHelp(newCommand, {
@@ -89,13 +92,13 @@ export function configure(command: Command): void {
     .command("update")
     .summary("Replaces your trust file with the agency's new one.")
     .description(
-      "Replaces your trust file with the one that its notary publishes now, if that has the announced fingerprint.",
+      "Replaces your trust file with the one that its server publishes now, if that has the announced fingerprint.",
     )
     .argument("<file>", "your trust file")
-    .requiredOption("--fingerprint <sha256>", "from the agency's announcement, and not from its notary")
-    .option("--from <file>", "take this file from the agency, instead of the notary's")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, or the one that the file names)")
-    .option("--data <dir>", "the data folder whose notary is asked if the file names none")
+    .requiredOption("--fingerprint <sha256>", "from the agency's announcement, and not from its server")
+    .option("--from <file>", "take this file from the agency, instead of the server's")
+    .option("--server <url>", "the server (default: $ATTESTRY_SERVER, or the one that the file names)")
+    .option("--data <dir>", "the data folder whose server is asked if the file names none")
     .option("--json", "print the result as JSON");
   addExamplesHelp(updateCommand, {
     "attestry trust update county.trust.json --fingerprint ANNOUNCED": "keeps your own rules, such as issuers",
@@ -117,7 +120,7 @@ export function configure(command: Command): void {
     .option("--contact <text>", "for a list of logs: how witnesses reach the log's operator")
     .option(
       "--per-day <n>",
-      "for a list of logs: the notary's setting publicWitnessPerDay",
+      "for a list of logs: the server's setting publicWitnessPerDay",
       String(defaultWitnessRequestsPerDay),
     );
   addExamplesHelp(exportCommand, {
@@ -144,7 +147,7 @@ async function makeTrustFile({ output }: CommandContext, options: NewOptions): P
   writeFileAtomic(out, encodeUtf8(text), { durable: true });
   showTrustFile(out, output, omissions);
   output.line(
-    "\nPublish the file. Publish its fingerprint separately, for example in the official gazette. Then anybody can run:",
+    "\nPublish the file. Publish its fingerprint separately, for example in the official gazette. Then anyone can run:",
   );
   output.line(sanitize(`  attestry verify deed.pdf --in-force --trust ${quotePath(out)}`));
   return 0;
@@ -180,7 +183,7 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
     guards: (trust.guards ?? []).map(({ name, issuer }) => `${name}, signed by ${issuer}`),
     witnesses: [...new Set(trust.witnesses.map(({ name }) => name))],
     quorum: [describeGroup(groupOf(trust))],
-    issuers: trust.acceptEnrolled ? ["everybody whom the log enrolls"] : trust.issuers.map(({ issuer }) => issuer),
+    issuers: trust.acceptEnrolled ? ["any issuer that the log enrolls"] : trust.issuers.map(({ issuer }) => issuer),
     issuerRoots: subjectsOf(trust.issuerRoots),
     revokers: trust.revokers,
     ledgers: describeLedgers(trust.ledgers),
@@ -212,7 +215,7 @@ function formatExport(trust: Trust, { format, contact, perDay }: ExportOptions):
   if (format === "policy")
     return encodePolicy({ ...trust, logs: safeLogs.flatMap(({ verifierKeys }) => verifierKeys) });
   if (contact === undefined)
-    throw new AttestryError("USAGE", "A list of logs requires --contact, such as a mail address.");
+    throw new AttestryError("USAGE", "A list of logs requires --contact, such as an email address.");
   const checkpointsPerDay = parseWholeNumber(perDay, "--per-day", 1, 2 ** 31 - 1);
   // A list of logs names each origin once, with the Ed25519 key of that log's newest generation.
   const keysByOrigin = new Map(safeLogs.map((log) => [log.origin, log.verifierKeys]));

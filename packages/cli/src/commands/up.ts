@@ -76,16 +76,16 @@ const portalFolder = fileURLToPath(new URL("../../../portal/dist/", import.meta.
 
 export function configure(command: Command): void {
   command.description(
-    "Starts a notary on this machine. Its data folder is created at the first start. Ctrl-C stops it; starting it again " +
-      "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add. " +
+    "Starts a server on this machine. Its data folder is created at the first start. Press Ctrl-C to stop, and start it again to " +
+      "continue. On a loopback address, your own key is enrolled automatically. Otherwise, enroll issuers with attestry issuer add. " +
       "Each option can be set in settings.yaml in the data folder instead (docs/reference/settings.md); options take precedence.",
   );
   addServingOptions(command, Object.values(settingGroups)).option(
     "--check",
-    "start nothing: only check the form of the settings, and the TLS certificate",
+    "check the syntax of the settings and the TLS certificate, without starting",
   );
   addExamplesHelp(command, {
-    "attestry up": "a notary for this machine, at http://127.0.0.1:8080",
+    "attestry up": "a server for this machine, at http://127.0.0.1:8080",
     "attestry up --data /var/lib/attestry --port 9000": "another folder, another port",
     "attestry up --host 0.0.0.0 --tls-cert cert.pem --tls-key key.pem --passphrase-file pass":
       "accessible to others: HTTPS, keys encrypted",
@@ -132,7 +132,7 @@ async function checkSettings({ output }: CommandContext, options: Options): Prom
   await parseOfficeSettings(options);
   parseBackupPlan(options);
   output.printJson({ ok: true });
-  output.line("✓ No fault was found.");
+  output.line("✓ No errors were found.");
   return 0;
 }
 
@@ -202,7 +202,7 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
       ),
     );
   else if (readPeers(witnessListPath(data)).length > 0)
-    output.note("The policy alone names the witnesses. Add those of witnesses.json to it, or they are not asked.");
+    output.note("Only the witnesses in the policy file are asked. Add the witnesses from witnesses.json to that file.");
   printWelcome(
     server,
     settings.anchoring ?? [],
@@ -230,7 +230,7 @@ async function applyJoinFile(
   const { data, database, file = process.env["ATTESTRY_JOIN"] } = location;
   if (!file) return settings;
   if (database === undefined)
-    throw new AttestryError("USAGE", "A notary that joins needs the others' database: set ATTESTRY_DATABASE.");
+    throw new AttestryError("USAGE", "A server that joins needs the shared database: set ATTESTRY_DATABASE.");
   const { applyJoinFile: applyJoinFileToFolder } = await import("@attestry/server/join");
   return withPassphrase(settings, (unlockedSettings) =>
     applyJoinFileToFolder({ data, file, passphrase: unlockedSettings.passphrase }).then(() => unlockedSettings),
@@ -320,8 +320,8 @@ function printWelcome(
       : `Open the portal: ${portalLink}\n  (valid once, for ten minutes; another link: ${linkCommand})`;
   const state =
     blockingError === undefined
-      ? output.style(["green", "bold"], "The notary is running.")
-      : `${output.style(["red", "bold"], "The notary answers, and registers nothing.")}\n\n  ${sanitize(blockingError.message)}`;
+      ? output.style(["green", "bold"], "The server is running.")
+      : `${output.style(["red", "bold"], "The server is running, but cannot register anything.")}\n\n  ${sanitize(blockingError.message)}`;
   const nextStep =
     blockingError !== undefined || isIsolated || isService()
       ? ""
@@ -333,7 +333,7 @@ Notarize something, in another terminal:
 `;
   output.line(`${state}
 
-  address   ${url} (open ${pageUrl === url ? "it" : pageUrl} in a browser; the API is at ${pageUrl}/docs)
+  URL       ${url} (open ${pageUrl === url ? "it" : pageUrl} in a browser; the API is at ${pageUrl}/docs)
   manual    ${pageUrl}/manual
   log       ${name}, ${formatNumber(size)} ${size === 1 ? "entry" : "entries"}
   data      ${sanitize(data)}

@@ -14,20 +14,20 @@ import { changeRecords, eraseRecord, exportRecord, listRecords, type RecordChang
 const recordHelp = "a file with the content, its proof, its SHA-256 hash, or an object's id";
 
 const rotateNotes: readonly string[] = [
-  "With Key Vault, first create the new key there, and restart every notary. --forget does not delete keys in Key " +
+  "With Key Vault, first create the new key there, and restart every server. --forget does not delete keys in Key " +
     "Vault: delete them there.",
 ];
 
 const disposeNotes: readonly string[] = [
   "A record whose class has no retention period never becomes due. Nor does an original, while a hold, an open case, " +
-    "a disclosure or a longer retention keeps a redacted copy that was made at the portal.",
-  "Days on which the notary was off may not count toward the seven (docs/operate/operate.md#clock).",
+    "a disclosure or a longer retention keeps a redacted copy that was created in the portal.",
+  "Days on which the server was off may not count toward the seven (docs/operate/operate.md#clock).",
 ];
 
 export function configure(command: Command): void {
   command.description(
-    "Manages the notary's encrypted records, which attestry notarize --store puts there. Every action requires a purpose, and is in " +
-      "the log before it is carried out: attestry custody shows it. Name a record by a file, a proof, a hash or an id.",
+    "Manages the encrypted files that attestry notarize --store puts on the server. Every action requires a purpose, and is recorded in " +
+      "the log before it is carried out. attestry custody shows those actions. Name a record by a file, a proof, a hash or an id.",
   );
   configureReading(command);
   configureChanges(command);
@@ -50,7 +50,7 @@ function configureReading(command: Command): void {
   listCommand
     .option("--from <day>", "recorded on this day (like 2026-12-18) or later")
     .option("--to <day>", "or earlier");
-  listCommand.option("--disposal <step>", "due (nothing keeps it any more) or approved");
+  listCommand.option("--disposal <step>", "due (nothing requires keeping it) or approved");
   listCommand.option("--state <state>", "whole or erased").option("--limit <n>", "show at most this many", "50");
   addExamplesHelp(listCommand, { "attestry vault list --subject 2026-004711": "what is stored under that number" });
   setAction<VaultOptions>(listCommand, ({ output }, options, ref) =>
@@ -115,7 +115,7 @@ function configureChanges(command: Command): void {
     vault.release(ref, order, purpose),
   );
   addExamplesHelp(releaseCommand, {
-    'attestry vault release video.mp4 --order "case 2026-1187" --purpose "case closed"': "ends that hold",
+    'attestry vault release video.mp4 --order "case 2026-1187" --purpose "case closed"': "lifts that hold",
   });
   const eraseCommand = addCommonOptions(command.command("erase")).argument("<what>", recordHelp);
   eraseCommand.description("Erases content permanently, on a lawful order. Its hash and its custody record remain.");
@@ -131,10 +131,10 @@ function configureChanges(command: Command): void {
   );
   const disposeCommand = addCommand(
     "dispose",
-    "Approves disposal: the notary erases the record in seven days, unless a hold or an open case comes first.",
+    "Approves disposal: the server erases the record in seven days, unless a hold or an open case comes first.",
     (vault, ref, { purpose, takeBack }) => vault[takeBack ? "stopDisposal" : "approveDisposal"](ref, purpose),
     false,
-  ).option("--take-back", "take an approval back");
+  ).option("--take-back", "cancel an approval");
   addExamplesHelp(disposeCommand, {
     "attestry vault dispose --case 2026-1187 --purpose 'schedule 4'": "approves every exhibit of a closed case",
   });
@@ -168,7 +168,7 @@ function configureCases(command: Command): void {
   setAction<VaultOptions>(casesCommand, ({ output }, options) => listCases(options, output));
 
   const caseCommand = addCommonOptions(
-    command.command("case").description("Makes a case, describes it, closes it or reopens it."),
+    command.command("case").description("Creates a case, describes it, closes it or reopens it."),
   );
   addNotesOptions(
     caseCommand.argument("<number>", "the case's number; capitals, punctuation and leading zeros are ignored"),
@@ -180,7 +180,7 @@ function configureCases(command: Command): void {
   const fileCommand = addCommonOptions(
     command.command("file").description("Files records in a case, which keeps them while it is open."),
   );
-  fileCommand.argument("<what...>", recordHelp).requiredOption("--case <number>", "a new number makes a new case");
+  fileCommand.argument("<what...>", recordHelp).requiredOption("--case <number>", "a new number creates a new case");
   fileCommand.option("--remove", "take them out of the case");
   addExamplesHelp(fileCommand, { "attestry vault file A.MP4 report.pdf --case 2026-1187": "files both" });
   const fileInCase: RecordChange = async (vault, ref, { case: caseNumber = "", remove }) => {
@@ -206,7 +206,7 @@ function configureCases(command: Command): void {
   });
   addNotesHelp(copyCommand, [
     "The copy is a new record with the same content and a neutral name, in its original's cases and class. Its verdict " +
-      "says that it rests on your word. Whatever the file still holds, such as metadata, stays in it.",
+      "says that it rests on your word. Whatever the file still contains, such as metadata, stays in it.",
   ]);
   setAction<FileCopyOptions>(copyCommand, ({ output }, options, ref) =>
     fileRedactedCopy(options, ref as string, output),
@@ -238,15 +238,15 @@ function configureMaintenance(command: Command): void {
   setClassCommand.requiredOption("--keep <days>", "minimum retention in days, or forever");
   addExamplesHelp(setClassCommand, { "attestry vault set-class body-camera --keep 730": "two years" });
   addNotesHelp(setClassCommand, [
-    "The class is saved in vault.json. If somebody edits it there afterwards, the audit reports the edit.",
+    "The class is saved in vault.json. If someone edits it there afterwards, the audit reports the edit.",
   ]);
   setAction<VaultOptions>(setClassCommand, ({ output }, options, name) => changeClass(options, name as string, output));
   const rotateCommand = addCommonOptions(
     command
       .command("rotate")
       .description(
-        "Creates a new key-encryption key and re-wraps every data key; content is not re-encrypted. The notary continues when this " +
-          "command is stopped; run again, it shows the progress, or resumes after a restart (role administrator).",
+        "Creates a new key-encryption key and re-wraps every data key; content is not re-encrypted. The server continues when this " +
+          "command is stopped; run it again to see the progress, or to resume after a restart (role administrator).",
       ),
   );
   rotateCommand.option(
@@ -260,7 +260,7 @@ function configureMaintenance(command: Command): void {
     command
       .command("sweep")
       .description(
-        "Removes abandoned uploads, and carries out disposals whose time has come; also done by itself (role administrator).",
+        "Removes abandoned uploads, and carries out disposals that are due. The server also does this automatically (role administrator).",
       ),
   );
   addExamplesHelp(sweepCommand, { "attestry vault sweep": "removes abandoned uploads now" });
@@ -270,7 +270,7 @@ function configureMaintenance(command: Command): void {
 function addCommonOptions(command: Command): Command {
   command.option(
     "--server <url>",
-    "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+    "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
   );
   return addAdministratorOptions(command).option("--json", "print JSON, one object per line");
 }

@@ -38,15 +38,15 @@ const notes: readonly string[] = [
 
 export function configure(command: Command): void {
   command.description(
-    "Runs a witness (C2SP tlog-witness). It cosigns a log's checkpoints only if each extends the last one, so that nobody can " +
-      "be shown another history. Run it on another machine, under other administrators than the log's, with its own data folder.",
+    "Runs a witness (C2SP tlog-witness). It cosigns a log's checkpoints only if each extends the last one, so that no one can " +
+      "be shown another history. Run it on another machine, with its own data folder and different administrators from the log's.",
   );
   addServingOptions(command, [settingGroups.serving], { port: "8081" });
   addOptions(command, flags);
   addExamplesHelp(command, {
     "attestry witness --data /srv/witness --name witness.example.org": "starts it, and prints its fingerprint",
-    "attestry witness accept https://notary.example.gov --data /srv/witness": "it cosigns for that notary's log",
-    "attestry witness add https://witness.example.org --data /var/lib/attestry": "on the notary: it asks that witness",
+    "attestry witness accept https://notary.example.gov --data /srv/witness": "it cosigns for that server's log",
+    "attestry witness add https://witness.example.org --data /var/lib/attestry": "on the server: it asks that witness",
   });
   addNotesHelp(command, notes);
   setAction<Options>(command, runWitness, false);
@@ -102,13 +102,13 @@ function printWelcome({ url, witness }: RunningWitness, data: string, output: Ou
   output.printJson({ url, data, verifierKeys: keys, fingerprint, origins: witness.origins });
   output.line(`${output.style(["green", "bold"], "The witness is running.")}
 
-  address      ${url}
+  URL          ${url}
   fingerprint  ${fingerprint}
   logs         ${sanitize(witness.origins.join(", ") || "none yet")}
   data         ${sanitize(data)}
 
-Tell a notary's operator the address and the fingerprint. Then, in either order:
-  you:   attestry witness accept NOTARY_ADDRESS --data ${quotePath(data)}
+Tell a server's operator the URL and the fingerprint. Then, in either order:
+  you:   attestry witness accept SERVER_URL --data ${quotePath(data)}
   they:  attestry witness add ${url} --fingerprint ${fingerprint}
 
 ${formatStopHint()}`);

@@ -77,7 +77,7 @@ const entrySchema = v.object({
 export function parseInventoryEntry(line: string): InventoryEntry {
   const entry = line.includes("\n") ? undefined : tryParseJson(line, entrySchema);
   if (entry !== undefined) return entry;
-  throw new AttestryError("MALFORMED_REQUEST", "The notary named a file that does not belong in an export.");
+  throw new AttestryError("MALFORMED_REQUEST", "The server named a file that does not belong in an export.");
 }
 
 /** Opens and locks the folder. @throws USAGE_FILE unless it is new, empty or an export of that log; CONFLICT_LOCKED */
@@ -216,10 +216,10 @@ function checkFolder(root: string, folderOrigin: string | undefined, origin: str
   if (folderOrigin !== undefined)
     throw new AttestryError(
       "USAGE_FILE",
-      `${root} holds an export of another log, ${folderOrigin}. Name a new folder.`,
+      `${root} contains an export of another log, ${folderOrigin}. Name a new folder.`,
     );
   if (readdirSync(root).some((name) => !name.includes(".attestry-export.") && name !== "lost+found"))
-    throw new AttestryError("USAGE_FILE", `${root} is not empty, and holds no export. Name a new folder.`);
+    throw new AttestryError("USAGE_FILE", `${root} is not empty, and contains no export. Name a new folder.`);
 }
 
 function lockFolder(root: string): DatabaseSync {
@@ -253,5 +253,5 @@ async function* withoutHead(
 }
 
 function createDigestError({ path }: InventoryEntry): AttestryError {
-  return new AttestryError("VERIFY_DIGEST", `What the notary sent for ${path} does not have the expected hash.`);
+  return new AttestryError("VERIFY_DIGEST", `What the server sent for ${path} does not have the expected hash.`);
 }

@@ -99,7 +99,7 @@ export async function connectExportSource(options: ReadingOptions, output: Outpu
         });
         const page = tryParseJson(answer, pageSchema);
         if (page !== undefined && (page.next ?? page.summary) !== undefined) return page;
-        throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
+        throw new AttestryError("UNAVAILABLE_SERVER", "The response is not from an Attestry server. Check the URL.");
       }),
     async download(id, save) {
       try {

@@ -18,7 +18,7 @@ test("a new notary's export is complete, and another log never takes over its fo
   writeFileSync(join(home, "out/.attestry-export.json"), '{"origin":"other.example/log"}');
   const second = await run(["export", "out", ...notaryArgs], { home });
   assert.equal(second.code, 2);
-  assert.match(second.stderr, /holds an export of another log, other\.example\/log/);
+  assert.match(second.stderr, /contains an export of another log, other\.example\/log/);
 });
 
 test("files that the signed summary does not list are refused, and an earlier export stays as it is", async () => {

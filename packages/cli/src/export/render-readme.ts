@@ -13,7 +13,7 @@ export interface ExportStatus {
 }
 
 export const describeKeptFiles = (count: number): string =>
-  `The folder "earlier" has ${formatCount(count, "file")} from an earlier export that the notary no longer hands out. It may be the last copy of what the notary has lost. It is not checked, and may hold what was sealed or erased since, so publish none of it.`;
+  `The folder "earlier" has ${formatCount(count, "file")} from an earlier export that the server no longer hands out. It may be the last copy of what the server has lost. It is not checked, and may contain what was sealed or erased since, so publish none of it.`;
 
 const escapeHtml = (text: string): string => text.replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
 const formatTime = (time: string): string => escapeHtml(`${time.slice(0, 16).replace("T", " ")} UTC`);
@@ -25,7 +25,7 @@ const tableDescriptions: Readonly<Record<string, string>> = {
   parcels: "Each record's parcels. Areas are in square meters.",
   fields: "Each record's present values.",
   links: "Which record refers to which, such as a release to its mortgage.",
-  versions: "Every version of every record: the step that made it, and when.",
+  versions: "Every version of every record: the change that created it, and when.",
   changes: "Who gained or lost what in each version, including former names.",
   "field-history": "Every value that a version set, including those that were corrected later.",
   images: "Which stored file belongs to which version of a record: scans, earlier scans and supporting documents.",
@@ -33,7 +33,7 @@ const tableDescriptions: Readonly<Record<string, string>> = {
   cases: "The cases.",
   "case-files": "Which stored file is in which case.",
   custody: "Who stored, read, held, exported or erased each stored file, when and why.",
-  problems: "What the notary could not export.",
+  problems: "What the server could not export.",
 };
 
 function renderStatus(status: ExportStatus | undefined): string {
@@ -68,11 +68,11 @@ a { color: #005ea2 }
 </style></head>
 <body><main>
 <h1>Export of ${escapeHtml(origin)}</h1>
-<p>This folder holds an agency's records and stored files, from its Attestry server (the notary). You need no Attestry to read or check it.</p>
+<p>This folder contains an agency's records and stored files, from its Attestry server. You do not need Attestry to read or check it.</p>
 ${renderStatus(status)}
 
 <h2>What you must not publish</h2>
-<p class="warning">This folder holds records that are closed to the public, and it is not encrypted.</p>
+<p class="warning">This folder contains records that are closed to the public, and it is not encrypted.</p>
 <p>Publish a row of a table only if its column <code>public</code> says <code>yes</code>. Publish a stored file only if <code>images.csv</code>
 names it, and says <code>yes</code> in each row that does. Treat everything else as closed, including every table without that column. The column
 <code>closed</code> in <code>records.csv</code> says why a record is not wholly public:</p>
@@ -98,7 +98,7 @@ you load it.</p>
 sees of it, and every version as it was signed, with its proof.
 <tr><th scope="row">vault<td>The images and other stored files, as they were received. Beside each, a file that ends in
 <code>.about.json</code> has its name, its proof and its custody. A file of an unusual type ends in <code>.bin</code>.
-<tr><th scope="row">export.json<td>The summary, which the notary has signed. It covers <code>inventory.jsonl</code>, which lists the hash of every file in
+<tr><th scope="row">export.json<td>The summary, which the server has signed. It covers <code>inventory.jsonl</code>, which lists the hash of every file in
 the three folders.
 <tr><th scope="row">trust.json<td>The agency's public keys.
 </table>

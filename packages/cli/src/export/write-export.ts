@@ -74,7 +74,7 @@ async function writePages(
     page = await source.readPage(page.next, false);
   }
   const summary = tryParseJson(page.summary.text, summarySchema);
-  if (summary === undefined) throw new AttestryError("MALFORMED_REQUEST", "The notary's summary cannot be read.");
+  if (summary === undefined) throw new AttestryError("MALFORMED_REQUEST", "The server's summary cannot be read.");
   const proof = await source.readProof(page.summary, trustFile);
   folder.commit(
     page.parts.map(({ line }) => line),

@@ -16,7 +16,7 @@ export function configureDismissal(feed: Command): void {
     .command("dismiss")
     .summary("dismiss refused rows")
     .description(
-      "The row, export, folder or archive no longer counts as open, although it was not taken. If it is refused again, it stays dismissed until it changes.",
+      "The row, export, folder or archive no longer counts as open, although it was not imported. If it is refused again, it stays dismissed until it changes.",
     )
     .argument("<name>", "the feed")
     .argument("[refusal]", "its id, from attestry feed status NAME")

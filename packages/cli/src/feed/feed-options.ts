@@ -15,7 +15,7 @@ export function addFeedOptions(command: Command, role: string): Command {
   return addOptions(command, {
     "--token-file <file>": `file with a token of the role ${role} (default: $ATTESTRY_TOKEN, or admin.token in the data folder)`,
     ...serverFlag,
-    "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+    "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
     "--json": "print JSON",
   });
 }

@@ -31,7 +31,7 @@ test("a sent night shows its progress to its sender and in the status, and survi
   try {
     assert.deepEqual(await Promise.race([heard.promise, sending]), { phase: "taking", done: 0, total: 3 });
     const status = formatFeed(await admin.get("instruments")).join("\n");
-    assert.match(status, /Taking the export: 0 of 3 records \(0%\)\. Time left: not known yet\./);
+    assert.match(status, /Importing the export: 0 of 3 records \(0%\)\. Time left: not known yet\./);
   } finally {
     release.resolve();
   }

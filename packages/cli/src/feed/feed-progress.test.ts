@@ -10,7 +10,7 @@ test("a night's progress says when the time left is not known", () => {
   );
   assert.equal(
     formatProgress({ phase: "taking", done: 1999, total: 2000, secondsLeft: 7260 }),
-    "Taking the export: 1,999 of 2,000 records (99%). Time left: about 2 h 1 min.",
+    "Importing the export: 1,999 of 2,000 records (99%). Time left: about 2 h 1 min.",
   );
 });
 

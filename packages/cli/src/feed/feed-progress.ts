@@ -11,7 +11,7 @@ export function formatProgress({ phase, done, total = done, secondsLeft }: FeedP
   const percent = Math.floor((100 * done) / Math.max(total, 1));
   const work = {
     reading: `Reading the export: ${formatCount(done, "record")} so far.`,
-    taking: `Taking the export: ${formatNumber(done)} of ${formatCount(total, "record")} (${percent}%).`,
+    taking: `Importing the export: ${formatNumber(done)} of ${formatCount(total, "record")} (${percent}%).`,
     finishing: "Finishing the export: corrections and alarms.",
   }[phase];
   return `${work} Time left: ${secondsLeft === undefined ? "not known yet" : `about ${formatDuration(secondsLeft)}`}.`;

@@ -4,11 +4,11 @@ import { formatProgress } from "./feed-progress.ts";
 import { formatUnread } from "./format-refusals.ts";
 
 const waitingTexts: Readonly<Record<NonNullable<FeedState["waiting"]>["code"], string>> = {
-  no_folder: "the notary's folder for feeds (attestry up --feeds) has no such folder",
+  no_folder: "the server's folder for feeds (attestry up --feeds) has no such folder",
   no_table: "it lacks a table",
   no_done_file: "it lacks its last file",
   changing: "it is still changing",
-  failed: "an error has cut it off, which the notary's log names",
+  failed: "an error interrupted it; see the server's log",
 };
 
 const kindTexts: Readonly<Record<FeedAlarm["kind"], string>> = {
@@ -19,14 +19,14 @@ const kindTexts: Readonly<Record<FeedAlarm["kind"], string>> = {
 
 const publicationTexts: Readonly<Record<NonNullable<FeedState["publication"]>["shows"], string>> = {
   nothing: "nothing. Only those who may see a record can check its files",
-  proofs: "proofs only. Whoever has a file can check it, and nothing can be searched or downloaded",
-  records: "its records. Anybody can look them up, and see the details that the rules make public",
-  images: "its records and images. Anybody can search the names, see the images and download certified copies",
+  proofs: "proofs only. Anyone who has a file can check it, and nothing can be searched or downloaded",
+  records: "its records. Anyone can look them up, and see the details that the rules make public",
+  images: "its records and images. Anyone can search the names, see the images and download certified copies",
 };
 
 const tableFaultTexts: Readonly<Record<NonNullable<FeedNight["unreadableTable"]>["code"], string>> = {
   xml: "is XML, which is not read. Export CSV, text with fixed widths, or a workbook (.xlsx)",
-  other_kind: "is no table that can be read. Export CSV, text with fixed widths, or a workbook (.xlsx)",
+  other_kind: "is not a table that can be read. Export CSV, text with fixed widths, or a workbook (.xlsx)",
   sheet: 'lacks the sheet, or has several that fit. Name one with "sheet" in the mapping',
   too_large: "is too large to unpack. Export the table as plain text",
   damaged: "is damaged, is empty or has a password",
@@ -34,12 +34,12 @@ const tableFaultTexts: Readonly<Record<NonNullable<FeedNight["unreadableTable"]>
 
 export function formatNight({ name, state, counts, missingColumn, unreadableTable }: FeedNight): string {
   if (unreadableTable !== undefined)
-    return `${name}: nothing was taken, since ${unreadableTable.file} ${tableFaultTexts[unreadableTable.code]}.`;
+    return `${name}: nothing was imported, since ${unreadableTable.file} ${tableFaultTexts[unreadableTable.code]}.`;
   if (missingColumn !== undefined)
-    return `${name}: nothing was taken, since ${missingColumn.file} has no column "${missingColumn.column}".`;
-  if (state === "running") return `${name}: it is being taken.`;
+    return `${name}: nothing was imported, since ${missingColumn.file} has no column "${missingColumn.column}".`;
+  if (state === "running") return `${name}: it is being imported.`;
   const parts = Object.entries(counts).flatMap(([outcome, count]) => (count > 0 ? `${count} ${outcome}` : []));
-  const note = state === "older" ? " It is older than an export that was taken before." : "";
+  const note = state === "older" ? " It is older than an export that was imported before." : "";
   return `${name}: ${parts.join(", ") || "no records"}.${note}`;
 }
 
@@ -54,7 +54,7 @@ function describeGroup({ kind, state, isUniform, isLoss, remainingCount }: FeedA
   if (state === "accepted")
     return remainingCount
       ? [
-          `    ${remainingCount} are left. They follow when the notary takes their export again, or the next that has them.`,
+          `    ${remainingCount} are left. They follow when the server imports their export again, or the next export that has them.`,
         ]
       : [];
   if (!isUniform) return ["    One decision cannot cover them, so accepting raises an alarm for each."];
@@ -118,9 +118,9 @@ export function formatFeed({
       ? ['  Choose what the public gets: set the feed again, with "publishes": "proofs" (recommended) or "records".']
       : []),
     ...(counter === "closed"
-      ? ["  Its counter gives out no numbers, since they may be those of your own system."]
+      ? ["  Its recording desk issues no numbers, since your own system may use the same ones."]
       : []),
-    ...(openRefusals ? [`  Not taken, and still open: ${openRefusals}.`] : []),
+    ...(openRefusals ? [`  Not imported, and still open: ${openRefusals}.`] : []),
     ...unread.map((item) => `  ${formatUnread(item)}`),
     ...(awaitedRecords ? [`  Accepted, and waiting for an export that has them: ${awaitedRecords} records.`] : []),
     ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),

@@ -41,7 +41,7 @@ export function configureSetUp(feed: Command): void {
     .argument("<name>", nameHelp)
     .argument("<file>", "its settings, as JSON");
   addExamplesHelp(addFeedOptions(set, role), {
-    "attestry feed set instruments feed.json": "the portal can make the file's content",
+    "attestry feed set instruments feed.json": "the portal can generate the file's content",
   });
   setAction<FeedOptions>(set, async ({ output }, options, name, file) => {
     const settings: object = parseSettings(
@@ -61,7 +61,7 @@ export function configureSetUp(feed: Command): void {
   const stop = feed
     .command("stop")
     .summary("stop a feed")
-    .description("Takes no more exports. Its records and alarms stay.");
+    .description("Stops importing exports. The feed's records and alarms stay.");
   addExamplesHelp(addFeedOptions(stop.argument("<name>", nameHelp), role), {
     "attestry feed stop instruments": "until it is set again",
   });
@@ -71,9 +71,9 @@ export function configureSetUp(feed: Command): void {
 
   const take = feed
     .command("take")
-    .summary("take the exports in a feed's folder now")
+    .summary("import the exports in a feed's folder now")
     .description(
-      "Has the notary look into the feed's folder, without waiting ten minutes for an export to rest. Exits with 1 while a refused row is open, or something could not be read.",
+      "Makes the server read the feed's folder now, instead of waiting until an export has been unchanged for ten minutes. Exits with 1 while a refused row is open, or something could not be read.",
     );
   addExamplesHelp(addFeedOptions(take.argument("<name>", nameHelp), role), {
     "attestry feed take instruments": "when the export is complete",
@@ -91,7 +91,9 @@ export function configureApproval(feed: Command): void {
   const approve = feed
     .command("approve")
     .summary("approve a feed for cases")
-    .description("Approves its new settings, which attestry feed status --json shows. Whoever has set them cannot.")
+    .description(
+      "Approves its new settings, which attestry feed status --json shows. The person who set them cannot approve them.",
+    )
     .argument("<name>", "the feed")
     .argument("<proposal>", "the settings' hash, from attestry feed status");
   addExamplesHelp(addFeedOptions(approve, role), { "attestry feed approve cases HASH": "as a custodian" });
@@ -104,7 +106,7 @@ export function configureStatus(feed: Command): void {
   const role = "registrar, custodian, auditor or administrator";
   const status = feed
     .command("status")
-    .summary("show the feeds, their last nights and their alarms")
+    .summary("show the feeds, their last exports and their alarms")
     .description(
       "Shows each feed. With a name, it also lists refused rows and open alarms. Exits with 1 while an alarm or a refused row is open, or an export is missing or could not be read.",
     )
@@ -113,7 +115,7 @@ export function configureStatus(feed: Command): void {
   setAction<FeedOptions>(status, async ({ output }, options, name) => {
     const client = connect(options, role);
     const feeds = typeof name === "string" ? [await client.get(name)] : (await client.list()).feeds;
-    if (feeds.length === 0) output.note("This notary has no feed.");
+    if (feeds.length === 0) output.note("This server has no feed.");
     for (const state of feeds) {
       if (typeof name !== "string") {
         printFeed(output, state);
@@ -154,10 +156,10 @@ export function configureDecisions(feed: Command): void {
     if (state === "accepted")
       command.option(
         "--adoption",
-        "a birth's parent has changed by an adoption: seals the original; name nobody in the reason",
+        "a birth's parent has changed by an adoption: seals the original; name no one in the reason",
       );
     addExamplesHelp(addFeedOptions(command, "registrar or custodian"), {
-      [`attestry feed ${verb} instruments ID --reason "asked the office"`]: "one alarm",
+      [`attestry feed ${verb} instruments ID --reason "asked the agency"`]: "one alarm",
     });
     setAction<FeedOptions & { readonly reason: string; readonly adoption?: boolean }>(
       command,

@@ -15,9 +15,9 @@ const role = "creator";
 export function configureSend(feed: Command): void {
   const command = feed
     .command("send")
-    .summary("send an export to the notary")
+    .summary("send an export to the server")
     .description(
-      "Sends the tables, and those files that the notary lacks. Exits with 1 while a refused row is open, also from an earlier night, if an archive is ignored, or if a difference of this export waits for a person.",
+      "Sends the tables, and those files that the server lacks. Exits with 1 while a refused row is open, also from an earlier night, if an archive is ignored, or if a difference of this export waits for a person.",
     )
     .argument("<name>", "the feed")
     .argument("<folder>", "one complete export, or the dated tables of a feed of changes");
@@ -27,7 +27,7 @@ export function configureSend(feed: Command): void {
   });
   addNotesHelp(command, [
     'The token must be the feed\'s approved "sender". It can read no record, so the command prints only counts.',
-    "After an error, run it again: what was taken is not taken twice.",
+    "After an error, run it again: nothing is imported twice.",
   ]);
   setAction<FeedOptions>(command, async ({ output }, options, name, folder) => {
     const httpOptions = httpOptionsOf(options, role);
@@ -41,7 +41,7 @@ export function configureSend(feed: Command): void {
       output.line(sanitize(formatNight(night)));
     }
     for (const item of unread) output.note(sanitize(formatUnread(item)));
-    if (openRefusals > 0) output.note(`Not taken, and still open: ${openRefusals}. The feed's page lists them.`);
+    if (openRefusals > 0) output.note(`Not imported, and still open: ${openRefusals}. The feed's page lists them.`);
     const hasFault = nights.some(({ state, counts }) => state === "unreadable" || counts.alarming > 0);
     return hasFault || openRefusals > 0 || unread.length > 0 ? 1 : 0;
   });

@@ -45,7 +45,7 @@ test("the command sends each dated set once, and exits with 1 while something is
     "20251201cfn.txt: 1 added, 1 refused.\n20251202cfn.txt: 1 corrected.\nexit 1",
     first.stderr,
   );
-  assert.match((await say("feed status instruments")).stdout, /Refused 2, .*it is taken when the file comes/);
+  assert.match((await say("feed status instruments")).stdout, /Refused 2, .*it is imported when the file arrives/);
   assert.equal((await send("loose", { "images/2.tif": tiffOf("2") })).result, "loose: 1 added.\nexit 0");
 
   const archives = { "20251203.zip": zipOf([{ number: "3" }]), "20251204.zip": zipOf([{ number: "4" }]) };

@@ -44,5 +44,5 @@ async function* checkHashWhileStreaming(
   }
   const digest = hash.digest("hex");
   if (digest !== expected)
-    throw new AttestryError("VERIFY_DIGEST", `The notary's answer does not have the expected hash, but ${digest}.`);
+    throw new AttestryError("VERIFY_DIGEST", `The server's answer does not have the expected hash, but ${digest}.`);
 }

@@ -33,7 +33,7 @@ type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
 export function configureAccept(guard: Command): void {
   const command = guard
     .command("accept")
-    .summary("accept the rows that a migration kept a scan from checking")
+    .summary("accept rows that a scan could not check because of a migration")
     .description(
       "Lists the tables with rows that were not checked. With --table or --all it makes their values the baseline, and " +
         "scans at once. That scan logs who accepted them, as an alarm for a registrar to confirm.",
@@ -45,7 +45,7 @@ export function configureAccept(guard: Command): void {
     "print one JSON object with waiting, or the scan's",
   );
   addExamplesHelp(command, {
-    "attestry guard accept county": "only lists what waits",
+    "attestry guard accept county": "only lists the waiting rows",
     "attestry guard accept county --table payments": "after comparing those rows with a backup",
   });
   addNotesHelp(command, ["It acknowledges no alarm, and accepts no row that broke a rule."]);
@@ -65,7 +65,7 @@ export function configureAccept(guard: Command): void {
         }
         const lastScan = Math.max(...waiting.flatMap(({ scans }) => scans));
         const hint = `Compare them with a backup, and then: attestry guard accept ${name} --through ${lastScan} --table TABLE (or --all)`;
-        output.line(waiting.length === 0 ? "No row waits to be accepted." : hint);
+        output.line(waiting.length === 0 ? "No rows are waiting to be accepted." : hint);
         return 0;
       }
       const by = options.by ?? userInfo().username;

@@ -40,10 +40,10 @@ const flags = {
   "--stream <publication>": "PostgreSQL: follow this publication's changes between scans",
   "--vouch": "raise an alarm for each change that the application did not vouch for; prints its token",
   "--keep": "keep the rows' values, so that earlier ones can be proved",
-  "--vault <class>": "as --keep, but move earlier values to the notary's stored files, in this record class",
-  "--rate <rows>": "read at most so many rows a second",
+  "--vault <class>": "as --keep, but move earlier values to the server's stored files, in this record class",
+  "--rate <rows>": "read at most this many rows a second",
   "--replace": "give an existing guard these settings; its next scan raises an alarm",
-  "--restart": "begin anew, if the guard's state is lost or damaged; its next scan raises an alarm",
+  "--restart": "start over, if the guard's state is lost or damaged; its next scan raises an alarm",
 };
 
 type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
@@ -86,7 +86,7 @@ export function configureAdd(guard: Command): void {
     .description("Drops the guard's slot in PostgreSQL. Rows can still be proved; another scan registers a gap.")
     .argument("<name>", "the guard's name");
   addGuardOptions(releaseCommand, "print one JSON object with guard and released");
-  addExamplesHelp(releaseCommand, { "attestry guard release land": "when the guard is to run no more" });
+  addExamplesHelp(releaseCommand, { "attestry guard release land": "when the guard is no longer needed" });
   setAction<GuardOptions>(releaseCommand, async ({ output }, options, name) => {
     const isReleased = await withGuard(options, name, releaseGuard);
     output.printJson({ guard: name, released: isReleased });
@@ -171,5 +171,8 @@ function formatTableLines({
 async function checkRecordClass(options: Options, recordClass: string): Promise<void> {
   const names = (await createVaultGetter(options, "creator")().recordClasses()).map(({ name }) => name);
   if (!names.includes(recordClass))
-    throw new AttestryError("USAGE", `--vault takes a record class of the vault. It has: ${names.join(", ")}.`);
+    throw new AttestryError(
+      "USAGE",
+      `--vault takes a record class of the stored files. The classes are: ${names.join(", ")}.`,
+    );
 }

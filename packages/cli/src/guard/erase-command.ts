@@ -41,7 +41,7 @@ export function configureErase(guard: Command): void {
   addOptions(eraseCommand, flags);
   addGuardOptions(addTokenOption(eraseCommand, "custodian"), "print one JSON object with versions and objects");
   addExamplesHelp(eraseCommand, {
-    "attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes": "for good",
+    "attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes": "permanently",
   });
   addNotesHelp(eraseCommand, notes);
   setAction<Options>(eraseCommand, ({ output }, options, name, table, key) =>
@@ -53,12 +53,12 @@ export function configureErase(guard: Command): void {
       const request = { table: String(table), key: String(key), scan, order, purpose, isConfirmed };
       const result = await eraseRow(openedGuard, createVaultGetter(options, "custodian"), request);
       const scans = result.versions.map(({ from, to }) => (from === to ? from : `${from} to ${to}`)).join(", ");
-      const summary = `${formatCount(result.versions.length, "version")} of row ${key} (scans ${scans}), with ${formatCount(result.objects.length, "object")} of the vault`;
+      const summary = `${formatCount(result.versions.length, "version")} of row ${key} (scans ${scans}), with ${formatCount(result.objects.length, "object")} in the stored files`;
       if (!isConfirmed)
         throw new AttestryError("USAGE", `This would permanently erase ${summary}. Add --yes to do it.`);
       output.printJson(result);
       output.line(sanitize(`Erased: ${summary}.`));
-      output.note("Back up the guard's folder and the notary now: an earlier backup of either still has the values.");
+      output.note("Back up the guard's folder and the server now: an earlier backup of either still has the values.");
       return 0;
     }),
   );

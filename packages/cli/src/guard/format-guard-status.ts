@@ -45,7 +45,7 @@ export function formatGuardLines(guard: GuardState): string[] {
     ...(retired ? [`  Retired by ${retired.who} at ${retired.time}: ${retired.reason}`] : []),
     ...(unreadableTables > 0 ? [`  ! Its last scan could not read ${formatCount(unreadableTables, "table")}.`] : []),
     ...(isOverdue ? ["  ! Its next scan is overdue. Start it again, or retire it with attestry guard retire."] : []),
-    ...(unreportedCount > 0 ? [`  ! The notary lacks the reports of ${formatCount(unreportedCount, "scan")}.`] : []),
+    ...(unreportedCount > 0 ? [`  ! The server lacks the reports of ${formatCount(unreportedCount, "scan")}.`] : []),
     ...notices.map((notice) => `  ! ${describeFinding(notice)}`),
     ...alarms.slice(0, maxAlarmLines).map(formatAlarmLine),
     ...(alarms.length > maxAlarmLines ? ["  … and more: attestry guard status --json"] : []),

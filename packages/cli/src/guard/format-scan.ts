@@ -95,7 +95,7 @@ export function printScanResult(result: ScanResult, output: Output): void {
   for (const { reasons, table, columns } of alarms)
     for (const column of reasons.includes("rule-idle") ? columns : []) {
       const moveCommand = `attestry guard move-rule ${guard} ${quotePath(table ?? "")} ${quotePath(column)}`;
-      output.line(sanitize(`To end the alarm about ${column}: ${moveCommand} --to NEW_COLUMN (or --remove)`));
+      output.line(sanitize(`To clear the alarm about ${column}: ${moveCommand} --to NEW_COLUMN (or --remove)`));
     }
   if (result.notChecked > 0)
     output.line(`Rows that were not checked raise an alarm until they are accepted: attestry guard accept ${guard}`);

@@ -23,7 +23,10 @@ export function parseScanNumber(text: string | undefined, option: string): numbe
 
 export function addGuardOptions(command: Command, jsonHelp: string): Command {
   return command
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--data <dir>", "folder with the guard's state and key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", jsonHelp);
 }

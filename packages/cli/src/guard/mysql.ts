@@ -18,7 +18,7 @@ export async function connectMysql(
   timeouts: { readonly connect: number; readonly request: number },
 ): Promise<MysqlSession> {
   const { host, database, user, password, tls } = parseDatabaseUrl(address.replace(/^\w+:/, "postgres:"));
-  if (user === undefined) throw new AttestryError("USAGE", "The address has no user: mysql://USER@HOST/DATABASE.");
+  if (user === undefined) throw new AttestryError("USAGE", "The database URL has no user: mysql://USER@HOST/DATABASE.");
   const library = loadAddOn<MysqlLibrary>("mysql", "mysql2");
   const port = Number(new URL(address).port || 3306);
   const socket = host.startsWith("/") ? connect(host) : connect({ host, port, keepAlive: true, noDelay: true });

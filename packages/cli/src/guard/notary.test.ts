@@ -97,7 +97,14 @@ test("a forgery stands out of a batch, which is acknowledged without it", async 
 test("earlier values move to the vault, are proved as of their scan, and are erased on a court order", async () => {
   const guard = guardOf("kept", home, notaryArgs);
   const source = sql("kept", "INSERT INTO deeds VALUES (1, 'First Owner'), (2, 'Neighbor')");
-  await guard.fails(2, /record class of the vault. It has: general/, "add", ...source, "--vault", "none");
+  await guard.fails(
+    2,
+    /record class of the stored files. The classes are: general/,
+    "add",
+    ...source,
+    "--vault",
+    "none",
+  );
   await guard.begin(...source, "--vault", "general");
   sql("kept", "UPDATE deeds SET owner = 'Second Owner' WHERE id = 1; DELETE FROM deeds WHERE id = 2");
   const refused = await run(["guard", "scan", "kept", ...as("reader"), ...notaryArgs], { home });

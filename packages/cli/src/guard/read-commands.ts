@@ -49,7 +49,11 @@ export function configureProve(guard: Command): void {
       (names: string, previous: readonly string[] = []) => [...previous, names],
     )
     .option("--scan <number>", "as of this scan (default: the newest)")
-    .option("--purpose <text>", "for values in the stored files: why they are read, which it records", "proof of a row")
+    .option(
+      "--purpose <text>",
+      "for values in the stored files: why they are read, for the custody record",
+      "proof of a row",
+    )
     .requiredOption("--out <file>", "the JSON file to write");
   addGuardOptions(
     addTokenOption(proveCommand, "reader", "for values in the stored files: "),
@@ -103,7 +107,7 @@ export function configureLists(guard: Command): void {
     .option("--from <number>", "the first scan (default: the last one)")
     .option("--to <number>", "the last scan (default: the newest)")
     .option("--alarms", "only alarms")
-    .option("--groups", "many like changes in one line, and the unusual ones first");
+    .option("--groups", "group similar changes in one line, and list unusual ones first");
   addGuardOptions(changesCommand, "print one JSON object for each change, group or alarm, each on its own line");
   addExamplesHelp(changesCommand, {
     "attestry guard changes county --groups": "what stands out in the last scan",
@@ -148,7 +152,9 @@ export function configureLists(guard: Command): void {
   const listCommand = guard
     .command("list")
     .summary("show this machine's guards")
-    .description("Shows each guard of the data folder, with its source and its last scan. It asks no notary.");
+    .description(
+      "Shows each guard of the data folder, with its source and its last scan. It does not contact the server.",
+    );
   addGuardOptions(listCommand, "print one JSON object for each guard");
   addExamplesHelp(listCommand, { "attestry guard list": "all of them" });
   setAction<GuardOptions>(listCommand, async ({ output }, options) => {

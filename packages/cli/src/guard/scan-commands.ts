@@ -23,13 +23,13 @@ import { addGuardOptions, addTokenOption, type GuardOptions, loadIssuer, withGua
 
 const runFlags = {
   "--every <seconds>": { help: "time from one scan to the next", defaultValue: "3600" },
-  "--poll <seconds>": { help: "time between two looks at the stream", defaultValue: "60" },
+  "--poll <seconds>": { help: "time between two reads of the stream", defaultValue: "60" },
   "--host <address>": {
     help: "with --vouch: the address at which the application reaches the guard",
     defaultValue: "127.0.0.1",
   },
   "--port <number>": { help: "with --vouch: its port", defaultValue: "8070" },
-  "--tls-cert <file>": "certificate (PEM); needed unless the address is this machine's alone",
+  "--tls-cert <file>": "certificate (PEM); needed unless the address is a loopback address",
   "--tls-key <file>": "its private key (PEM)",
 };
 
@@ -39,7 +39,7 @@ const scanNotes: readonly string[] = [
   "It needs temporary room for the tables' text.",
   "Scans stop if the guard's folder was edited, or replaced by an older copy. An older copy can still prove the " +
     'scans that it has: use "guard prove --scan".',
-  "The notary raises an alarm if a scan is late by half its interval plus ten minutes: 40 minutes for an hourly scan.",
+  "The server raises an alarm if a scan is late by half its interval plus ten minutes: 40 minutes for an hourly scan.",
   "An alarm lists up to 100 findings. With --json, the lists groups, changes and alarms have up to 1,000 items each, " +
     "alarmCount counts all alarms, and notChecked the rows among them that could not be compared. An item has table, key (null for a whole table), columns and reasons.",
 ];
@@ -50,7 +50,7 @@ export function configureScan(guard: Command): void {
     .summary("read the tables, name what changed, and register their state")
     .description("Reads the tables in one snapshot, names what changed since the last scan, and registers their state.")
     .argument("<name>", "the guard's name")
-    .option("--every <seconds>", "for a job: the time until its next run, so that the notary notices if none comes");
+    .option("--every <seconds>", "for a job: the time until its next run, so that the server notices if none comes");
   addGuardOptions(
     addIdentityOptions(addTokenOption(scanCommand, "creator", "with --vault: ")),
     "print one JSON object with rows, added, changed, removed, alarms, …",
@@ -84,7 +84,7 @@ export function configureScan(guard: Command): void {
     "print one JSON object for the start, and for each scan or failure",
   );
   addExamplesHelp(runCommand, { "attestry guard run land --every 900": "scans four times an hour" });
-  addNotesHelp(runCommand, ["While the notary cannot store files, earlier versions of rows stay on this machine."]);
+  addNotesHelp(runCommand, ["While the server cannot store files, earlier versions of rows stay on this machine."]);
   setAction<RunOptions>(runCommand, (context, options, name) =>
     withGuard(options, name, (openedGuard) => runGuardService(context, options, openedGuard)),
   );

@@ -12,8 +12,8 @@ import { formatGuardLines } from "./format-guard-status.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions } from "./guard-options.ts";
 
 const statusNotes: readonly string[] = [
-  '"attestry status --check" also warns of guards if the notary has lost the record of an administrative action, ' +
-    "which may have been an alarm. Repair the notary then.",
+  '"attestry status --check" also warns of guards if the server has lost the record of an administrative action, ' +
+    "which may have been an alarm. In that case, repair the server.",
 ];
 
 function createClient(options: GuardOptions, roles: string): GuardClient {
@@ -29,7 +29,7 @@ function findGuardsByName(guards: readonly GuardState[], name: string): GuardSta
   if (matches.length > 0) return matches;
   throw new AttestryError(
     "NOT_FOUND",
-    `No guard ${name} has reported to this notary. List them: attestry guard status`,
+    `No guard ${name} has reported to this server. List them: attestry guard status`,
   );
 }
 
@@ -37,9 +37,9 @@ export function configureStatus(guard: Command): void {
   const readerRoles = "registrar, auditor or administrator";
   const statusCommand = guard
     .command("status")
-    .summary("show the notary's guards and their alarms")
+    .summary("show the server's guards and their alarms")
     .description(
-      "Shows each guard that reports to the notary. Exits with 1 while an alarm is not acknowledged, or a guard is " +
+      "Shows each guard that reports to the server. Exits with 1 while an alarm is not acknowledged, or a guard is " +
         "overdue or cannot read tables. Without an interval, it is overdue 36 hours after its last scan.",
     )
     .argument("[name]", "only this guard");
@@ -49,7 +49,7 @@ export function configureStatus(guard: Command): void {
   setAction<GuardOptions>(statusCommand, async ({ output }, options, name) => {
     const allGuards = await createClient(options, readerRoles).list();
     const guards = typeof name === "string" ? findGuardsByName(allGuards, name) : allGuards;
-    if (guards.length === 0) output.note("No guard has reported to this notary.");
+    if (guards.length === 0) output.note("No guard has reported to this server.");
     for (const guardState of guards) {
       output.printJson(guardState);
       for (const line of formatGuardLines(guardState)) output.line(line);
@@ -99,14 +99,14 @@ export function configureStatus(guard: Command): void {
 function configureRetire(guard: Command): void {
   const command = guard
     .command("retire")
-    .summary("tell the notary that a guard is no longer needed")
+    .summary("tell the server that a guard is no longer needed")
     .description("Logs that no further scan is expected. Stop the guard first: if it scans again, it is watched again.")
     .argument("<name>", "the guard's name")
     .option("--signer <name>", "who signs its scans, if several guards have that name")
     .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
   addGuardOptions(addTokenOption(command, "registrar"), "print the guard as one JSON object");
   addExamplesHelp(command, {
-    'attestry guard retire county --reason "the database was shut down"': "ends its warnings",
+    'attestry guard retire county --reason "the database was shut down"': "stops its warnings",
   });
   addNotesHelp(command, ["Its open alarms stay open until they are acknowledged, and its proofs stay valid."]);
   type Options = GuardOptions & { readonly signer?: string; readonly reason: string };

@@ -69,7 +69,7 @@ test("a second run for Azure changes only what it is told to, names no log, and 
   );
   assert.equal((await init("--yes", "--mail-server", "none")).code, 0);
   assert.doesNotMatch(read("mainTemplate.json"), /mailPassword/);
-  assert.match((await init("--yes", "--region", "eastus")).stderr, /cannot move a notary/);
+  assert.match((await init("--yes", "--region", "eastus")).stderr, /cannot move a server/);
 });
 
 const microsoftNotices = `---
@@ -200,10 +200,10 @@ test("what cannot work there is refused, and nothing is written or replaced", as
   const home = temporaryHome(t);
   for (const [args, message] of [
     [["--for", "azure", "--yes"], /requires --public-url/],
-    [["--for", "azure", ...office, "--tls-pfx", "a.pfx"], /--tls-pfx is about this machine/],
+    [["--for", "azure", ...office, "--tls-pfx", "a.pfx"], /--tls-pfx applies to this machine/],
     [["--for", "azure", ...office, "--region", "US Gov"], /not an Azure region/],
     [["--for", "azure", ...office, "--files-url", "files"], /HTTPS address/],
-    [["--for", "kubernetes", ...office, "--backup-to", "/mnt"], /--backup-to is about this machine/],
+    [["--for", "kubernetes", ...office, "--backup-to", "/mnt"], /--backup-to applies to this machine/],
     [["--region", "eastus", "--data", "d", "--yes"], /require --for azure/],
   ] as const) {
     const { code, stderr } = await run(["init", ...args], { home });

@@ -49,7 +49,7 @@ export async function initDeployment(
     if (deploymentSettings.includes(name) || (settingsByName.get(name)?.path !== undefined && !isRemote))
       throw new AttestryError(
         "USAGE",
-        `${flagOf(name)} is about this machine, so it does not go with --for. See ${docPages[target]}.`,
+        `${flagOf(name)} applies to this machine, so it cannot be used with --for. See ${docPages[target]}.`,
       );
   }
   const notices = findNotices(options, out, cliValues);
@@ -73,7 +73,7 @@ export async function initDeployment(
   if (earlier?.region !== undefined && region !== earlier.region)
     throw new AttestryError(
       "USAGE",
-      `${out} is for ${earlier.region}, and Azure cannot move a notary. For another notary, name another folder with --out.`,
+      `${out} is for ${earlier.region}, and Azure cannot move a server. For another server, name another folder with --out.`,
     );
   const { files, steps, link } = await (target === "azure"
     ? buildAzureFiles(allSettings, notices, out, { ...options, region }, earlier !== undefined)
@@ -87,7 +87,7 @@ export async function initDeployment(
   if (warning !== undefined) output.note(warning);
   output.printJson({ folder: out, files: Object.keys(files), address: address.origin, link });
   const lines = [
-    `✓ The files are in ${out}. They hold no password or key.`,
+    `✓ The files are in ${out}. They contain no password or key.`,
     "",
     "Next:",
     ...steps.map((step, index) => `  ${index + 1}. ${step}`),
@@ -114,7 +114,7 @@ function renewChart(out: string, hasSettings: boolean, output: Output): void {
     );
   copyChart(out);
   output.printJson({ folder: out, files: [] });
-  output.line(sanitize(`✓ The chart in ${out} is this version's. ${values} is as it was.`));
+  output.line(sanitize(`✓ The chart in ${out} now matches this version. ${values} is unchanged.`));
   output.line(sanitize(`Next: ${formatHelmCommand("upgrade", out)}`));
 }
 
@@ -166,7 +166,7 @@ async function buildAzureFiles(
   };
   const noticeParameters = [
     ...listNoticeSecrets(office).map(({ parameter, file }) => `${parameter} (for ${file})`),
-    ...(notices?.hasWebhook ? ["alertWebhook (the webhook's address)"] : []),
+    ...(notices?.hasWebhook ? ["alertWebhook (the webhook's URL)"] : []),
   ];
   const noticeAdvice = noticeParameters.length === 0 ? "" : `\n     The notices need ${noticeParameters.join(", ")}.`;
   const parameters = join(out, "parameters.json");
@@ -181,7 +181,7 @@ async function buildAzureFiles(
      Then choose "Edit parameters", and load ${parameters}.`;
   const passphraseAdvice = "Keep the passphrase in a safe: without it the keys are lost.";
   const lastStep =
-    "The deployment's outputs have the address to point your name to, and how to invite the first administrator.";
+    "The deployment's outputs have the address for your DNS record, and say how to invite the first administrator.";
   if (filesUrl !== undefined) {
     const steps = [
       `Put mainTemplate.json and createUiDefinition.json at ${filesUrl}`,
@@ -191,7 +191,7 @@ async function buildAzureFiles(
     return { files, link, steps: [...steps, lastStep] };
   }
   const steps = [
-    "Put Attestry's package (.tgz) at an HTTPS address that needs no sign-in, such as a blob's with a shared access signature.",
+    "Put Attestry's package (.tgz) at an HTTPS URL that needs no sign-in, such as a blob URL with a shared access signature.",
     `Complete ${parameters}, and keep it for later deployments:
      notaryName (3 to 20 lower-case letters and digits, unique across Azure) and adminPublicKey (for SSH).`,
     loadStep,

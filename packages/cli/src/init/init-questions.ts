@@ -135,30 +135,30 @@ export async function completeAnswers(
   await askQuestion("publicUrl", "none");
   const isHttps = String(answers["publicUrl"]).startsWith("https:");
   if (prompt && isHttps && (cliValues["tlsCert"] ?? cliValues["tlsPfx"] ?? cliValues["trustProxy"]) === undefined) {
-    const text = "Which file has its certificate (.pfx or PEM)? With none, Caddy is set up to get one.";
+    const text = "Which file has the TLS certificate (.pfx or PEM)? If you have none, Caddy is set up to get one.";
     const check = (answer: string): unknown => answer === "none" || readBytes(String(parse("tlsCert", answer)));
     const file = parse("tlsCert", await prompt(text, "none", check));
     setAnswer(isPfx(String(file)) ? "tlsPfx" : "tlsCert", file);
-    if (answers["tlsCert"]) await askQuestion("tlsKey", String(file), "Which file has its private key?");
+    if (answers["tlsCert"]) await askQuestion("tlsKey", String(file), "Which file has the certificate's private key?");
   }
   await askQuestion("timeZone", new Intl.DateTimeFormat().resolvedOptions().timeZone.replace(/^Etc\/Unknown$/, "UTC"));
   if (isNew)
     await askQuestion(
       "registers",
       "none",
-      `Which registers does it keep: ${[...setUp.loadTemplates().keys()].join(", ")}, or none?`,
+      `Which registers does your agency keep: ${[...setUp.loadTemplates().keys()].join(", ")}, or none?`,
     );
   await askQuestion("backupTo", `${data}-backups`);
   if (!existsSync(join(data, "notices.json")))
     await askQuestion(
       "mailServer",
       "none",
-      "Which mail server sends notices of failures? Such as mail.example.gov:587.",
+      "Which mail server sends failure notices? For example, mail.example.gov:587.",
     );
   if (answers["mailServer"] !== undefined) {
-    await askQuestion("mailTo", "", "To which address?");
-    await askQuestion("mailFrom", String(answers["mailTo"]), "From which address?");
-    await askQuestion("mailUser", "none", "With which user name does the notary sign in there?");
+    await askQuestion("mailTo", "", "Which email address receives them?");
+    await askQuestion("mailFrom", String(answers["mailTo"]), "Which email address sends them?");
+    await askQuestion("mailUser", "none", "What is the user name on the mail server?");
   }
   // Only a person's answer turns them on. After an earlier run, the default is what that run chose.
   if (prompt && cliValues["publicTimeStamps"] === undefined) {

@@ -43,7 +43,7 @@ export function printRecoverySheet(
     log: firstStart?.origin,
     fingerprint,
     "data folder": data,
-    backups: backupLocation ?? "none are made: set backupTo in the settings",
+    backups: backupLocation ?? "none: set backupTo in the settings",
     passphrase: isUnencrypted ? "none" : (passphrase ?? "(write it here) ______________________________"),
     "kept in": passphraseFile,
   }).flatMap(([name, value]) => (value === undefined ? [] : `  ${name.padEnd(13)}${value}`));
@@ -51,7 +51,7 @@ export function printRecoverySheet(
   const bucket = describeBucket(settingsFile);
   const dataOption = `--data ${quotePath(data)}`;
   const steps = [
-    `Start the notary, as root or Administrator: attestry service install ${dataOption}\n     To try it in this terminal instead: attestry up ${dataOption}`,
+    `Start the server, as root or Administrator: attestry service install ${dataOption}\n     To try it in this terminal instead: attestry up ${dataOption}`,
     caddyfile && `Let Caddy serve ${address}: install Caddy, and start it with a copy of ${caddyfile}`,
     firstStart === undefined
       ? `Invite the first administrator: attestry staff invite NAME --role administrator ${dataOption}`
@@ -59,23 +59,23 @@ export function printRecoverySheet(
     "In the portal, Administration lists what is left to do.",
   ].filter(Boolean);
   const lines = [
-    `✓ The notary is set up. Its settings are in ${settingsFile.path}`,
+    `✓ The server is set up. Its settings are in ${settingsFile.path}`,
     "",
     `──────── RECOVERY SHEET, ${formatLocalDay(Date.now() / 1000, undefined)} ────────`,
-    "Print this, and keep it in a safe. Without the passphrase, nobody can open the keys or a backup.",
+    "Print this, and keep it in a safe. Without the passphrase, no one can open the keys or a backup.",
     "",
     ...rows,
     "",
     "If this machine is lost: install Attestry on another, save the passphrase in a file, and run",
     `  attestry restore ${restoreOptions}${bucket.options} --data NEW_FOLDER --passphrase-file FILE`,
     ...bucket.lines,
-    "It prints how to start the copy and open its portal. There the notary asks your witnesses, partner",
-    "offices and ledgers what is missing, and says what to confirm, repeat and publish.",
-    "To practice, add --rehearsal. That copy leaves the office alone.",
+    "The command prints how to start the restored server and open its portal. The server asks your witnesses,",
+    "partner agencies and ledgers what is missing. The portal then shows what to confirm, repeat and publish.",
+    "To practice, add --rehearsal. A rehearsal does not affect the production server.",
     "────────────────────────────────────────────",
     "",
     ...(isOnSameDisk(data, backupLocation)
-      ? [`! The backups are on the notary's own disk. Name another in ${settingsFile.locate("backupTo")}.`, ""]
+      ? [`! The backups are on the server's own disk. Set another location in ${settingsFile.locate("backupTo")}.`, ""]
       : []),
     "Next:",
     ...steps.flatMap((step, index) => `  ${index + 1}. ${step}`.split("\n")),

@@ -35,8 +35,8 @@ export function configureAccept(command: Command): void {
   command
     .summary("Trusts a log's new keys, by their fingerprint.")
     .description(
-      "Trusts the keys that a notary shows, if they have this fingerprint, and notes which earlier keys were replaced or " +
-        "stolen. Get the fingerprint from the log's operator, and not from the notary: a thief can run one too.",
+      "Trusts the keys that a server shows, if they have this fingerprint, and notes which earlier keys were replaced or " +
+        "stolen. Get the fingerprint from the log's operator, and not from the server: a thief can run one too.",
     )
     .argument("<fingerprint>", "64 hexadecimal digits, as attestry key replace log printed them");
   addOptions(command, flags);
@@ -52,7 +52,7 @@ async function acceptKeys({ output }: CommandContext, options: Options, input: s
   const { createNotaryClient } = await import("@attestry/core/client");
   const status = await createNotaryClient({ url }).status();
   if (keysFingerprint(status) !== fingerprint) {
-    const message = `The keys of the notary at ${url} do not have this fingerprint, so nothing was changed. Check both with the log's operator.`;
+    const message = `The keys of the server at ${url} do not have this fingerprint, so nothing was changed. Check both with the log's operator.`;
     throw new AttestryError("VERIFY_UNTRUSTED", message);
   }
   const path =

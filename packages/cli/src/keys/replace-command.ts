@@ -28,9 +28,9 @@ const logNotes: readonly string[] = [
     "after each change. If you miss one, or after a theft, the contract's members must vote the new key in.",
   "On Fabric and Corda, each change begins a new chain of anchors. A thief can still extend the old chain, with a " +
     "member's help.",
-  "If a register is on a ledger, the notary proposes new rules for it. Its records cannot change until the ledger's " +
+  "If a register is on a ledger, the server proposes new rules for it. Its records cannot change until the ledger's " +
     "members approve those rules.",
-  "A log allows 64 changes. Each adds 8 kB to every proof, and to every step in an extract.",
+  "A log allows 64 changes. Each adds 8 kB to every proof, and to every register change in an extract.",
   "--stolen-since declares all earlier keys stolen too. On a successor log it covers only the keys that the " +
     "successor inherited. To cover the old log's earlier keys and verifiers' pins, publish a trust file that marks " +
     "them with stolenSince (docs/format/key-changes.md).",
@@ -51,22 +51,22 @@ const registersNotes: readonly string[] = [
 ];
 
 const notes: readonly string[] = [
-  "If it is interrupted, run it again. For the log's keys, first start the notary, and check with \"attestry key " +
+  "If it is interrupted, run it again. For the log's keys, first start the server, and check with \"attestry key " +
     'list" whether they have already changed.',
 ];
 
 export function configureReplace(command: Command): void {
   command
-    .summary("Replaces a key of a stopped notary.")
+    .summary("Replaces a key of a stopped server.")
     .description(
-      "Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/operate/keys.md).",
+      "Replaces a key of a server. Stop the server first, and back up its keys afterwards (docs/operate/keys.md).",
     );
   addNotesHelp(command, notes);
   const addCommand = (name: string, description: string): Command =>
     command
       .command(name)
       .description(description)
-      .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+      .option("--data <dir>", "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
       .option("--json", "print one JSON object");
   const passphraseOption = [
     "--passphrase-file <file>",
@@ -74,7 +74,7 @@ export function configureReplace(command: Command): void {
   ] as const;
   const databaseOption = ["--database <url>", "the database with the log (or set ATTESTRY_DATABASE)"] as const;
   const logCommand = addCommand("log", "Replaces the log's keys. The old keys sign the new ones; all entries are kept.")
-    .option("--stolen-since <time>", "the earliest time at which somebody else may have had the old keys")
+    .option("--stolen-since <time>", "the earliest time at which someone else may have had the old keys")
     .option(...databaseOption)
     .option(...passphraseOption);
   addExamplesHelp(logCommand, {
@@ -84,7 +84,7 @@ export function configureReplace(command: Command): void {
   addNotesHelp(logCommand, logNotes);
   setAction<Options>(logCommand, runReplaceLogKeys);
   const custodyCommand = addCommand("custody", "Replaces the key that signs custody events, actions and registers.");
-  addExamplesHelp(custodyCommand, { "attestry key replace custody --data /var/lib/attestry": "the notary's own key" });
+  addExamplesHelp(custodyCommand, { "attestry key replace custody --data /var/lib/attestry": "the server's own key" });
   addNotesHelp(custodyCommand, custodyNotes);
   setAction<Options>(custodyCommand, replaceCustody);
   const registersCommand = addCommand("registers", "Encrypts the names and values in registers again, with a new key.")
@@ -97,10 +97,10 @@ export function configureReplace(command: Command): void {
   setAction<Options>(registersCommand, replaceRegisters);
   const timeStampCommand = addCommand("time-stamp", "Replaces the keys of the built-in time stamp authority.");
   addExamplesHelp(timeStampCommand, {
-    "attestry key replace time-stamp --data /var/lib/attestry": "the key of the notary's time stamps",
+    "attestry key replace time-stamp --data /var/lib/attestry": "the key of the server's time stamps",
   });
   setAction<Options>(timeStampCommand, replaceTimeStamp);
-  const tokenCommand = addCommand("admin-token", "Replaces admin.token, and ends all sessions at the portal.");
+  const tokenCommand = addCommand("admin-token", "Replaces admin.token, and ends all sessions in the portal.");
   addExamplesHelp(tokenCommand, {
     "attestry key replace admin-token --data /var/lib/attestry": "the earlier token stops working",
   });
@@ -109,7 +109,7 @@ export function configureReplace(command: Command): void {
     .option(...passphraseOption)
     .option("--new-passphrase-file <file>", "file with the new passphrase (default: asks for it)");
   addExamplesHelp(passphraseCommand, {
-    "attestry key replace passphrase --new-passphrase-file new.txt": "encrypts the same keys anew",
+    "attestry key replace passphrase --new-passphrase-file new.txt": "re-encrypts the same keys",
   });
   setAction<Options>(passphraseCommand, replacePassphrase);
 }
@@ -126,9 +126,9 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
   const fingerprint = keysFingerprint(keys);
   output.printJson({ ...keys, fingerprint });
   const steps = [
-    "Back up the notary, with its keys.",
+    "Back up the server, with its keys.",
     ...(database === undefined ? [] : [stolenSince === undefined ? restartOthersStep : joinAgainStep]),
-    "Start the notary.",
+    "Start the server.",
     ...(stolenSince === undefined ? plannedSteps : theftSteps),
   ];
   const lines = [
@@ -146,11 +146,11 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
 }
 
 const forkWarning =
-  "Start the notary only if the thief made them. If they are yours, it would fork the log: begin a successor (docs/operate/restore.md#a-successor).";
+  "Start the server only if the thief created those entries. If they are yours, starting it would fork the log, so start a successor (docs/operate/restore.md#a-successor).";
 
-const restartOthersStep = "Restart the other notaries of this database: they take the new keys from it.";
+const restartOthersStep = "Restart the other servers of this database: they take the new keys from it.";
 const joinAgainStep =
-  "Write a new join file, and start the other notaries of this database with it, in empty folders. Their old folders, which the thief may have, do not get the new keys.";
+  "Write a new join file, and start the other servers of this database with it, in empty folders. Their old folders, which the thief may have, do not get the new keys.";
 
 const plannedSteps = [
   "Pins, trust files and Attestry's witnesses update automatically. Give other witnesses the verifier key.",
@@ -171,8 +171,8 @@ async function replaceCustody({ output }: CommandContext, options: Options): Pro
   );
   output.printJson({ replaced: replacedKey });
   output.line(`Deleted the key ${replacedKey}`);
-  output.line("Start the notary: it creates the next one, and registers the replacement. Then back up its keys.");
-  output.line("If the key was stolen, end its enrollment too: attestry issuer list, attestry issuer revoke.");
+  output.line("Start the server: it creates the next one, and registers the replacement. Then back up its keys.");
+  output.line("If the key was stolen, revoke its enrollment too: attestry issuer list, attestry issuer revoke.");
   return 0;
 }
 
@@ -186,7 +186,7 @@ async function replaceRegisters({ output }: CommandContext, options: Options): P
   output.printJson({ encrypted: reencryptedCount });
   output.line(`The registers have a new key. Names and values that were encrypted again: ${reencryptedCount}.`);
   if (database !== undefined) output.line(restartOthersStep);
-  output.line("Back up the notary, with its keys. Earlier copies and snapshots still open with the old key.");
+  output.line("Back up the server, with its keys. Earlier copies and snapshots still open with the old key.");
   return 0;
 }
 
@@ -195,7 +195,7 @@ async function replaceTimeStamp({ output }: CommandContext, options: Options): P
   output.printJson({ certificates: certificatesPath });
   output.line(sanitize(`Deleted the authority's keys. Earlier stamps need the root in ${certificatesPath}`));
   output.line(
-    "Start the notary, and give its new root to those who rely on its stamps (docs/trust/time-stamps.md#use-a-notary-as-an-authority).",
+    "Start the server, and give its new root to those who rely on its stamps (docs/trust/time-stamps.md#use-a-notary-as-an-authority).",
   );
   return 0;
 }
@@ -234,7 +234,7 @@ async function replacePassphrase({ output }: CommandContext, options: Options): 
     );
   }
   output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
-  output.line("If other notaries share this one's database, run this command on each of their folders too.");
+  output.line("If other servers share this one's database, run this command on each of their folders too.");
   output.line("Give attestry backup a new location: one that was created with another passphrase refuses this one.");
   output.line("Delete the old location once the new one has a snapshot: later erasures do not reach it.");
   return 0;

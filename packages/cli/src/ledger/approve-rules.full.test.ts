@@ -51,7 +51,7 @@ test("a member votes only for rules that the officers signed", async (t) => {
     const first = await vote();
     assert.match(
       first.stdout,
-      /no rules yet.*sealed or confidential.*officer: nobody.*in force on the ledger/s,
+      /no rules yet.*sealed or confidential.*officer: no one.*in force on the ledger/s,
       first.stderr,
     );
     await admin.proposeOfficials("land", { officer: [officer.party], senior: [senior.party] });

@@ -64,9 +64,9 @@ export async function approveRules(command: Command, output: Output, register: s
 const comparisonTexts: Readonly<Record<RulesBallot["kind"], string>> = {
   change: "It is compared with the rules that the ledger has.",
   first:
-    "The contract has no rules yet, so only the notary's log says who the officers are. Confirm them with the office.",
+    "The contract has no rules yet, so only the server's log says who the officers are. Confirm them with the agency.",
   "in-force": "The ledger has these rules already.",
-  unchecked: "WARNING: no signature was checked, and what is shown as the earlier rules is only the notary's word.",
+  unchecked: "WARNING: no signature was checked, and what is shown as the earlier rules is only the server's word.",
 };
 
 function describeBallot(ballot: RulesBallot, log: LogWithKey): string[] {
@@ -74,7 +74,7 @@ function describeBallot(ballot: RulesBallot, log: LogWithKey): string[] {
   const { register, version, draft, officials, names } = parseRules(text);
   const earlierNames = parseRules(previousText ?? text).names;
   const formatParties = (parties: readonly string[], known: typeof names): string =>
-    parties.map((party) => (party in known ? `${party} (${known[party]})` : party)).join(", ") || "nobody";
+    parties.map((party) => (party in known ? `${party} (${known[party]})` : party)).join(", ") || "no one";
   const changes = previousText === undefined ? undefined : describeRuleChanges(previousText, text);
   const lines = [
     `Version ${version} of the rules of ${register} (${formatProposalId(draft)}), for the contract 0x${address.contract}.`,
@@ -84,17 +84,17 @@ function describeBallot(ballot: RulesBallot, log: LogWithKey): string[] {
   if (changes !== undefined) lines.push(...formatRuleChanges(changes));
   const isUnbound = kind === "first" || kind === "unchecked";
   if (isUnbound) {
-    lines.push("In office under these rules:");
+    lines.push("Positions under these rules:");
     for (const [office, parties] of Object.entries(officials))
       lines.push(`  ${office}: ${formatParties(parties, names)}`);
   }
   if (isUnbound || ballot.changesLogKey)
-    lines.push(`From now on, each step needs this key of the log ${log.origin}: ${log.status.receiptKey}`);
+    lines.push(`From now on, each register change needs this key of the log ${log.origin}: ${log.status.receiptKey}`);
   for (const { version, basis, signers } of versions) {
     const basisTexts = {
       signed: `Version ${version} is signed by ${formatParties(signers, earlierNames)}.`,
-      "no-officers": `No officer has signed version ${version}: an approving office was vacant, so the administrator decided alone. Confirm it with the office.`,
-      "notary-settings": `No officer has to sign version ${version}: it changes only the notary's own keys or addresses.`,
+      "no-officers": `No officer has signed version ${version}: an approving position was vacant, so the administrator decided alone. Confirm it with the agency.`,
+      "notary-settings": `No officer has to sign version ${version}: it changes only the server's own keys or URLs.`,
     };
     lines.push(basisTexts[basis]);
   }

@@ -7,7 +7,7 @@ type ReachableChain = ChainDescription & { readonly url: string };
 
 export function describeForTools({ url, chainId, evmVersion, anchors }: ReachableChain): string {
   const contract = anchors === undefined ? "" : `, anchors' contract ${anchors}`;
-  return `address ${url}, chain id ${chainId}, EVM version ${evmVersion}${contract}`;
+  return `URL ${url}, chain id ${chainId}, EVM version ${evmVersion}${contract}`;
 }
 
 /** The notary's status gives this name to the built-in chain alone. */

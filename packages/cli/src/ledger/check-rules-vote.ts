@@ -34,7 +34,7 @@ export interface RulesVote {
 
 function refusalError(problem: string): AttestryError {
   const remedy =
-    'Ask the register\'s officers. For a notary that was restored, or runs 0.5.0 or older, see --unchecked in "attestry ledger approve-rules --help".';
+    'Ask the register\'s officers. For a server that was restored, or runs 0.5.0 or older, see --unchecked in "attestry ledger approve-rules --help".';
   return new AttestryError("VERIFY_REGISTER", `No vote was sent: ${problem}. ${remedy}`);
 }
 
@@ -49,7 +49,7 @@ export async function checkRulesVote(rules: Rules, deps: RulesVoteDeps): Promise
     const previous = previousText === undefined ? undefined : parseRules(previousText);
     const isLast = previous === undefined || previous.version <= contractVersion;
     if (previous === undefined || (isLast && !(await deps.isOnContract(previous))))
-      throw refusalError(`the notary does not show the rules that the ledger has as version ${contractVersion}`);
+      throw refusalError(`the server does not show the rules that the ledger has as version ${contractVersion}`);
     versions.unshift(await checkVersion(previous, next));
     if (isLast || contractVersion === 0) return { previousText, versions };
     next = previous;

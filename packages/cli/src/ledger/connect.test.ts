@@ -21,7 +21,7 @@ test("a program gets a funded account of its own, and keeps it the second time",
   assert.deepEqual((await connect("program", "--server", notary.url)).values, [first]);
   assert.equal(readFileSync(join(home, "program/.gitignore"), "utf8"), "/account.key\n");
   const { stdout } = await run(["status", ...notaryArgs], { home });
-  assert.ok(stdout.includes(`address ${url}, chain id 31337, EVM version osaka`), stdout);
+  assert.ok(stdout.includes(`URL ${url}, chain id 31337, EVM version osaka`), stdout);
 });
 
 test("a member without a network is refused", async () => {

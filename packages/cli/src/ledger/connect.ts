@@ -14,18 +14,18 @@ import { sanitize } from "../terminal/output.ts";
 import { describeForTools, findBuiltInChain, isBuiltInChain } from "./chain-for-tools.ts";
 
 const flags = {
-  "--network <dir>": "the folder of a network from attestry network (default: the notary's built-in chain)",
+  "--network <dir>": "the folder of a network from attestry network (default: the server's built-in chain)",
   "--member <name>": "with --network: whose node it uses (default: the first member whose keys are there)",
   ...serverFlag,
-  "--data <dir>": "the data folder whose notary is the default for --server",
+  "--data <dir>": "the data folder whose server is the default for --server",
   "--json": "print one JSON object",
 };
 
 type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
-  "Running it again keeps the key, and brings connection.json up to date. The built-in chain has a new address after " +
-    "each start of the notary.",
+  "Running it again keeps the key, and brings connection.json up to date. The built-in chain has a new URL after " +
+    "each start of the server.",
   "On geth, the member's account funds the new one, once. On Besu, the account is added to maySend in the plan.",
   "On Fabric, the member's authority issues a client's certificate for ten years. No command revokes it.",
 ];
@@ -43,7 +43,7 @@ export function addConnect(ledger: Command): void {
     .argument("<folder>", "where to write the files");
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry ledger connect ledger": "on the built-in chain of the notary on this machine",
+    "attestry ledger connect ledger": "on the built-in chain of the server on this machine",
     "attestry ledger connect ledger --network consortium": "on your network",
   });
   addNotesHelp(command, notes);
@@ -69,12 +69,12 @@ async function connect({ output }: CommandContext, options: Options, folder: str
 async function connectToBuiltInChain(server: string, folder: string): Promise<ProgramConnection> {
   const advice = "For a network, add --network with its folder.";
   if (!isLoopback(server))
-    throw new AttestryError("USAGE", `A built-in chain answers only on its notary's own machine. ${advice}`);
+    throw new AttestryError("USAGE", `A built-in chain is reachable only from its server's own machine. ${advice}`);
   const notary = createNotaryClient({ url: server });
   const readChain = async () => {
     const place = (await notary.status()).anchoring?.places.find(isBuiltInChain);
     if (place === undefined)
-      throw new AttestryError("USAGE", `The notary at ${server} has no built-in chain. ${advice}`);
+      throw new AttestryError("USAGE", `The server at ${server} has no built-in chain. ${advice}`);
     return findBuiltInChain(place);
   };
   // A notary answers before its chain has started.

@@ -19,7 +19,7 @@ const notes: readonly string[] = [
   "To upgrade from version 1, whose proofs stay valid: first upgrade Attestry and all verifiers. Then each member " +
     "drains its flows, replaces both jars, and restarts its node and bridge. Anchors wait until a quorum has " +
     "upgraded.",
-  "To upgrade a network that Attestry made, write its files again, and install them one machine at a time. For a " +
+  "To upgrade a network that Attestry created, write its files again, and install them one machine at a time. For a " +
     'trial on one machine, repeat "install corda" and "network up".',
 ];
 

@@ -262,11 +262,7 @@ describe("ledgers on the command line", () => {
     const wrong: [string[], RegExp, number][] = [
       [["up", "--ledger", "http://127.0.0.1:1"], /^attestry: --ledger and --contract require each other/, 2],
       [["up", "--contract", contract], /^attestry: --ledger and --contract require each other/, 2],
-      [
-        ["up", "--ledger", "node.example", "--contract", contract],
-        /^attestry: "node\.example" is not a node's address/,
-        2,
-      ],
+      [["up", "--ledger", "node.example", "--contract", contract], /^attestry: "node\.example" is not a node URL/, 2],
       [
         ["up", "--ledger", "http://127.0.0.1:1", "--contract", "0x12"],
         /^attestry: "0x12" is not a contract address/,

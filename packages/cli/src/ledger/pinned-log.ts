@@ -16,6 +16,6 @@ export async function readPinnedLog(
   const log = await reachPinnedLog({ server: notary, data }, output.note);
   const publicKey = await log.notary.receiptKey();
   if (thumbprintUri(keyThumbprint(publicKey)) !== log.status.receiptKey)
-    throw new AttestryError("VERIFY_UNTRUSTED", "The notary has just shown two different keys. Try again.");
+    throw new AttestryError("VERIFY_UNTRUSTED", "The server has just shown two different keys. Try again.");
   return { ...log, publicKey };
 }

@@ -87,7 +87,7 @@ async function isOnContract(contract: ContractRules, rules: Rules, log: LogWithK
   if (await contract.isLogRegistered(log.origin, log.publicKey)) return true;
   throw new AttestryError(
     "VERIFY_UNTRUSTED",
-    "No vote was sent: the notary shows another key of its log than the ledger has. If the key was replaced, the members first approve that: attestry ledger propose set-log-key",
+    "No vote was sent: the server shows a log key that differs from the one on the ledger. If the key was replaced, the members first approve that: attestry ledger propose set-log-key",
   );
 }
 
@@ -96,5 +96,5 @@ function checkNewKeepers(previous: Rules, next: Rules, { operator, publicKey }: 
   const vouchedKeys = operator && encodeHex(operator.signer) === partyOf(publicKey) ? operator.keys : [];
   const knownParties = [...(previous.officials["keeper"] ?? []), ...vouchedKeys.map((key) => encodeHex(key))];
   if (next.officials["keeper"]?.some((party) => !knownParties.includes(party)))
-    throw wrongRulesError("No vote was sent: the rules name a key as the notary's, which its log does not confirm.");
+    throw wrongRulesError("No vote was sent: the rules name a key as the server's, which its log does not confirm.");
 }

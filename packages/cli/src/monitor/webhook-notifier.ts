@@ -16,7 +16,7 @@ export function parseWebhookUrl(option: string | undefined): URL | undefined {
   if (url !== null && /^https?:$/.test(url.protocol) && url.username + url.password === "") return url;
   throw new AttestryError(
     "USAGE",
-    "--notify takes an address like https://chat.example.gov/hooks/…, without a user name or password.",
+    "--notify takes a URL like https://chat.example.gov/hooks/…, without a user name or password.",
   );
 }
 

@@ -109,7 +109,7 @@ async function writeInvitation({ output }: CommandContext, { out }: FileOptions,
   await (await loadNetworkModule()).writeInvitation(resolve(dir), file);
   output.printJson({ invitation: file });
   output.line(sanitize(file));
-  output.note("It holds no secret. The recipient runs: attestry network join FILE DIR --member NAME");
+  output.note("It contains no secret. The recipient runs: attestry network join FILE DIR --member NAME");
   return 0;
 }
 
@@ -133,7 +133,7 @@ async function joinNetwork(
   output.printJson({ folder: resolve(dir), request: requestPath, fingerprint });
   output.line(sanitize(requestPath));
   output.note(`Start your nodes: attestry network up ${quotePath(dir)}`);
-  output.note("Then give that file to the members. It holds no secret. Tell them its fingerprint by telephone.");
+  output.note("Then give that file to the members. It contains no secret. Tell them its fingerprint by telephone.");
   output.note(`Each runs: attestry network accept DIR FILE --fingerprint ${fingerprint}`);
   return 0;
 }

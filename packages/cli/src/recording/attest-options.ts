@@ -18,7 +18,7 @@ export function addAttestOptions(command: Command, help = "get a hardware attest
     .option("--attest <kind>", `${help}: ${attesterKinds.join(", ")} (default: none)`)
     .option(
       "--attest-from <source>",
-      "a folder, a TPM key's handle, or the address of an Azure Attestation service (docs/files/hardware-attestation.md)",
+      "a folder, a TPM key's handle, or the URL of an Azure Attestation service (docs/files/hardware-attestation.md)",
     )
     .option(
       "--collateral <url>",
@@ -48,6 +48,6 @@ export async function createAttesterFromOptions(
     collateral,
     folder: join(data, "collateral"),
     vbsKey: isVbsKey(key) ? () => openWindowsKey(key) : undefined,
-    onTrouble: ({ message }) => output.note(`The hardware evidence is missing or incomplete: ${sanitize(message)}`),
+    onTrouble: ({ message }) => output.note(`The hardware attestation is missing or incomplete: ${sanitize(message)}`),
   });
 }

@@ -35,7 +35,7 @@ async function startRecorder(path: string) {
   let said = "";
   for await (const text of child.stderr ?? []) {
     said += text;
-    const url = /Recorder status: (\S+)\n/.exec(said)?.[1];
+    const url = /Device status: (\S+)\n/.exec(said)?.[1];
     if (url !== undefined) return { child, url };
   }
   throw new Error(said);
@@ -140,7 +140,7 @@ test("an error in the file is reported with its location before anything is reco
     [configured("a", []), /a\.json: sources: it lists no source like/],
     [configured("b", [{ name: "x", source: "-" }]), /sources\[0\]\.source: standard input cannot be a source here/],
     [configured("c", [{ name: "x", sorce: "y" }]), /sources\[0\]: unknown member "sorce"; allowed are name, source/],
-    [configured("d", [{ name: "x", source: "y", every: "5s" }]), /sources\[0\]: "every" requires an address/],
+    [configured("d", [{ name: "x", source: "y", every: "5s" }]), /sources\[0\]: "every" requires a URL/],
     [
       configured("e", [
         { name: "x", source: "y" },

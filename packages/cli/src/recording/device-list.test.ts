@@ -28,5 +28,5 @@ test("the list does not say that a device which went off without a word has stor
   const { stdout } = await run(["devices", "--server", url, "--token-file", "token"], { home });
   assert.match(stdout, /^dead .* off or offline · backlog unknown · disk/m);
   assert.match(stdout, /^bus .* off or offline · 2 recordings to store/m);
-  assert.match(stdout, /^body .* switched off · all registered · no upload waits/m);
+  assert.match(stdout, /^body .* switched off · all registered · no uploads waiting/m);
 });

@@ -31,7 +31,7 @@ export function watchErasures({ target, connection, note }: ErasureWatchDeps): S
       // A notary of version 0.5 has no such list.
       if (facts.retry || code === "NOT_FOUND" || message === lastMessage) return;
       lastMessage = message;
-      note(`This recorder does not learn which of its recordings were erased: ${sanitize(message)}`);
+      note(`This device does not learn which of its recordings were erased: ${sanitize(message)}`);
     }
   });
   void schedule.run();

@@ -22,7 +22,7 @@ export async function findRecordingProof(path: string, proofOption: string | und
   if (existsSync(path) && !existsSync(firstProof))
     throw new AttestryError(
       "USAGE_FILE",
-      `There is no proof ${firstProof}. Name the proof, or the recorder's folder of proofs, with --proof.`,
+      `There is no proof ${firstProof}. Name the proof, or the device's folder of proofs, with --proof.`,
     );
   return existsSync(`${firstProof}.1`) ? findVersionProof(firstProof, (await hashFile(path)).digest) : firstProof;
 }

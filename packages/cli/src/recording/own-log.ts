@@ -29,11 +29,7 @@ const notePath = (data: string): string => join(data, "recorder-log.json");
 function readOwnLogs(data: string): Readonly<Record<string, LogKeys>> {
   const path = notePath(data);
   if (!existsSync(path)) return {};
-  const createError = fileErrorFactory(
-    "USAGE_FILE",
-    path,
-    "Remove it: the recorder then trusts the log that it finds.",
-  );
+  const createError = fileErrorFactory("USAGE_FILE", path, "Remove it: the device then trusts the log that it finds.");
   return parseSettings(readText(path), recordSchemaOf(logKeysSchema), createError);
 }
 
@@ -57,13 +53,13 @@ export function createOwnNotaryContact(
     async function checkLog(status: NotaryStatus, pins: PinStore): Promise<void> {
       if (own === undefined || own.origin === status.origin) return;
       if (await isSuccessor(server, status, pins.find(own.origin) ?? own)) return;
-      const message = `The notary at ${server} serves the log ${status.origin}, which is no successor of ${own.origin}. Somebody may be impersonating it. If this recorder should use that log, remove ${notePath(data)}.`;
+      const message = `The server at ${server} serves the log ${status.origin}, which is not a successor of ${own.origin}. Someone may be impersonating it. If this device should use that log, remove ${notePath(data)}.`;
       throw new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin: own.origin, now: status.origin } });
     }
     const connection = await contactNotary(server, data, { checkLog, toleratesFullDisk: true });
     const { status } = connection;
     if (own !== undefined && own.origin !== status.origin)
-      output.note(sanitize(`The notary was restored: its log is now ${status.origin}, in place of ${own.origin}.`));
+      output.note(sanitize(`The server was restored: its log is now ${status.origin}, in place of ${own.origin}.`));
     unsaved = status;
     ifValid(() => {
       if (saved === undefined || !sameKeys(saved, status)) saveOwnLog(data, server, status);
@@ -79,7 +75,7 @@ export function createOwnNotaryContact(
  */
 async function isSuccessor(url: string, status: NotaryStatus, own: LogKeys): Promise<boolean> {
   const checkKeys = (shown: NotaryStatus): void => {
-    if (!sameKeys(shown, status)) throw new AttestryError("VERIFY_UNTRUSTED", "The notary shows two sets of keys.");
+    if (!sameKeys(shown, status)) throw new AttestryError("VERIFY_UNTRUSTED", "The server shows two sets of keys.");
   };
   const notary = createNotaryClient({ url, checkKeys });
   await notary.newestCheckpoint(); // anybody can show keys, so the log must have signed with them

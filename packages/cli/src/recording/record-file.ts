@@ -57,7 +57,7 @@ export async function signFile(
     const video = await readVideoFile(path, stop).catch((error: unknown) => {
       if (!stop.aborted) throw fileError(error, path, "read");
     });
-    if (stop.aborted) return note(`${sanitize(name)} is not signed: the recorder was stopped while it read the file.`);
+    if (stop.aborted) return note(`${sanitize(name)} is not signed: the command was stopped while it read the file.`);
     if (video?.video.isDamaged === false) return device.record({ ...file, chunks: [], video, segment }, stop);
     note(
       `${sanitize(name)} is damaged, cut short, or has tracks that cannot be read exactly or times that run backwards. It is signed as bytes, not by frames.`,

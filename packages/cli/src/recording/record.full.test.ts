@@ -105,7 +105,7 @@ test("an excerpt verifies and gives its position, and a change in it is reported
   const bad = await verified(part);
   assert.deepEqual([bad.verdict, bad.segments.altered], ["altered", [{ from: 196608, to: 262144 }]]);
   const again = await run(["clip", file, "--out", part], { home });
-  assert.deepEqual([again.code, /is there already/.test(again.stderr)], [2, true]);
+  assert.deepEqual([again.code, /already exists/.test(again.stderr)], [2, true]);
 });
 
 test("for an existing file only the proof is written, and no excerpt is cut from a changed recording", async () => {
@@ -233,7 +233,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
       said += text;
       child.emit("said");
     });
-  await hears(/NEXT\.MP4\.part is passed over/);
+  await hears(/NEXT\.MP4\.part is skipped/);
   appendFileSync(at("SLOW.tlog"), flightLog(4).subarray(32));
   appendFileSync(at("SLOW.ts"), stream.subarray(1000));
   utimesSync(at("SLOW.ts"), 1e9, 1e9); // like a finished copy that restores the camera's file date
@@ -252,7 +252,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   assert.doesNotMatch(said, /STALLED\.ts (has grown|is signed as it is)/);
   child.kill("SIGINT");
   assert.equal((await once(child, "close"))[0], 1);
-  assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are passed over: 2\./);
+  assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are skipped: 2\./);
   assert.deepEqual(
     ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name))),
     firstProofs,
@@ -267,10 +267,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   const reused = values.find(({ file }) => file === at("REUSED.MP4"));
   assert.match(reused.summary, /other content under this file name: earlier, as unit-12\/file-\w{16}\.MP4\./);
   const clip = ["clip", at("REUSED.MP4"), "--to", "1M", "--out", "reused-part.bin"];
-  assert.match(
-    (await run(clip, { home })).stderr,
-    /There is no proof .* the recorder's folder of proofs, with --proof/,
-  );
+  assert.match((await run(clip, { home })).stderr, /There is no proof .* the device's folder of proofs, with --proof/);
   assert.equal((await run([...clip, "--proof", out], { home })).stderr, "");
   assert.match((await verified(join(home, "reused-part.bin"))).summary, /It is .* of unit-12#2\/file-/);
   const first = join(home, "first.mp4");

@@ -55,7 +55,7 @@ export function createRecorderReporter(output: Output): RecorderReporter {
       noteOnce(`${sanitize(message)} Recording continues; ${outlook}.`);
     },
     onKept: ({ message }) =>
-      noteOnce(`No recording is deleted until the notary confirms that it has a copy. ${sanitize(message)}`),
+      noteOnce(`No recording is deleted until the server confirms that it has a copy. ${sanitize(message)}`),
   };
 }
 

@@ -127,8 +127,7 @@ function parsePacing(
       return { pollIntervalMs: undefined, segmentSize: size };
     throw usageError(`${optionNameOf("segment")} counts messages only where the source is an MQTT topic.`);
   }
-  if (!/^https?:/i.test(source))
-    throw usageError(`${optionNameOf("every")} requires an address that begins with http.`);
+  if (!/^https?:/i.test(source)) throw usageError(`${optionNameOf("every")} requires a URL that begins with http.`);
   if (segment !== undefined)
     throw usageError(`${optionNameOf("every")} makes each answer a segment: leave ${optionNameOf("segment")} out.`);
   const size = parseDurationMs(every, optionNameOf("every"), 1, 3600) as number;

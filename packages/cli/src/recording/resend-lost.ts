@@ -79,7 +79,7 @@ export async function resendLost(deps: ResendDeps, stop: AbortSignal): Promise<A
         continue;
       }
       if ("isNew" in result && result.isNew)
-        note(`The notary had lost the entry of ${sanitize(finished.path)}. It is registered again.`);
+        note(`The server had lost the entry of ${sanitize(finished.path)}. It is registered again.`);
       if (await checkStored(finished)) checked.add(finished.version);
     }
     await checked.saveIfGrown();
@@ -155,7 +155,7 @@ function createStoredCheck(
     const isPresent = existsSync(upload.path);
     if (isPresent) source.device.uploadAgain(upload);
     const remedy = isPresent ? "It is uploaded again." : "Put it, or its card, back in the same place.";
-    note(`The notary has lost ${sanitize(upload.path)}. ${remedy}`);
+    note(`The server has lost ${sanitize(upload.path)}. ${remedy}`);
     return false;
   };
 }

@@ -85,7 +85,7 @@ test("a running recorder follows two restores, and sends again what they lost", 
   for (const count of [1, 2]) {
     await office.restore();
     recorder.stdin?.write(noise(20_000, 2 + count));
-    await until(() => said.split(`${earlier} is in the vault.`).length > count);
+    await until(() => said.split(`${earlier} is stored on the server.`).length > count);
     assert.deepEqual(await office.statesOf(earlier), whole);
   }
   recorder.stdin?.end();
@@ -158,8 +158,8 @@ test("a file that was stored from elsewhere is stored again, and a stranger's lo
   await office.replaceWithStranger();
   const refused = await run(office.recordArgs("-", "--store", "--keep", "1k"), { home, input: "new" });
   assert.equal(refused.code, 3);
-  assert.match(refused.stderr, /which is no successor of .* Recording continues/);
+  assert.match(refused.stderr, /which is not a successor of .* Recording continues/);
   assert.match(refused.stdout, /not registered yet/);
-  assert.match(refused.stderr, /does not get this recorder's status: .* no successor/);
+  assert.match(refused.stderr, /does not get this device's status: .* not a successor/);
   assert.ok(existsSync(kept));
 });

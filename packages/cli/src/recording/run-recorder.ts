@@ -123,10 +123,10 @@ export async function runRecorder(
         ...connection,
       });
     if (settings.healthAddress !== undefined) healthServer = await serveHealth(settings.healthAddress, getHealth);
-    if (healthServer !== undefined) output.note(`Recorder status: ${healthServer.url}`);
+    if (healthServer !== undefined) output.note(`Device status: ${healthServer.url}`);
     const onRefused = (error: unknown): void =>
       output.note(
-        `The notary's list of devices does not get this recorder's status: ${sanitize(asAttestryError(error).message)}`,
+        `The server's list of devices does not get this device's status: ${sanitize(asAttestryError(error).message)}`,
       );
     const { server: url, deviceToken: token } = target;
     const reports =
@@ -290,10 +290,10 @@ async function drainAndReport(
   const refusedCount = sumOver(({ alarms }) => alarms.length);
   const unfinishedCounts = Object.entries({
     "edited or unreadable, and not signed": refusedCount,
-    "passed over": sumOver(({ passedOver }) => passedOver),
+    skipped: sumOver(({ passedOver }) => passedOver),
     "left for the next start": sumOver(({ waiting }) => waiting),
-    "signed, but not uploaded by this recorder": sumOver(({ notUploaded = 0 }) => notUploaded),
-    "not in the vault yet": uploads?.waiting().recordings ?? 0,
+    "signed, but not uploaded by this device": sumOver(({ notUploaded = 0 }) => notUploaded),
+    "not stored yet": uploads?.waiting().recordings ?? 0,
   });
   for (const [label, fileCount] of unfinishedCounts)
     if (fileCount > 0) output.note(`Files that are ${label}: ${fileCount}.`);
@@ -347,15 +347,15 @@ function startUploads(
     })),
     stop: isService ? stop : new AbortController().signal, // a single recording waits until it is uploaded
     isLowOnSpace: isService ? () => hasLessFreeThan(minFreeFraction, outFolder) : undefined,
-    onStored: (path) => output.note(`${sanitize(path)} is in the vault.`),
+    onStored: (path) => output.note(`${sanitize(path)} is stored on the server.`),
     onDropped: (path, state) =>
       output.note(
-        `The disk is full: removed ${sanitize(path)}, which ${state === "erased" ? "was erased from" : "is in"} the vault.`,
+        `The disk is full: removed ${sanitize(path)}, which ${state === "erased" ? "was erased from" : "is stored on"} the server.`,
       ),
     onKept: reporter.onKept,
     onProblem: (path, { message }) =>
       output.note(
-        `${sanitize(path)} is not in the vault yet: ${sanitize(message)} The upload is retried, also at the next start.`,
+        `${sanitize(path)} is not stored yet: ${sanitize(message)} The upload is retried, also at the next start.`,
       ),
   });
 }

@@ -12,5 +12,5 @@ export function describeUnfinishedRecording(path: string): string | undefined {
   const names = [...file.matchAll(/-/g)].map(({ index }) => file.slice(0, index));
   // A spool's WAL file exists while a recorder runs, and after an interruption.
   if (!names.some((name) => name !== "" && existsSync(join(dirname(path), `.${name}.spool-wal`)))) return undefined;
-  return `It seems that ${file} is still being recorded, or was interrupted. Its proof is written when the recording ends, or when the recorder is started again.`;
+  return `It seems that ${file} is still being recorded, or was interrupted. Its proof is written when the recording ends, or when attestry record is started again.`;
 }

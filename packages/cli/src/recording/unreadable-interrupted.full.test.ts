@@ -27,7 +27,7 @@ test("an unreadable interrupted recording fails the command, but its file is sig
   const { code, stderr } = await run(args, { home });
   assert.notEqual(code, 0);
   assert.match(stderr, /dock-1/);
-  assert.match(stderr, /new\.txt is in the vault/);
+  assert.match(stderr, /new\.txt is stored on the server/);
 });
 
 test("an unreadable interrupted recording does not hold up a service's watched folder", async (t) => {

@@ -131,7 +131,7 @@ export async function prepareApplication(
   if (rule === undefined)
     throw new AttestryError(
       "USAGE",
-      `The register has no step "${name}". It has ${Object.keys(rules.steps).join(", ")}.`,
+      `The register has no change type "${name}". It has ${Object.keys(rules.steps).join(", ")}.`,
     );
   const storedRecord = await findRecord(client, register, number);
   const record =
@@ -142,14 +142,16 @@ export async function prepareApplication(
     (options.with ?? []).map((otherNumber) => client.record(register, otherNumber)),
   );
   const hint =
-    "entitle" in rules.steps ? ' For a record that you did not apply for, ask a clerk for the step "entitle".' : "";
+    "entitle" in rules.steps
+      ? ' For a record that you did not apply for, ask a clerk for the change type "entitle".'
+      : "";
   if (record.version === 0 && !rule.from.includes("none"))
     throw new AttestryError(
       "NOT_FOUND",
       `There is no record ${number} in the register "${register}"${isPublicRegister(rules) ? "" : " that your key or token may see"}.${hint}`,
     );
   if (rule.instrument && (options.instrument ?? []).length === 0)
-    throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
+    throw new AttestryError("USAGE", `The change type "${name}" requires a document. Give it: --instrument FILE.`);
   const withRemovals = withRemovedNotes(withRemovedDates(options, rules), rules, rule, record);
   const { change, values } = buildChange(withImpliedEntry(withRemovals, rules, rule, record), {
     name,
@@ -249,7 +251,7 @@ function formatAddDocumentsCommand(register: string, application: number): strin
 /** An error that invites another try gets the commands for it, since applying again would lodge a second application. */
 function withResumeHint(error: unknown, application: number, commands: readonly string[]): unknown {
   if (!isAttestryError(error) || !error.facts.retry) return error;
-  const message = `${error.message} Application ${application} is already lodged. Instead of applying again, finish it with: ${commands.join(", then ")}`;
+  const message = `${error.message} Application ${application} is already filed. Instead of applying again, finish it with: ${commands.join(", then ")}`;
   return new AttestryError(error.code, message, { data: { ...error.data, application }, cause: error });
 }
 
@@ -269,7 +271,10 @@ export async function submitDraft(
   const application = await client.apply(request.draft.register, encodeStep(request.draft), values, { assign });
   if (application.state === "refused" || matchesRequest(stepOf(application).step, request, application.buildsOn))
     return application;
-  throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
+  throw new AttestryError(
+    "VERIFY_DIGEST",
+    "The server returned a different change than requested. Nothing was signed.",
+  );
 }
 
 /** @throws USAGE */

@@ -18,19 +18,19 @@ export function addAppoint(command: Command): void {
   const appointCommand = addAdministratorOptions(addRegisterOptions(command.command("appoint")));
   appointCommand.argument(
     "<office>",
-    "officer, senior, …; or several offices at once, as office=key or office=key=name",
+    "officer, senior, …; or several positions at once, as position=key or position=key=name",
   );
-  appointCommand.argument("[key...]", "public keys of all holders of that office");
+  appointCommand.argument("[key...]", "public keys of all holders of that position");
   appointCommand.description(
-    "Appoints office holders, replacing the current ones. Requires an administrator and, once the offices that " +
-      "the rules name for this are filled, their holders' approval.",
+    "Appoints the holders of a position, replacing the current ones. Requires an administrator. Once the approving positions " +
+      "named in the rules are filled, it also requires approval from their holders.",
   );
   addExamplesHelp(appointCommand, {
     "attestry register appoint land officer=ana.pem officer=ben.pem senior=eva.pem court=judge.pem":
       "the first officers",
     "attestry register appoint births 'clerk=olga.pem=Olga Reyes'": "with the public name that certificates print",
     "attestry register appoint land officer ana.pem carl.pem":
-      "from now on Ana and Carl; other office holders approve it",
+      "from now on Ana and Carl; the holders of other positions approve it",
   });
   setAction<RegisterOptions>(appointCommand, async ({ output }, options, register, office, keys) => {
     const { officials, names } = readOfficials([office as string, ...(keys as readonly string[])]);
@@ -51,7 +51,7 @@ export function addAppoint(command: Command): void {
     if (proposal !== undefined) return printProposal(register as string, proposal, output);
     for (const [officeName, holders] of Object.entries(officials))
       output.line(
-        `In office now as ${sanitize(officeName)}: ${holders.length === 1 ? "1 key" : `${holders.length} keys`}.`,
+        `The position ${sanitize(officeName)} is now held by: ${holders.length === 1 ? "1 key" : `${holders.length} keys`}.`,
       );
     return 0;
   });
@@ -68,13 +68,13 @@ function readOfficials([first = "", ...rest]: readonly string[]): {
   const pairPattern = /^[a-z0-9][a-z0-9 -]*=./;
   if (!pairPattern.test(first)) {
     if (rest.length > 0) return { officials: { [first]: rest.map((key) => parseParty(key, "<key>")) } };
-    throw new AttestryError("USAGE", `Specify the holders of the office "${first}": one public key or more.`);
+    throw new AttestryError("USAGE", `Specify the holders of the position "${first}": one public key or more.`);
   }
   const officials: Record<string, RegisterParty[]> = {};
   const names: Record<RegisterParty, string> = {};
   for (const pair of [first, ...rest]) {
     if (!pairPattern.test(pair))
-      throw new AttestryError("USAGE", `Write each as OFFICE=KEY, like officer=ana.pem; "${pair}" is not.`);
+      throw new AttestryError("USAGE", `Write each as POSITION=KEY, like officer=ana.pem; "${pair}" is not.`);
     const separatorIndex = pair.indexOf("=");
     const office = pair.slice(0, separatorIndex);
     const value = pair.slice(separatorIndex + 1);

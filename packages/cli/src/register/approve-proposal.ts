@@ -85,12 +85,12 @@ function describeBasis(version: number, ownVersion: number | undefined): string 
   const start = `This is compared with version ${version}`;
   if (ownVersion === version) return `${start}, which you signed.`;
   if (ownVersion !== undefined) return `${start}, which follows from version ${ownVersion} that you signed.`;
-  return `${start} in the notary's log, which no signature of yours confirms. To read the whole proposal, use --dry-run --out FILE.`;
+  return `${start} in the server's log, which no signature of yours confirms. To read the whole proposal, use --dry-run --out FILE.`;
 }
 
 /** On a ledger, a version with the notary's new key may follow at once. */
 function checkOutcome(register: string, signed: ParsedProposal, { inForce, proposal }: RulesChange): void {
   const { draft, version, ledger } = parseRulesOf(register, inForce.text);
   if (proposal?.id === signed.id || draft === signed.id || (ledger !== undefined && version > signed.version)) return;
-  throw wrongRulesError("Your approval was sent, but the notary's answer is about other rules.");
+  throw wrongRulesError("Your approval was sent, but the server's answer is about other rules.");
 }

@@ -58,7 +58,7 @@ export function showApproval(
 /** @throws POLICY_FORBIDDEN if the notary has sent only a placeholder for the step */
 export function checkNotWithheld({ application, withheld }: ApplicationState): void {
   if (withheld !== true) return;
-  const message = `What application ${application} would change is shown only to its parties. Read it with the key of one.`;
+  const message = `What application ${application} would change is shown only to its parties. Read it with a party's key.`;
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 

@@ -40,6 +40,6 @@ test("a declared birth stays on the work list until it is registered, and its pa
   assert.doesNotMatch(await as("clerk", "work", "births"), /B1/);
 
   const certify = ["apply", "births", "B1", "certify", "--instrument", "id.pdf"];
-  assert.match(await as("stranger", ...certify), /no record B1.*ask a clerk for the step "entitle"/);
-  assert.match(await as("mother", ...certify), /still to approve: somebody in office as clerk/);
+  assert.match(await as("stranger", ...certify), /no record B1.*ask a clerk for the change type "entitle"/);
+  assert.match(await as("mother", ...certify), /still to approve: someone in the position of clerk/);
 });

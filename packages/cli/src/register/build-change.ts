@@ -115,7 +115,7 @@ export function buildChange(
   const allowedChanges = rule.change.join(", ");
   throw new AttestryError(
     "USAGE",
-    `Specify the change: the step "${name}" may ${allowedChanges}. See attestry register apply --help.`,
+    `Specify what to change: the change type "${name}" may ${allowedChanges}. See attestry register apply --help.`,
   );
 }
 
@@ -204,7 +204,7 @@ function readParcel(text: string): Parcel {
 /** A new record, held by the party in `--to`. */
 function readNewRecord({ from, to, add, name, parcel }: ChangeOptions, draft: ChangeDraft): Change[] {
   if (from !== undefined)
-    throw new AttestryError("USAGE", "There is no such record yet, so nobody can give a share of it.");
+    throw new AttestryError("USAGE", "There is no such record yet, so no one can give a share of it.");
   const parcels = parcel === undefined ? {} : { parcels: parcel.map(readParcel) };
   if (to === undefined || add !== undefined) return [{ verb: "open", holders: [], ...parcels }];
   const party = parseParty(to, "--to");

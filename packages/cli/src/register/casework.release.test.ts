@@ -96,7 +96,7 @@ for (const [where, args] of [
       /awaits Old Savings Bank, who loses by it.*the power of attorney \(not answered yet\)/s,
     );
     await json("documents", "land", number, "--add", "id.pdf", "--key", "clerk.pem");
-    assert.match(await text("work", "land"), /Answered: it is the office's turn/);
+    assert.match(await text("work", "land"), /Answered: it is the agency's turn/);
     const { documents } = await json("documents", "land", number, "--out", "case", "--key", "officer.pem");
     assert.deepEqual(
       documents.map(({ file, signed }: Json) => [readFileSync(join(home, file), "utf8"), signed]),
@@ -131,7 +131,7 @@ for (const [where, args] of [
     assert.deepEqual((await show("3", 3)).steps.at(-1).opened, [`${base}-1`, `${base}-2`]);
 
     const lost = ["identify", "land", "Old Savings Bank", "--to", "buyer.pem", "--instrument", "id.pdf"];
-    assert.match(await text(...lost, "--only", "2"), /2 has nobody of that name without a key/);
+    assert.match(await text(...lost, "--only", "2"), /2 has no one of that name without a key/);
     const [replacing] = (await json(...lost, "--lost", "--only", "2", "--key", "officer.pem")).applications;
     await json("approve", "land", String(replacing.application), "--all", "--key", "buyer.pem");
     const noticed = await json("approve", "land", String(replacing.application), "--all", "--key", "senior.pem");

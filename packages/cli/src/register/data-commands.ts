@@ -26,15 +26,15 @@ interface EraseOptions extends AdministratorOptions {
 }
 
 const eraseNotes: readonly string[] = [
-  "--all keeps the name of a party with a key who has a right in another record. While the notary looks for such " +
+  "--all keeps the name of a party with a key who has a right in another record. While the server looks for such " +
     "rights, it registers no changes.",
   "For a party with a key, --holder erases the name from their other records too.",
   "A name leaves search results at once, and the index's files afterward. Erasing a court order's field Confidential " +
     "hides the whole order.",
-  "In a recorder's index, --holder also erases a shielded name or value. The scan stays stored, and the public " +
+  "In a county recorder's index, --holder also erases a shielded name or value. The scan stays stored, and the public " +
     "gets no image until a clerk releases it again.",
-  "--paper takes the id from the paper's page in Stored files, the file's SHA-256, or the word all. The paper's " +
-    "redacted copies are erased with it. --all erases no paper.",
+  "--paper takes the id from the document's page in Stored files, the file's SHA-256, or the word all. The document's " +
+    "redacted copies are erased with it. --all erases no documents.",
   "If it fails with UNAVAILABLE_MISMATCH, nothing was erased.",
 ];
 
@@ -134,7 +134,7 @@ async function eraseValues(
     ...(paper !== undefined && { paper }),
   });
   output.printJson({ ...result, order: orderHash });
-  const countText = `${result.erased} ${paper === undefined ? "value" : "paper"}${result.erased === 1 ? "" : "s"}`;
+  const countText = `${result.erased} ${paper === undefined ? "value" : "document"}${result.erased === 1 ? "" : "s"}`;
   output.line(`Erased ${countText} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`);
   output.note("Backups and extracts that were handed out may still have them.");
   output.note("Run attestry backup now: until then a restore brings them back.");

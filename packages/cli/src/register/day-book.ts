@@ -22,12 +22,12 @@ interface DayBookOptions extends ReadingOptions, StepCountsQuery {
 export function addDayBook(command: Command): void {
   const dayBookCommand = addReaderKeyOptions(addAdministratorOptions(addRegisterOptions(command.command("day-book"))));
   dayBookCommand.description(
-    "Lists the steps that were registered on some days of the agency's time zone, or counts them.",
+    "Lists the changes that were registered on some days of the agency's time zone, or counts them.",
   );
   dayBookCommand.option("--from <day>", "the first day, like 2026-01-31 (default: today)");
   dayBookCommand.option("--to <day>", "the last day (default: today)");
   dayBookCommand.addOption(
-    new Option("--per <period>", "count the steps of each kind instead").choices(["day", "month", "year"]),
+    new Option("--per <period>", "count the changes of each type instead").choices(["day", "month", "year"]),
   );
   dayBookCommand.option("--out <file>", "write a table (CSV) for a spreadsheet");
   addExamplesHelp(dayBookCommand, {

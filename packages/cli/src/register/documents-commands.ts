@@ -114,10 +114,10 @@ async function showDocuments(
   for (const { file, name = "document", state, size, addedAt, signed, isStepWithheld } of documents) {
     const placeholder = state === "erased" ? "(erased)" : "(not shown to you)";
     const label = state === "readable" ? (file ?? name) : placeholder;
-    const unsignedText = isStepWithheld ? "the step is not shown to you" : "added later";
+    const unsignedText = isStepWithheld ? "the change is not shown to you" : "added later";
     output.line(
       sanitize(
-        `${label}  ${size} bytes, ${formatZonedTime(addedAt)}, ${signed ? "signed with the step" : unsignedText}`,
+        `${label}  ${size} bytes, ${formatZonedTime(addedAt)}, ${signed ? "signed with the change" : unsignedText}`,
       ),
     );
   }

@@ -70,10 +70,10 @@ export async function exportTable(register: string, options: RegisterExportOptio
     output.note(`${formatNumber(leftOutCount)} that are not ${activeState} were left out; --all includes them.`);
   if (isComplete) return 0;
   for (const number of damagedRecords)
-    log(`✗ Record ${sanitize(number)} differs from the notary's log, and is left out.`);
+    log(`✗ Record ${sanitize(number)} differs from the server's log, and is left out.`);
   if (missingCount > 0)
-    log(`✗ Records that the notary's log has, and its database lacks: ${formatNumber(missingCount)}.`);
-  log("The export is not complete. The notary's operator can mend that with attestry repair.");
+    log(`✗ Records that the server's log has, and its database lacks: ${formatNumber(missingCount)}.`);
+  log("The export is not complete. The server's operator can fix that with attestry repair.");
   return 1;
 }
 

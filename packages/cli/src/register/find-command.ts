@@ -39,9 +39,9 @@ export function addFind(command: Command): void {
   findCommand.option("--holder <name>", "instead of words: all records of the holder with this whole name");
   findCommand.option("--parcel <number>", "instead of words: all records with exactly this parcel");
   findCommand.option("--role <role>", "only names in this role: holder, a kind of entry such as mortgage, or a field");
-  findCommand.option("--kind <kind>", "only records with a step of this name, or of this kind");
-  findCommand.option("--from <day>", "only records with a step on or after this day, like 2026-01-31");
-  findCommand.option("--to <day>", "only records with a step on or before this day");
+  findCommand.option("--kind <kind>", "only records with a change of this type, or of this kind");
+  findCommand.option("--from <day>", "only records with a change on or after this day, like 2026-01-31");
+  findCommand.option("--to <day>", "only records with a change on or before this day");
   findCommand.option("--most <count>", "how many records to list, up to 1000 (default: 50)");
   addExamplesHelp(findCommand, {
     "attestry register find land Moreau": "by a surname",
@@ -99,7 +99,7 @@ async function findRecords(register: string, text: string, options: FindOptions,
   }
   if (hasMore) output.note("There may be more. Add words or a filter, or list more with --most.");
   const isEmpty = records.length + pendingApplications.length === 0;
-  if (unpublished) output.line("This register gives the public proofs only, and cannot be searched. Ask the office.");
+  if (unpublished) output.line("This register gives the public proofs only, and cannot be searched. Ask the agency.");
   else if (isEmpty) output.line("No records found.");
   if (isEmpty && text !== "") output.note("Names and dates are found only for those who may see them.");
   printLostNumbers(lost, output);
@@ -114,6 +114,6 @@ export async function waitForIndex<T extends { readonly incomplete?: boolean | u
 ): Promise<T> {
   const response = await query();
   if (response.incomplete !== true) return response;
-  output.note("Waiting for the notary to index the register…");
+  output.note("Waiting for the server to index the register…");
   return poll(query, ({ incomplete }) => incomplete !== true, 1000);
 }

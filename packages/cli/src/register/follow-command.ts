@@ -33,7 +33,7 @@ export function addFollow(command: Command): void {
   followCommand.option("--every <seconds>", "polling interval", "30");
   followCommand.option(
     "--webhook <url>",
-    "have the notary post to this address instead, signed with a secret that is shown once",
+    "have the server post to this URL instead, signed with a secret that is shown once",
   );
   followCommand.option("--end <id>", "remove a webhook; requires its --secret");
   followCommand.option("--secret <secret>", "the webhook's secret: whsec_…");

@@ -33,7 +33,7 @@ test("missing approvers are described by their names and roles", () => {
   );
   assert.match(
     formatApplication([], [], undefined, [], ["officer"]).describeMissing(officer),
-    /^somebody else .* the applicant cannot/,
+    /^someone else .* the applicant cannot/,
   );
   const byName = `00000000${"a".repeat(56)}`;
   assert.match(

@@ -37,12 +37,12 @@ function describeReason({ as: role, entry }: MissingApproval): string {
   return approvalReasons[role] ?? (entry === undefined ? role : `because of the ${role} ${entry}`);
 }
 
-const noKeyHint = "but has no key yet: withdraw this, have them identified, and apply again";
+const noKeyHint = "but has no key yet: withdraw this application, have them identified, and apply again";
 
 /** A line for each missing approver whom a list names, or who cannot approve. */
 export function describeAwaitedApprovers(missing: readonly MissingApproval[]): string[] {
   return missing.flatMap((approval) => {
-    const line = `awaits ${approval.name ?? "somebody"}, ${describeReason(approval)}`;
+    const line = `awaits ${approval.name ?? "someone"}, ${describeReason(approval)}`;
     if (approval.party !== undefined && isByName(approval.party)) return `${line}, ${noKeyHint}`;
     return approval.name === undefined ? [] : line;
   });
@@ -110,8 +110,8 @@ export function formatApplication(
       if (party !== undefined && isByName(party)) return `${describeParty(party)}, ${reason}, ${noKeyHint}`;
       if (party !== undefined) return `${describeParty(party)}, ${reason}`;
       if (barredOffices.includes(role))
-        return `somebody else in office as ${role}: the applicant cannot also approve. If there is nobody else, withdraw this, and let a party apply`;
-      return role === "order" ? "a court" : (approvalReasons[role] ?? `somebody in office as ${role}`);
+        return `someone else in the position of ${role}: the applicant cannot also approve. If there is no one else, withdraw this, and let a party apply`;
+      return role === "order" ? "a court" : (approvalReasons[role] ?? `someone in the position of ${role}`);
     },
   };
 }
@@ -126,7 +126,7 @@ const nameAccessNotices: Readonly<Record<NonNullable<ApplicationState["nameAcces
   all: "The register has no name to show you for one of these keys. Ask the applicant whose it is.",
   affected: "You see only the names of those whose rights change.",
   "after-owner":
-    "The record's other names are shown once an owner has approved, so that nobody learns them by applying.",
+    "The record's other names are shown once an owner has approved, so that no one learns them by applying.",
   "after-official":
     "The record's other names are shown once another official who decides this, or an owner, has approved. To see them now, add --token-file with a registrar's token.",
   none: "The rules do not show you the names and values that the record has. To see them, add --token-file with a registrar's token, or ask a registrar to compare them.",
@@ -149,7 +149,7 @@ export function describeRequest({ text, askedAt, answeredAt }: ApplicationReques
 /** Tells the user who takes the step that must follow, with the command. */
 export function describeNextStep({ register, steps }: Rules, record: string, step: string): string {
   const offices = steps[step]?.needs.map((need) => need.join(" or ")).join(" and ");
-  return `The office applies for the next step, and its ${offices} approves it: attestry register apply ${register} ${record} ${step} --key KEY.pem --dry-run`;
+  return `The agency applies for the next change, and its ${offices} approves it: attestry register apply ${register} ${record} ${step} --key KEY.pem --dry-run`;
 }
 
 /** Picks the fields that say which land or which child a record is about, each as "name: value". */

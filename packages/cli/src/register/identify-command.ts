@@ -69,7 +69,7 @@ export function addIdentify(command: Command): void {
   addExamplesHelp(identifyCommand, {
     "attestry register identify land 'Old Savings Bank' --dry-run": "lists the bank's titles and liens",
     "attestry register identify land 'Old Savings Bank' --to bank.pem --instrument charter.pdf --key officer.pem --dry-run":
-      "shows the steps, and the command that applies for them",
+      "shows the changes, and the command that applies for them",
     "attestry register approve land 17 --all --key bank.pem --dry-run":
       "the bank reads and then approves them, and so does a senior officer",
   });
@@ -86,7 +86,7 @@ async function identify(register: string, name: string, options: IdentifyOptions
   if (needs === undefined)
     throw new AttestryError(
       "USAGE",
-      `The register "${register}" has no step that ${options.lost ? "replaces a key" : "identifies"}.`,
+      `The register "${register}" has no change type that ${options.lost ? "replaces a key" : "identifies"}.`,
     );
   const { parties, more: hasMore } = await waitForIndex(
     () => client.unidentified(register, name, options.lost),
@@ -99,7 +99,7 @@ async function identify(register: string, name: string, options: IdentifyOptions
   if (unknownRecord !== undefined)
     throw new AttestryError(
       "USAGE",
-      `${unknownRecord} has nobody of that name ${options.lost ? "with" : "without"} a key.`,
+      `${unknownRecord} has no one of that name ${options.lost ? "with" : "without"} a key.`,
     );
   const plans = [...partiesByRecord].map(([record, matches]) => ({ record, ...selectParties(matches, options) }));
   for (const { record, parties: recordParties, left: skipReason } of plans)
@@ -111,8 +111,8 @@ async function identify(register: string, name: string, options: IdentifyOptions
   if (plans.length === 0)
     output.line(
       options.lost
-        ? "Nobody of that name has a key."
-        : "Nobody of that name is without a key. If they have lost theirs, add --lost.",
+        ? "No one of that name has a key."
+        : "No one of that name is without a key. If they have lost theirs, add --lost.",
     );
   const selectedPlans = plans.filter(({ left: skipReason }) => skipReason === undefined);
   const listing = { records: plans, applications: [] };
@@ -166,7 +166,7 @@ async function identify(register: string, name: string, options: IdentifyOptions
       `The person, and each other officer, approves all with: ${formatApproveCommand(firstApplication)} --all --key KEY.pem --dry-run`,
     );
   if (hasMore === true || (rules.ledger !== undefined && selectedPlans.some(({ parties }) => parties.length > 1)))
-    output.line("Some titles or charges are left. Run this command again once these are registered.");
+    output.line("Some titles or liens are left. Run this command again once these are registered.");
   return exitCode;
 }
 
@@ -217,7 +217,7 @@ export async function approveAll(
   const rules = await fetchRules(client, register);
   const firstStep = stepOf(await client.application(register, number)).step;
   if (!isSameIdentification(rules, firstStep, firstStep))
-    throw new AttestryError("USAGE", `--all is for identifications, and application ${number} is none.`);
+    throw new AttestryError("USAGE", `--all is for identifications, and application ${number} is not one.`);
   const numbers: number[] = [];
   for (let cursor: number | undefined = Number.MAX_SAFE_INTEGER; cursor !== undefined; ) {
     const query: ApplicationQuery = { with: number, before: cursor };

@@ -9,14 +9,14 @@ const questionTexts: Readonly<Record<MappingQuestion["code"], (subject: string) 
   "further-holder": (column) => `Does "${column}" name a further holder?`,
   share: (column) => `Is "${column}" a holder's share?`,
   lender: (column) => `Does "${column}" name a lender?`,
-  role: (column) => `Does "${column}" say that this person is no holder? If so, remove the row.`,
+  role: (column) => `Does "${column}" say that this person is not a holder? If so, remove the row.`,
   ended: (column) => `Does "${column}" say that something has ended? If so, remove that from the table.`,
   "area-parts": (columns) => `Are ${columns} the parts of one area?`,
   unit: (column) => `In which unit is "${column}"?`,
   currency: (column) => `In which currency is "${column}"?`,
   order: (column) => `Does the day or the month come first in "${column}"?`,
   mark: (column) => `Which mark stands before the decimals in "${column}"?`,
-  date: (column) => `What should become of cells of "${column}" that are no whole date?`,
+  date: (column) => `What should happen to cells of "${column}" that are not a complete date?`,
 };
 
 const answerTexts: Readonly<Partial<Record<MappingAnswer["code"], string>>> = {

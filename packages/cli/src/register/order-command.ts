@@ -62,10 +62,10 @@ const notes: readonly string[] = [
 
 export function addOrder(command: Command): void {
   const orderCommand = addSignerOptions(
-    addRegisterOptions(command.command("order")).argument("<number>", "the order's own"),
+    addRegisterOptions(command.command("order")).argument("<number>", "the order's own number"),
   );
   orderCommand.description(
-    "Submits a court order, signed with a key of the office court. Only a court order can change a frozen title. Without an option it " +
+    'Submits a court order, signed with a key that holds the position "court". Only a court order can change a frozen title. Without an option it ' +
       "shows the order, and the records that depend on one that is no longer in force.",
   );
   orderCommand.option("--freeze <record...>", "freezes these records");
@@ -74,13 +74,13 @@ export function addOrder(command: Command): void {
     "--of <order...>",
     "with --release, where a record has several: the orders or entries whose freezes end",
   );
-  orderCommand.option("--end <reason>", "ends the order; it authorizes no further steps");
+  orderCommand.option("--end <reason>", "ends the order; it authorizes no further changes");
   orderCommand.option("--until <day>", "the last day of the order, in the agency's time zone");
   orderCommand.option("--instrument <file...>", "the order's text; its thumbprint is logged");
   addReviewOptions(orderCommand);
   addExamplesHelp(orderCommand, {
     "attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem --dry-run":
-      "shows an order that freezes a title, and the command that makes it",
+      "shows an order that freezes a title, and the command that issues it",
     "attestry register order land 18/26 --release 4711 --instrument order.pdf --key judge.pem --dry-run":
       "the same, to release it",
     "attestry register order land 17/26 --end 'set aside on appeal' --key judge.pem --dry-run":
@@ -229,7 +229,7 @@ async function endOrder(
   if (order === undefined)
     throw new AttestryError(
       "POLICY_FORBIDDEN",
-      `The notary has not sent the signed text of order ${number}, and the order's applications do not add up to it, so nothing was signed. It sends that only to a --key in the office "court". A notary of version 0.5.0 or earlier must be upgraded first.`,
+      `The server has not sent the signed text of order ${number}, and the order's applications do not add up to it, so nothing was signed. It sends that only to a --key in the position "court". A server of version 0.5.0 or earlier must be upgraded first.`,
     );
   const hash = answerHash({ kind: "withdrawal", about: orderHash(order), reason });
   const description = describeOrder(order, rebuilt?.changes);

@@ -37,7 +37,7 @@ export function addOwnRecordsCommands(command: Command): void {
     for (const { number, state, parcels } of records)
       output.line(sanitize([number, state, ...parcels.map((parcel) => `parcel ${parcel.number}`)].join("  ")));
     if (incomplete)
-      output.line("The notary is still indexing this register, so entries may be missing. Ask again in a minute.");
+      output.line("The server is still indexing this register, so entries may be missing. Ask again in a minute.");
     else if (records.length === 0) output.line("No records found.");
     printPending(pendingApplications, output);
     return records.length === 0 ? 1 : 0;
@@ -45,7 +45,7 @@ export function addOwnRecordsCommands(command: Command): void {
 
   const certificateCommand = addReaderKeyOptions(addRecordCommand(command, "certificate"));
   certificateCommand.description(
-    "Writes a certificate, for those to whom the register's rules give it. For a birth, give the --key that signed the step certify, or a registrar's token.",
+    "Writes a certificate, for those to whom the register's rules give it. For a birth, give the --key that signed the \"certify\" change, or a registrar's token.",
   );
   certificateCommand.requiredOption("--out <file>", "where to write the PDF");
   certificateCommand.option(
@@ -54,7 +54,7 @@ export function addOwnRecordsCommands(command: Command): void {
   );
   certificateCommand.option("--lang <code>", "en, or es to add a Spanish translation", "en");
   addExamplesHelp(certificateCommand, {
-    "attestry register certificate births B17 --key mother.pem --out birth.pdf": "after the office has approved it",
+    "attestry register certificate births B17 --key mother.pem --out birth.pdf": "after the agency has approved it",
   });
   setAction<DocumentOptions>(certificateCommand, ({ output }, options, register, number) =>
     writeDocument("certificate", [register as string, number as string], options, output),

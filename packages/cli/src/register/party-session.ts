@@ -23,7 +23,7 @@ export type ReadingOptions = RegisterOptions & SigningOptions;
 /** Adds the options `--key` and `--passphrase-file` to a command that only reads. */
 export function addReaderKeyOptions(command: Command): Command {
   return command
-    .option("--key <file>", "read as the party or office holder with this private key")
+    .option("--key <file>", "read as the party or official with this private key")
     .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)");
 }
 
@@ -96,7 +96,7 @@ async function checkPassStaysAtHome(options: ReadingOptions, origin: string): Pr
   if (!(await claimsOwnLog(folder, server, origin)) || namesAdminToken(options)) return;
   throw new AttestryError(
     "POLICY_UNAUTHORISED",
-    `${server} claims the log of ${folder}, but is not that folder's own notary. To sign in there all the same, add --key ${issuerKeyPath(folder)}`,
+    `${server} claims the log of ${folder}, but is not that folder's own server. To sign in there all the same, add --key ${issuerKeyPath(folder)}`,
   );
 }
 

@@ -16,9 +16,9 @@ export async function warnOfNewAddress(
   if (pin === undefined || pin.source === notarySource(server) || pin.passAddresses?.includes(server)) return;
   if ((await matchOwnNotary(folder, server)) !== undefined) return;
   warn(
-    `${server} is a new address for the log ${origin}, which you know from ${pin.source ?? "elsewhere"}. ` +
-      `It gets your key's pass, with which it can read as you at that log's notary for ${passSeconds / 60} minutes. ` +
-      "If the office did not give you this address, stop using it, and tell the office.",
+    `${server} is a new URL for the log ${origin}, which you know from ${pin.source ?? "elsewhere"}. ` +
+      `It gets your key's pass, with which it can read as you at that log's server for ${passSeconds / 60} minutes. ` +
+      "If the agency did not give you this URL, stop using it, and tell the agency.",
   );
   pins.addPassAddress(origin, server);
 }

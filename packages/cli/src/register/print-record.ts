@@ -35,7 +35,7 @@ export function printRecord(
   const voidedBy = findVoidingOrder(links, fields.find(({ name }) => name === "counter-wrong")?.value);
   if (voidedBy !== undefined) output.line(output.style("yellow", sanitize(describeVoid(voidedBy, "en"))));
   if (record.isUnderReview)
-    output.line("  It is under review. Until the office decides, the public gets no image or copy.");
+    output.line("  It is under review. Until the agency decides, the public gets no image or copy.");
   if (standing !== undefined && voidedBy === undefined && !record.isUnderReview)
     output.line(`  ${sanitize(describeInstrument(standing))}`);
   if (record.ledger?.state === "ahead" || record.ledger?.state === "different")
@@ -121,7 +121,7 @@ export function formatStepChange({
     verb === "end" ? `${subject} ends` : subject,
     from !== undefined && `${verb === "end" ? "for" : "from"} ${from}`,
     to !== undefined && `to ${to}`,
-    verb === "move" && from === undefined && to === undefined && "changes hands",
+    verb === "move" && from === undefined && to === undefined && "is transferred",
     text !== undefined && `("${text}")`,
   ];
   return parts.filter(Boolean).join(" ");

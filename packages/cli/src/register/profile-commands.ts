@@ -50,7 +50,7 @@ export function addProfiles(command: Command): void {
     "Lists the templates that a register can start from.",
   );
   addExamplesHelp(templatesCommand, {
-    "attestry register templates": "their names and steps",
+    "attestry register templates": "their names and change types",
   });
   setAction<Options>(templatesCommand, async ({ output }, options) => {
     const templates = (await createReaderClient(options).templates()).filter(isOffered).map(({ name, rules }) => {
@@ -59,31 +59,31 @@ export function addProfiles(command: Command): void {
     });
     output.printJson({ templates });
     for (const { name, title, steps } of templates)
-      output.line(sanitize(`${name.padEnd(14)} ${title}, ${steps.length} steps`));
+      output.line(sanitize(`${name.padEnd(14)} ${title}, ${steps.length} change types`));
     return 0;
   });
 
   const newCommand = addAdministratorOptions(addRegisterOptions(command.command("new")));
   newCommand.description(
-    "Makes a register from a template, or from a folder with its rules.json and profile.json. Requires an administrator.",
+    "Creates a register from a template, or from a folder with its rules.json and profile.json. Requires an administrator.",
   );
   newCommand.option("--template <name>", "start from this template (default: the one with the register's name)");
   newCommand.addOption(
     new Option("--from <folder>", "take the two files from this folder").conflicts(["template", "out"]),
   );
-  newCommand.option("--out <folder>", "make nothing; write the two files there, for editing");
+  newCommand.option("--out <folder>", "create nothing; write the two files there, for editing");
   addPreviewOptions(newCommand);
   addExamplesHelp(newCommand, {
-    "attestry register new deaths": "a register of deaths, as it comes",
+    "attestry register new deaths": "a register of deaths, from the unchanged template",
     "attestry register new dogs --template licenses --out dogs": "files to adapt",
     "attestry register new dogs --from dogs --preview specimen.pdf": "checks them, and shows the certificate",
-    "attestry register new dogs --from dogs": "makes the register",
+    "attestry register new dogs --from dogs": "creates the register",
   });
   setAction<Options>(newCommand, ({ output }, options, register) => makeRegister(register as string, options, output));
 
   const profileCommand = addAdministratorOptions(addRegisterOptions(command.command("profile")));
   profileCommand.description(
-    "Shows a register's profile: its labels, layouts and fees. A new one needs no approvals, and ends no application.",
+    "Shows a register's profile: its labels, layouts and fees. A new one needs no approvals, and cancels no application.",
   );
   profileCommand.option("--out <file>", "write the profile there, for editing");
   profileCommand.addOption(
@@ -181,7 +181,7 @@ async function writePreview(texts: RegisterFiles, options: Options, output: Outp
   const { preview = "", kind, lang: language } = options;
   const draft: CertificateDraft = { ...texts, kind, language };
   writeFileAtomic(preview, await createRoleClient(options, adminTokenDescription).previewCertificate(draft));
-  output.line(`Wrote ${sanitize(preview)}. Nothing was changed at the notary.`);
+  output.line(`Wrote ${sanitize(preview)}. Nothing was changed on the server.`);
 }
 
 async function changeProfile(register: string, options: Options, output: Output): Promise<ExitCode> {
@@ -205,7 +205,7 @@ async function changeProfile(register: string, options: Options, output: Output)
   return 0;
 }
 
-const readerTexts = { public: "public", parties: "for its parties and the office", office: "for the office" };
+const readerTexts = { public: "public", parties: "for its parties and the agency", office: "for the agency" };
 
 function printFields(rules: Rules, profile: Profile, language: string, output: Output): void {
   for (const field of listProfileFields(rules, profile)) {

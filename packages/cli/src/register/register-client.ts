@@ -22,13 +22,16 @@ export function addRegisterOptions(command: Command): Command {
 
 export function addNotaryOptions(command: Command): Command {
   return command
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+    )
     .option("--json", "print one JSON object");
 }
 
 /** A command about one record, for which a role may be needed: `<register> <number>`. */
 export function addRecordCommand(command: Command, name: string): Command {
-  return addAdministratorOptions(addRegisterOptions(command.command(name)).argument("<number>", "the record's"));
+  return addAdministratorOptions(addRegisterOptions(command.command(name)).argument("<number>", "the record's number"));
 }
 
 /** Adds the options for signing with the user's key. */

@@ -25,7 +25,7 @@ function review(...args: string[]): string[] {
 test("a dry run sets the notary's word apart, and ends with the quoted command", () => {
   assert.deepEqual(review("land", "--dry-run", "--reason", "not $mine"), [
     "You would object to: a sale",
-    "The notary adds this, which is not signed:",
+    "The server adds this, which is not signed:",
     "  | Ana\ufffdTo sign",
     `To sign exactly this, run:\n  attestry register object land --reason 'not $mine' --expect ${hash}`,
   ]);

@@ -69,7 +69,7 @@ export function createReview(command: Command, output: Output): Review {
       shown.push({ action, title, changes, details, notes });
       print(`You ${isDryRun ? "would " : ""}${action}: ${title}`);
       for (const line of [...changes, ...details]) print(`  ${line}`);
-      if (notes.length > 0) print("The notary adds this, which is not signed:");
+      if (notes.length > 0) print("The server adds this, which is not signed:");
       for (const line of notes) print(`  | ${line}`);
     },
     printCommand() {

@@ -31,7 +31,7 @@ export const adminTokenDescription = "the administrator's token";
 export function addRules(command: Command): void {
   const rules = addIdentityOptions(addAdministratorOptions(addRegisterOptions(command.command("rules"))));
   rules.description(
-    "Shows the rules in force, the office holders, and changes awaiting approval. A rule file for a new register creates that register.",
+    "Shows the rules in force, who holds each position, and changes awaiting approval. A rule file for a new register creates that register.",
   );
   rules.option("--out <file>", "write the rule file there, for editing; with --dry-run, the proposed one");
   rules.option("--propose <file>", "propose this rule file as the next version; requires an administrator");
@@ -39,13 +39,13 @@ export function addRules(command: Command): void {
     "--update",
     "propose what this version of Attestry adds to the shipped rules; requires an administrator",
   );
-  rules.option("--approve <id>", "approve a change with your key, as an office holder");
+  rules.option("--approve <id>", "approve a change with your key, as the holder of a position");
   rules.option("--dry-run", "with --approve: sign nothing; show the change, and the command that signs exactly that");
   addExamplesHelp(rules, {
     "attestry register rules land": "the rules in force, and pending changes",
     "attestry register rules land --out land.json": "the rule file, for editing",
-    "attestry register rules land --propose land.json": "asks the office holders to approve the next version",
-    "attestry register rules land --update": "asks them to approve the newer steps, offices and checks",
+    "attestry register rules land --propose land.json": "asks the officials to approve the next version",
+    "attestry register rules land --update": "asks them to approve the newer change types, positions and checks",
     "attestry register rules land --approve 5a0c91 --key ana.pem --dry-run": "shows a change, and how to approve it",
     "attestry register rules vehicles --propose vehicles.json": "creates a register of vehicles",
   });
@@ -60,7 +60,7 @@ export function checkAmendable(rules: Pick<Rules, "amend" | "officials">, output
   const offices = rules.amend.map((need) => need.join(" or ")).join(" and ");
   const problem = `The rules could never be changed again: that takes different people as ${offices}.`;
   const hint =
-    'Appoint another person, or first list fewer offices under "amend" (docs/registers/make-a-register.md#an-office-with-one-officer).';
+    'Appoint another person, or first list fewer positions under "amend" (docs/registers/make-a-register.md#an-office-with-one-officer).';
   if (process.stdout.isTTY && !output.json) throw new AttestryError("USAGE", `${problem} ${hint}`);
   output.note(sanitize(`WARNING: ${problem}`));
 }
@@ -69,7 +69,7 @@ export function checkAmendable(rules: Pick<Rules, "amend" | "officials">, output
 export function warnIfVerifiersNeedUpgrade(rules: string, currentRules: string | undefined, output: Output): void {
   if (!needsNewVerifier(rules) || (currentRules !== undefined && needsNewVerifier(currentRules))) return;
   output.note(
-    "Attestry before version 0.3 does not know these rules, and calls extracts under them invalid. Whoever verifies with such a program must upgrade it.",
+    "Attestry before version 0.3 does not know these rules, and calls extracts under them invalid. Anyone who verifies with such a version must upgrade it.",
   );
 }
 
@@ -118,7 +118,7 @@ async function changeRules(
     party in rules.names ? `${party} (${sanitize(rules.names[party] ?? "")})` : party;
   for (const [office, parties] of Object.entries(officials))
     output.line(
-      `  ${sanitize(office).padEnd(12)} ${parties.length === 0 ? "nobody" : parties.map(formatParty).join(" ")}`,
+      `  ${sanitize(office).padEnd(12)} ${parties.length === 0 ? "no one" : parties.map(formatParty).join(" ")}`,
     );
   output.line(`  Changed by: ${amend.length === 0 ? "an administrator alone" : formatNeeds(amend)}`);
   if (options.out !== undefined) output.line(`Wrote ${sanitize(options.out)}`);

@@ -115,7 +115,7 @@ test("a birth is declared, registered and annotated, and an applicant withdraws 
   const { state, steps } = await register("show", "births", "B17");
   assert.deepEqual([state, steps.length], ["registered", 4]);
   const unknown = await register("apply", "births", "B17", "marry", "--key", "owner.pem");
-  assert.match(unknown.error.message, /no step "marry".*declare/);
+  assert.match(unknown.error.message, /no change type "marry".*declare/);
 
   const { record } = await apply(["births", "new", "notify"], ["bank"], "--assign", "--set", "sex=male");
   const stranger = ["--notified", ...declared, "--key", "owner.pem", ...notaryArgs.slice(0, 2)];

@@ -12,9 +12,9 @@ import { addRegisterOptions, createReaderClient, type RegisterOptions } from "./
 export function addSteps(command: Command): void {
   const steps = addAdministratorOptions(addRegisterOptions(command.command("steps"))).argument(
     "[step]",
-    "show only this step",
+    "show only this change type",
   );
-  steps.description("Lists a register's steps, what each may change, and whose approval it needs.");
+  steps.description("Lists a register's change types, what each one does, and whose approval it needs.");
   addExamplesHelp(steps, { "attestry register steps land transfer": "who must sign a transfer" });
   setAction<RegisterOptions>(steps, async ({ output }, options, register, step) => {
     const rules = parseRules((await createReaderClient(options).rules(register as string)).text);
@@ -26,7 +26,10 @@ function showSteps({ steps }: Rules, name: string | undefined, output: Output): 
   const selectedSteps =
     name === undefined ? Object.entries(steps) : Object.entries(steps).filter(([stepName]) => stepName === name);
   if (selectedSteps.length === 0)
-    throw new AttestryError("USAGE", `The register has no step "${name}". It has ${Object.keys(steps).join(", ")}.`);
+    throw new AttestryError(
+      "USAGE",
+      `The register has no change type "${name}". It has ${Object.keys(steps).join(", ")}.`,
+    );
   output.printJson({ steps: selectedSteps.map(([step, rule]) => ({ step, ...rule })) });
   for (const [step, rule] of selectedSteps) {
     output.line(output.style("bold", sanitize(step)));
@@ -44,7 +47,7 @@ function describeStepRule(rule: StepRule): string[] {
     `approved by: ${formatNeeds(needs)}`,
     `may: ${change.length === 0 ? "change nothing" : change.join(", ")}`,
     ...(instrument ? ["requires a document: --instrument FILE"] : []),
-    ...(notice > 0 ? [`anybody may object for ${notice} working days`] : []),
+    ...(notice > 0 ? [`anyone may object for ${notice} working days`] : []),
     ...(ground === undefined ? [] : [`${groundLabel}: ${ground}`]),
     `${days} working days to collect the approvals`,
   ];

@@ -45,15 +45,15 @@ interface AnswerOptions extends SigningOptions {
 }
 
 const withdrawNotes: readonly string[] = [
-  "On a ledger, a step cannot be withdrawn or refused for ten minutes after the last attempt to send it. To cancel a " +
-    "step that the ledger keeps rejecting, stop all notaries but one, and wait ten minutes.",
+  "On a ledger, a change cannot be withdrawn or refused for ten minutes after the last attempt to send it. To cancel a " +
+    "change that the ledger keeps rejecting, stop all servers but one, and wait ten minutes.",
 ];
 
 export function addWorkCommands(command: Command): void {
   const work = addReaderKeyOptions(addAdministratorOptions(addRegisterOptions(command.command("work"))));
   work.description(
     "Lists applications, newest first. Registrars see warnings to check before approving: a lien that remains, a " +
-      "possible duplicate, or a deadline that is near. It also lists declared births that still need the step register.",
+      'possible duplicate, or a deadline that is near. It also lists declared births that still need the "register" change.',
   );
   work.option("--record <number>", "on one record");
   work.option("--awaits <key>", "those that this key can approve");
@@ -105,7 +105,7 @@ const answerActions: Readonly<Record<AnswerKind, string>> = {
   withdrawal: "withdraw, or withdraw your objection to,",
 };
 
-const withheldNote = "This is a stand-in. What the application would change is shown only to its parties.";
+const withheldNote = "This is a placeholder. What the application would change is shown only to its parties.";
 
 /** Signs an answer to an application, such as an objection or a withdrawal, and sends it. */
 export async function sendAnswer(
@@ -208,7 +208,7 @@ async function listApplications(register: string, options: WorkOptions, output: 
     for (const line of describeAwaitedApprovers(missing)) output.line(`        ${sanitize(line)}`);
     for (const warning of warnings) output.line(`        ${output.style("yellow", sanitize(warning.message))}`);
     for (const request of requests) output.line(`        ${sanitize(describeRequest(request))}`);
-    if (officesTurn) output.line(`        ${output.style("green", "Answered: it is the office's turn.")}`);
+    if (officesTurn) output.line(`        ${output.style("green", "Answered: it is the agency's turn.")}`);
     for (const { reason } of objections)
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${sanitize(reason)}`}`);
   }

@@ -107,10 +107,10 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
       home,
       env: { ATTESTRY_PASSPHRASE: passphrase },
     });
-    assert.match(alone.stderr, /needs the others' database/);
+    assert.match(alone.stderr, /needs the shared database/);
     assert.deepEqual(readdirSync(second), []);
     assert.equal((await run(["join", file, "--data", second], { home, env })).code, 0);
-    assert.match((await run(["join", file, "--data", second], { home, env })).stderr, /has a notary's keys already/);
+    assert.match((await run(["join", file, "--data", second], { home, env })).stderr, /already has server keys/);
   });
 
   const one = await startTestServer(t, { ...options, data });
@@ -201,7 +201,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
       await until(isStampedEverywhere);
       const leaders = await everywhere(async (at) => (await statusAt(at)).leader);
       assert.equal(new Set(leaders.map((who) => who?.name)).size, 1);
-      assert.match((await run(["status", "--server", url], { home })).stdout, /notaries +✓ 3 running; .* leads/);
+      assert.match((await run(["status", "--server", url], { home })).stdout, /servers +✓ 3 running; .* leads/);
       const before = stamps;
       await one.batch([await one.issuer.statement()]);
       await until(async () => stamps > before && (await isStampedEverywhere()));

@@ -15,5 +15,5 @@ export const isService = (): boolean => Boolean(process.env["ATTESTRY_SERVICE"])
 
 /** The last line of a server's welcome. */
 export function formatStopHint(): string {
-  return `${isService() ? "attestry service stop" : "Ctrl-C"} stops it; starting it again continues.`;
+  return `${isService() ? "Run attestry service stop" : "Press Ctrl-C"} to stop. Start it again to continue.`;
 }

@@ -102,7 +102,9 @@ export async function readCordaBridgeOptions(text: string): Promise<BridgeOption
     throw new AttestryError("USAGE", `--corda takes URL=TOKEN_FILE, not "${text}".`);
   const file = text.slice(separatorIndex + 1);
   const bytes = await readFile(file).catch((cause: unknown) => {
-    throw new AttestryError("NOT_FOUND", `${file} cannot be read. It holds the token of the Corda bridge.`, { cause });
+    throw new AttestryError("NOT_FOUND", `${file} cannot be read. It should contain the token of the Corda bridge.`, {
+      cause,
+    });
   });
   const content = decodeSavedText(bytes, "replace");
   const [token = "", tlsRoots] = content.split(/(-----BEGIN .*)/s);
@@ -147,5 +149,5 @@ export async function loadAccount(path: string, createIfMissing: boolean): Promi
 /** Describes a ledger or time stamp authority in one line. */
 export function describeLedger({ kind, name }: LedgerConfig): string {
   if (kind === "authority") return `stamps    ${name}`;
-  return `ledger    ${name === "local" ? "a local Ethereum chain, in the data folder (attestry status shows its address)" : name}`;
+  return `ledger    ${name === "local" ? "a local Ethereum chain, in the data folder (attestry status shows its URL)" : name}`;
 }

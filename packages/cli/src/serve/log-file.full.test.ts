@@ -58,9 +58,9 @@ test("a notary continues while the disk of its log file is full", {
   child.stdout?.on("data", (piece) => {
     shown += piece;
   });
-  while (!shown.includes("Ctrl-C stops it") && child.exitCode === null)
+  while (!shown.includes("Press Ctrl-C to stop") && child.exitCode === null)
     await Promise.race([once(child.stdout ?? child, "data"), once(child, "exit")]);
-  const url = /address {3}(\S+)/.exec(shown)?.[1] ?? assert.fail(shown);
+  const url = /URL {7}(\S+)/.exec(shown)?.[1] ?? assert.fail(shown);
   writeFileSync(join(home, "a.txt"), "a");
   const notaryArgs = ["--server", url, "--data", "n"];
   const { code, stderr } = await run(["notarize", "a.txt", ...notaryArgs], { home });

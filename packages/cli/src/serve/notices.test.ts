@@ -9,7 +9,7 @@ test("an operator tests the mail; after a failed audit the status says so, and a
   const home = temporaryHome(t);
   const { url, data, stop } = await startNotary(t, home, ["--no-ledger"]);
   const ask = (...args: string[]) => run([...args, "--server", url, "--data", data], { home });
-  assert.match((await ask("notices", "test")).stderr, /Nobody is told/);
+  assert.match((await ask("notices", "test")).stderr, /No one is notified/);
   const smtp = await startMailServer(t);
   smtp.configure(data, { from: "nobody" });
   assert.match((await ask("notices", "test")).stderr, /mail\.from: it is not an address/);
@@ -31,6 +31,6 @@ test("an operator tests the mail; after a failed audit the status says so, and a
   assert.deepEqual([code, /An audit failed.*No earlier snapshot was removed/s.test(stdout)], [1, true]);
   assert.match((await ask("status")).stdout, /needs repair.*the audit found inconsistencies/s);
   const stranger = await run(["status", "--server", url], { home });
-  assert.match(stranger.stdout, /needs repair.*\n {2}Administrators and auditors see what it concerns[^\n]*\n$/);
+  assert.match(stranger.stdout, /needs repair.*\n {2}Administrators and auditors can see the details[^\n]*\n$/);
   await stop();
 });

@@ -19,6 +19,6 @@ export async function listOfferedAuthorities(
     const { url, roots } = readTimeStampAuthority(text, variable);
     if (!["127.0.0.1", "localhost", "[::1]"].includes(new URL(url).hostname))
       throw new AttestryError("USAGE", `${variable} takes only addresses on this machine. For others, use --tsa.`);
-    return { organization: `Stand-in ${index + 1}`, url, roots, minPauseMs: 200, everyMs: 1000 };
+    return { organization: `Mock authority ${index + 1}`, url, roots, minPauseMs: 200, everyMs: 1000 };
   });
 }

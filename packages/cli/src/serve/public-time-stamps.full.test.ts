@@ -42,7 +42,7 @@ test("a bank sees both times of a backdated deed, and the choice outlasts a rest
   writeFileSync(join(home, "roots.pem"), encodePemCertificates(authority.roots));
   const env = { ATTESTRY_STAND_IN_AUTHORITIES: `${authority.url}=${join(home, "roots.pem")}` };
   const namesStandIn = async ({ url }: { url: string }): Promise<boolean> =>
-    (await (await fetch(`${url}/trust.json`)).text()).includes("Stand-in 1");
+    (await (await fetch(`${url}/trust.json`)).text()).includes("Mock authority 1");
   assert.equal(await namesStandIn(await startNotary(t, home, ["--no-ledger"], env)), true);
   const startNew = (...args: string[]) => startNotary(t, temporaryHome(t), ["--no-ledger", ...args], env);
   assert.equal(await namesStandIn(await startNew()), false);

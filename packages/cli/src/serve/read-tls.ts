@@ -23,7 +23,7 @@ export function readTls({ tlsCert, tlsKey, tlsPfx, tlsPasswordFile, clientCa }: 
   };
   if (tlsPfx !== undefined) {
     if ((tlsCert ?? tlsKey) !== undefined)
-      refuse("--tls-pfx has certificate and key. Leave out --tls-cert and --tls-key.");
+      refuse("--tls-pfx contains both the certificate and the key. Leave out --tls-cert and --tls-key.");
     // Node would also accept client certificates from every authority in the file.
     if (clientCa !== undefined) refuse("--client-ca needs PEM files, not --tls-pfx: use --tls-cert and --tls-key.");
     return readPfx(tlsPfx, readPfxPassword(tlsPasswordFile));

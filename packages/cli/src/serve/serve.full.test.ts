@@ -18,8 +18,8 @@ describe("up, witness, audit and key", () => {
     child.stdout?.on("data", (piece) => {
       shown += piece;
     });
-    while (!shown.includes("Ctrl-C stops it")) await once(child.stdout ?? child, "data");
-    assert.match(shown, /address {3}http:\/\/127\.0\.0\.1:\d+ /);
+    while (!shown.includes("Press Ctrl-C to stop")) await once(child.stdout ?? child, "data");
+    assert.match(shown, /URL {7}http:\/\/127\.0\.0\.1:\d+ /);
     assert.ok(shown.includes(join(home, "my data")));
     const [, ...lines] = /another terminal:\n((?: {2}.*\n)+)/.exec(shown)?.[1]?.split("\n") ?? [];
     const script = /another terminal:\n((?: {2}.*\n)+)/.exec(shown)?.[1] ?? "";

@@ -71,12 +71,12 @@ async function readPolicySettings(options: WitnessCliOptions, path: string): Pro
   if ((options.witness ?? options.quorum) !== undefined)
     throw new AttestryError(
       "USAGE",
-      "--witness-policy names witnesses and quorum, so it excludes --witness and --quorum.",
+      "--witness-policy sets the witnesses and the quorum, so it cannot be used with --witness or --quorum.",
     );
   const policy = await readPolicy(path, "--witness-policy");
   const witnessesWithUrl = policy.witnesses.filter(({ text }) => policy.urls.has(text));
   if (!satisfies(witnessesWithUrl, groupOf(policy))) {
-    const message = `--witness-policy ${path}: too few witnesses have an address. Add it to their lines: witness NAME VKEY URL`;
+    const message = `--witness-policy ${path}: too few witnesses have a URL. Add it to their lines: witness NAME VKEY URL`;
     throw new AttestryError("USAGE", message);
   }
   const byUrl = Map.groupBy(

@@ -80,7 +80,7 @@ function directTlsSettings(values: SettingValues, address: string | undefined): 
   if (servesTls(values)) return {};
   const url = URL.parse(address ?? "");
   if (url !== null && url.protocol !== "https:")
-    throw new AttestryError("USAGE", `With a certificate, "publicUrl" must begin with https://, and it is ${address}.`);
+    throw new AttestryError("USAGE", `With a certificate, "publicUrl" must begin with https://, but it is ${address}.`);
   return {
     ...(values["host"] === "127.0.0.1" && url?.hostname !== "localhost" && { host: "0.0.0.0" }),
     ...(url !== null && { port: url.port || "443" }),
@@ -91,7 +91,7 @@ function directTlsSettings(values: SettingValues, address: string | undefined): 
 function caddyProxySettings(values: SettingValues, address: string | undefined): SettingValues {
   const url = URL.parse(address ?? "");
   if (url?.protocol !== "https:")
-    throw new AttestryError("USAGE", "Caddy needs the public address, such as --caddy https://notary.example.gov");
+    throw new AttestryError("USAGE", "Caddy needs the public URL, such as --caddy https://notary.example.gov");
   const isNotary = "auditEvery" in values; // a witness has neither of the two settings below
   return {
     host: "127.0.0.1",

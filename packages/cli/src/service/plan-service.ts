@@ -45,7 +45,7 @@ export interface ServicePlan {
 export function serviceName({ name, witness: isWitness }: Pick<InstallOptions, "name" | "witness">): string {
   if (name === undefined) return isWitness ? "attestry-witness" : "attestry";
   if (/^[a-z][a-z\d-]{0,30}$/.test(name)) return name;
-  throw new AttestryError("USAGE", `--name takes up to 31 small letters, digits and hyphens, not "${name}".`);
+  throw new AttestryError("USAGE", `--name takes up to 31 lowercase letters, digits and hyphens, not "${name}".`);
 }
 
 /**
@@ -64,7 +64,7 @@ export async function planService(
   const isWitness = options.witness === true || isWitnessFolder(pathsOf(dataDir));
   const settingsFile = isWitness ? undefined : await loadFolderSettings(dataDir);
   if (!isWitness && settingsFile === undefined && !existsSync(join(dataDir, "keys")))
-    refuse(`${dataDir} has no notary. Set one up first: attestry init --data ${quotePath(dataDir)}`);
+    refuse(`${dataDir} has no server. Set one up first: attestry init --data ${quotePath(dataDir)}`);
   checkDedicatedDataFolder(dataDir, isWitness && hasUnrelatedFiles(dataDir));
   if (options.user !== undefined && !/^\w[\w.-]*$/.test(options.user))
     refuse(`"${options.user}" is not a user's name.`);
@@ -166,7 +166,7 @@ async function parseExtraArgs(
     refuse(`${oneTimeSetting[1].flags} confirms one start. Give it to attestry up by hand.`);
   // Every user of a machine can read its services' command lines.
   if (optionValues["database"] !== undefined)
-    refuse('The address of a database has its password. Put "database" into settings.yaml.');
+    refuse('A database URL contains its password. Put "database" into settings.yaml.');
   const relativePath = listPaths(optionValues).find(([, path]) => !isAbsolute(path));
   if (relativePath !== undefined)
     refuse(`A service starts in another folder. Write ${resolve(relativePath[1])} in full.`);

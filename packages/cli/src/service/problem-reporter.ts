@@ -25,7 +25,7 @@ export function createProblemReporter(toldPath: string, send: (notice: Notice) =
       await send(describe());
       return true;
     } catch (error) {
-      process.stderr.write(`Nobody could be told yet. ${(error as Error).message}\n`);
+      process.stderr.write(`No one could be notified yet. ${(error as Error).message}\n`);
       notBefore = Date.now() + retryDelayMs;
       return false;
     }

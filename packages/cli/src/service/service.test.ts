@@ -79,10 +79,10 @@ test("a dry run shows the unit and the choice of TLS, and changes nothing", asyn
 test("what could not start is refused beforehand, with its cure", async (t) => {
   const { home } = office(t, "port: 8080\n");
   for (const [args, refusal] of [
-    [["--data", "nowhere"], /has no notary.*attestry init/],
+    [["--data", "nowhere"], /has no server.*attestry init/],
     [["--name", "../x"], /--name takes/],
     [["--user", "root"], /must not run as root/],
-    [["--caddy"], /needs the public address/],
+    [["--caddy"], /needs the public URL/],
     [["--caddy", "--tls-pfx", "a.pfx"], /either --caddy or/],
     [["--tls-cert", "pass"], /require each other/],
     [["--tls-pfx", "pass"], /cannot be opened/],
@@ -94,7 +94,7 @@ test("what could not start is refused beforehand, with its cure", async (t) => {
     [["--", "--security-log", "/etc/security.log"], /a folder of its own/],
     [["--", "--backup-to", "/etc"], /a folder of its own/],
     [["--witness", "--data", "."], /a folder of its own/],
-    [["--", "--database", "postgres://a:secret@db/a"], /has its password/],
+    [["--", "--database", "postgres://a:secret@db/a"], /contains its password/],
     [["--", "--clock-is-right"], /confirms one start/],
   ] as const) {
     const { code, stderr } = await run(["service", "install", "--dry-run", "--data", "data", ...args], { home });

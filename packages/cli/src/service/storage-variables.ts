@@ -49,11 +49,11 @@ function listWarnings(dataDir: string, values: SettingValues): string[] {
     listBucketLocations(values).length > 0 &&
       !values["backupCredentialsFile"] &&
       "backupCredentialsFile in settings.yaml",
-    objects?.kind === "s3" && !objects.credentialsFile && "credentialsFile for the vault's objects",
+    objects?.kind === "s3" && !objects.credentialsFile && "credentialsFile for the stored files",
     objects?.kind === "s3" &&
       !objects.region &&
       (process.env["AWS_REGION"] || process.env["AWS_DEFAULT_REGION"]) &&
-      "region for the vault's objects",
+      "region for the stored files",
   ].filter(Boolean);
   const warnings = missingSettings.map(
     (setting) =>

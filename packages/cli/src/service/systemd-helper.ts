@@ -70,7 +70,7 @@ function describeFailedStart(): Notice {
   return {
     subject: `Attestry: the service ${name} does not start`,
     lines: [findFailureCause()],
-    advice: `Nobody can use it. It starts by itself once the cause is removed. Its log: journalctl -u ${unit}`,
+    advice: `No one can use it. It starts by itself once the cause is removed. Its log: journalctl -u ${unit}`,
   };
 }
 

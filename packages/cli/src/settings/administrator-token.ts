@@ -23,7 +23,7 @@ export function addAdministratorOptions(command: Command): Command {
       "--token-file <file>",
       "file with the administrator's token (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
     )
-    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)");
+    .option("--data <dir>", "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)");
 }
 
 /** Options for a client. Pass on both, since `fetch` is what keeps admin.token from other servers. */
@@ -55,7 +55,7 @@ export function requiredTokenOptions(
     };
   throw new AttestryError(
     "POLICY_UNAUTHORISED",
-    `This requires ${tokenDescription}, but there is none in ${path}. Use --token-file, or --data with the notary's folder.`,
+    `This requires ${tokenDescription}, but there is none in ${path}. Use --token-file, or --data with the server's folder.`,
   );
 }
 
@@ -76,7 +76,7 @@ export function optionalTokenOptions(
   function warnOnce(): void {
     if (!hasWarned)
       warn(
-        `${server} was asked without a token, since ${join(folder, "admin.token")} goes only to that folder's own notary.`,
+        `${server} was contacted without a token, since ${join(folder, "admin.token")} is sent only to that folder's own server.`,
       );
     hasWarned = true;
   }

@@ -52,10 +52,10 @@ export function serverUrl(option: string | undefined): string {
   const text = option || process.env["ATTESTRY_SERVER"] || "http://127.0.0.1:8080";
   const url = URL.parse(text);
   if (url === null || !/^https?:$/.test(url.protocol)) {
-    throw new AttestryError("USAGE", `"${text}" is not a notary's address. Use one like http://127.0.0.1:8080.`);
+    throw new AttestryError("USAGE", `"${text}" is not a server URL. Use one like http://127.0.0.1:8080.`);
   }
   if (url.username !== "" || url.password !== "") {
-    throw new AttestryError("USAGE", "A notary's address must not contain a user name or password.");
+    throw new AttestryError("USAGE", "A server URL must not contain a user name or password.");
   }
   return url.href.replace(/\/+$/, "");
 }
@@ -64,7 +64,7 @@ export function serverUrl(option: string | undefined): string {
 export function nodeUrl(text: string): string {
   const url = URL.parse(text);
   if (url !== null && /^https?:$/.test(url.protocol)) return url.href.replace(/\/+$/, "");
-  throw new AttestryError("USAGE", `"${text}" is not a node's address. Use one like http://127.0.0.1:8545.`);
+  throw new AttestryError("USAGE", `"${text}" is not a node URL. Use one like http://127.0.0.1:8545.`);
 }
 
 /**

@@ -64,7 +64,7 @@ async function fetchStatus(notary: NotaryClient, url: string): Promise<NotarySta
     // If some server answered at that address, rethrow: the advice to run `attestry up` would not help.
     if (!isAttestryError(error) || error.code !== "UNAVAILABLE_SERVER") throw error;
     if (error.data["server"] === undefined || error.data["certificate"] !== undefined) throw error;
-    const message = `The notary at ${url} cannot be reached. Start one with "attestry up", or name another with --server.`;
+    const message = `The server at ${url} cannot be reached. Start one with "attestry up", or name another with --server.`;
     throw new AttestryError("UNAVAILABLE_SERVER", message, { data: error.data, cause: error });
   }
 }

@@ -28,6 +28,6 @@ export function readDeviceToken(dataFolder: string, server: string): DeviceToken
   const enrolledAt = existsSync(serverPath) ? serverUrl(readText(serverPath).trim()) : server;
   if (toBrowserUrl(enrolledAt) === toBrowserUrl(server)) return { token: readText(tokenPath).trim() };
   return {
-    refusal: `${tokenPath} is not sent to ${server}: this device was enrolled at ${enrolledAt}. If that is the same notary, write its new address into ${serverPath}.`,
+    refusal: `${tokenPath} is not sent to ${server}: this device was enrolled at ${enrolledAt}. If that is the same server, write its new URL into ${serverPath}.`,
   };
 }

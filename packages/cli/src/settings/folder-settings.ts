@@ -55,7 +55,9 @@ export function applySettings(command: Command, file: SettingsFile | undefined):
     ([name, value]) => value === true && settingsByName.get(name)?.isForOneStart,
   );
   return {
-    warnings: oneTimeEntries.map(([name]) => `${file?.locate(name)}: "${name}" confirms every start. Remove it now.`),
+    warnings: oneTimeEntries.map(
+      ([name]) => `${file?.locate(name)}: "${name}" would apply to every start. Remove it now.`,
+    ),
     rethrowWithLocation(error) {
       if (!isAttestryError(error) || file === undefined || error.message.includes(file.path)) throw error;
       const mentionedEntries = fileEntries.filter(([name, value]) =>
@@ -123,7 +125,7 @@ function findFolderServer(dataDir: string, file: SettingsFile | undefined): stri
   const runningServer = findOwnNotary(dataDir);
   if (runningServer !== undefined) return runningServer;
   if (!isRehearsalFolder(dataDir)) return file && localAddressOf(file);
-  const message = `The rehearsal in ${dataDir} is not running here, and its settings name the real office. Start it, or name its address with --server.`;
+  const message = `The rehearsal in ${dataDir} is not running here, and its settings name the production server. Start the rehearsal, or give its URL with --server.`;
   throw new AttestryError("UNAVAILABLE_SERVER", message);
 }
 

@@ -40,7 +40,7 @@ export function addIdentityOptions(command: Command): Command {
   return command
     .option(
       "--key <file>",
-      "sign with this private key, a file, a pkcs11: address or vbs:NAME (default: keys/issuer.pem in the data folder)",
+      "sign with this private key: a file, a pkcs11: URI or vbs:NAME (default: keys/issuer.pem in the data folder)",
     )
     .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--issuer <name>", "issuer's name (default: the one that the key is enrolled under)", tidyText)
@@ -124,7 +124,7 @@ export function enrolmentHint(identity: Identity): string {
   if (identity.chain !== undefined)
     return `An administrator must enroll its root; ${instruction}: attestry issuer add --root ROOT.pem`;
   const key = encodeBase64Url(encodeCoseKey(identity.signer.publicKey));
-  return `An administrator of the notary must enroll it; ${instruction}: attestry issuer add --key ${key} --name ${identity.issuer}`;
+  return `An administrator of the server must enroll it; ${instruction}: attestry issuer add --key ${key} --name ${identity.issuer}`;
 }
 
 async function createSigningKey(

@@ -105,7 +105,7 @@ export function changedKeysWarning(pin: Pin, path: string, suffix = ", or verify
     );
   return (
     `WARNING: the keys of the log ${pin.origin} are not the ones pinned on ${pin.firstSeen.slice(0, 10)} (from ${pin.source}). ` +
-    "Somebody may be impersonating it. If its operator confirms that the keys changed, " +
+    "Someone may be impersonating it. If its operator confirms that the keys changed, " +
     `remove that log from ${path}${suffix}.`
   );
 }
@@ -145,7 +145,7 @@ function readPins(path: string): readonly Pin[] {
   const createError: SchemaErrorFactory = (place, problem) =>
     new AttestryError(
       "USAGE_FILE",
-      `${path}, which has the pinned keys of known logs, is damaged: ${formatProblem(place, problem)} Repair or remove the damaged part. A log whose pin is removed is trusted anew at the next contact.`,
+      `${path}, which has the pinned keys of known logs, is damaged: ${formatProblem(place, problem)} Repair or remove the damaged part. A log whose pin is removed is trusted again at the next contact.`,
     );
   return withoutPinsFromProofs(parseSettings(text, looseObject({ logs: v.array(validPinSchema) }), createError).logs);
 }

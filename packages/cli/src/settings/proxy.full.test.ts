@@ -41,7 +41,7 @@ test("every command that talks to a notary takes --server and --data", async () 
     const hasServer = takes(command, "--server <url>"); // this option also turns on the proxy
     const namesNotary =
       takes(command, "--notary <url>") ||
-      command.registeredArguments.some(({ description }) => description === "the notary's address");
+      command.registeredArguments.some(({ description }) => description === "the server's URL");
     return isListed ? hasServer || namesNotary : !hasServer || !takes(command, "--data <dir>");
   });
   assert.ok(leavesOf(program).length > 90);

@@ -27,6 +27,6 @@ export function useProxyFromEnvironment(
     return undefined;
   } catch {
     // harmless: reported; Node's own message would show the proxy's password.
-    return "$HTTPS_PROXY or $HTTP_PROXY cannot be used, so no proxy is. Write it like http://proxy.example.gov:3128.";
+    return "$HTTPS_PROXY or $HTTP_PROXY cannot be used, so no proxy is used. Write it like http://proxy.example.gov:3128.";
   }
 }

@@ -37,7 +37,7 @@ export function resolveDedicatedFolder(setting: string, path: string): string {
   const names = existsSync(folder) ? readdirSync(folder) : [];
   const belongsToService = (name: string): boolean => name.includes(prefix) || name === "lost+found";
   if (names.every(belongsToService) || markerFiles[setting]?.some((marker) => names.includes(marker))) return folder;
-  const message = `The service would get all of ${folder}, which has other files. Give "${setting}" a folder of its own.`;
+  const message = `The service would take ownership of all of ${folder}, which has other files. Give "${setting}" a folder of its own.`;
   throw new AttestryError("USAGE", message);
 }
 
@@ -45,7 +45,7 @@ export function resolveDedicatedFolder(setting: string, path: string): string {
 export function checkDedicatedDataFolder(dataDir: string, hasOtherFiles = false): void {
   checkUnitPath(dataDir);
   if (!hasOtherFiles && dataDir !== homeFolder() && dataDir !== dirname(dataDir)) return;
-  const message = `The service would get all of ${dataDir}, which has other files. Name a folder of its own: --data DIR`;
+  const message = `The service would take ownership of all of ${dataDir}, which has other files. Name a folder of its own: --data DIR`;
   throw new AttestryError("USAGE", message);
 }
 

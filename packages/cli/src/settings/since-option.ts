@@ -5,7 +5,7 @@ import { parseTime } from "./parse-time.ts";
 
 export const sinceOption = [
   "--since <time>",
-  "when the key may have been lost, as 2026-12-18T16:00Z: what was registered before stays good (default: now)",
+  "when the key may have been lost, such as 2026-12-18T16:00Z; earlier entries stay valid (default: now)",
 ] as const;
 
 /**

@@ -24,7 +24,7 @@ export async function askIfUrgent(member: StaffMember, output: Output): Promise<
   const offices = listOfficesNeedingSuccessor(member);
   if (offices.length === 0) return false;
   for (const office of offices) output.note(sanitize(describeNeed(office)));
-  if (await ask("Must their access end now, before a successor is in office?")) return true;
+  if (await ask("Must their access end now, before a successor holds the position?")) return true;
   throw new AttestryError("POLICY_LOCK_OUT", "Nothing was changed. Appoint a successor first: attestry staff appoint");
 }
 
@@ -32,7 +32,9 @@ export async function askIfUrgent(member: StaffMember, output: Output): Promise<
 export async function askWhichTokensStay(member: StaffMember): Promise<string[]> {
   const keptIds: string[] = [];
   for (const { id, kind, name } of listOwnGrants(member, "token", "certificate"))
-    if (await ask(`Keep the ${kind} "${name}" working, for whoever has a copy? Otherwise it ends for good.`))
+    if (
+      await ask(`Keep the ${kind} "${name}" working, for anyone who has a copy? Otherwise it is revoked permanently.`)
+    )
       keptIds.push(id);
   return keptIds;
 }
@@ -48,6 +50,6 @@ export async function askAboutTheft(member: StaffMember): Promise<string[] | und
   if (member.state !== "active" || listOwnGrants(member, "token", "certificate", "disclosure-link").length === 0)
     return undefined;
   const question =
-    "Could the passkey have been stolen? Then their disclosure links end, and you choose which tokens do.";
+    "Could the passkey have been stolen? Then their disclosure links are revoked, and you choose which tokens to revoke.";
   return (await ask(question)) ? askWhichTokensStay(member) : undefined;
 }

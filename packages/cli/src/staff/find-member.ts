@@ -17,10 +17,10 @@ export function findMember(
   if (exactMatch !== undefined) return exactMatch;
   const partialMatches = members.filter(({ name, state }) => state !== "left" && name.toLowerCase().includes(query));
   const [first, second] = query === "" ? [] : partialMatches;
-  if (first === undefined) throw new AttestryError("USAGE", `Nobody is called "${input}". See: attestry staff list`);
+  if (first === undefined) throw new AttestryError("USAGE", `No one is called "${input}". See: attestry staff list`);
   if (second === undefined && !isExact) return first;
   throw new AttestryError(
     "USAGE",
-    `Give the whole name: ${partialMatches.map(({ name }) => `"${name}"`).join(" or ")}.`,
+    `Give the full name: ${partialMatches.map(({ name }) => `"${name}"`).join(" or ")}.`,
   );
 }

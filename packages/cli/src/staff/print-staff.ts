@@ -7,10 +7,10 @@ import { warnOfSoleHolders } from "../register/sole-holder-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 
 const officeStates: Readonly<Record<StaffOffice["state"], string>> = {
-  held: "in office",
+  held: "holds the position",
   joining: "proposed; awaits approval",
   leaving: "removal proposed; awaits approval",
-  stale: "an ended passkey still holds it, and no removal is proposed (attestry staff dismiss)",
+  stale: "a revoked passkey still holds it, and no removal is proposed (attestry staff dismiss)",
 };
 
 export function printInvitation(invitation: StaffInvitation, output: Output): ExitCode {
@@ -19,7 +19,7 @@ export function printInvitation(invitation: StaffInvitation, output: Output): Ex
   output.line(`Give this link to ${sanitize(person.name)} alone. It works once, until ${sanitize(expiresAt)}:`);
   output.line(`\n  ${sanitize(link)}\n`);
   if (new URL(link).hostname === "localhost")
-    output.line("It opens only on the notary's own machine. For other devices, give the notary --public-url first.");
+    output.line("It opens only on the server's own machine. For other devices, give the server --public-url first.");
   return 0;
 }
 
@@ -37,7 +37,7 @@ export function printMember(person: StaffMember, output: Output, before: StaffMe
   if (person.state === "left" && person.invitedPeople !== undefined)
     output.line(sanitize(`  let in, and still here; check that you know them: ${person.invitedPeople.join(", ")}`));
   const withdrawnKeys = person.state === "left" && before !== person ? before.keys : [];
-  if (withdrawnKeys.length > 0) output.line(sanitize(`  withdrawn keys: ${withdrawnKeys.join(", ")}`));
+  if (withdrawnKeys.length > 0) output.line(sanitize(`  revoked keys: ${withdrawnKeys.join(", ")}`));
   printOffices(person, output);
 }
 
@@ -49,14 +49,14 @@ export const isKeepable = (kind: GrantKind): boolean => kind !== "invitation" &&
 /** @param before the person before a change, to tell what it has ended */
 export function printGivenOut({ givenOut, tokens }: StaffMember, output: Output, before: StaffMember): void {
   const describe = ({ kind, id, name, madeAt }: StaffMember["givenOut"][number]): string =>
-    [kind.replace("-", " "), name, isKeepable(kind) ? `(${id}, made ${formatZonedTime(madeAt)})` : ""]
+    [kind.replace("-", " "), name, isKeepable(kind) ? `(${id}, created ${formatZonedTime(madeAt)})` : ""]
       .filter(Boolean)
       .join(" ");
   const endedTokens = before.tokens.filter((token) => !tokens.includes(token));
-  if (endedTokens.length > 0) output.line(sanitize(`  ended tokens: ${endedTokens.join(", ")}`));
+  if (endedTokens.length > 0) output.line(sanitize(`  revoked tokens: ${endedTokens.join(", ")}`));
   for (const grant of before.givenOut) {
     const isToken = grant.kind === "token" || grant.kind === "certificate";
-    if (!isToken && !givenOut.some(({ id }) => id === grant.id)) output.line(sanitize(`  ended: ${describe(grant)}`));
+    if (!isToken && !givenOut.some(({ id }) => id === grant.id)) output.line(sanitize(`  revoked: ${describe(grant)}`));
   }
   for (const grant of givenOut) {
     const workingState = grant.isTakenOver ? "taken over, and works" : "given out, and works";

@@ -15,7 +15,7 @@ export async function withPrompts<T>(run: (prompt: Prompt) => Promise<T>): Promi
   const prompt: Prompt = async (question, defaultAnswer, check) => {
     process.stderr.write(defaultAnswer === "" ? `${question} ` : `${question} [${defaultAnswer}] `);
     const line = await lines.next();
-    if (line.done === true) throw new AttestryError("USAGE", "A question was not answered. Nothing was made.");
+    if (line.done === true) throw new AttestryError("USAGE", "A question was not answered. Nothing was created.");
     const answer = line.value.trim() || defaultAnswer;
     try {
       check(answer);

@@ -88,7 +88,7 @@ export async function draftWithOptions(connection: NotaryConnection, options: Dr
   const address = chooseAddress(sources.address, serverUrl(options.server));
   if (!isNotaryAddress(address))
     omissions.push(
-      `The notary's address is left out, so verifiers must name it with --server. Set publicUrl to an https address.`,
+      `The server's URL is left out, so verifiers must name it with --server. Set publicUrl to an https URL.`,
     );
   const { witnesses, quorum } = previousFile;
   const keepsWitnesses = witnesses !== undefined && (options.policy ?? options.quorum) === undefined;

@@ -27,7 +27,7 @@ test("online, a proof shows the anchor that came later, unless that would spoil 
 
   const [made] = await attestry("trust new");
   assert.deepEqual([made.ledgers, made.timeStampRoots.length], [[], 1]);
-  assert.deepEqual(made.leftOut, ['Anchors on the ledger "local" are not trusted. The notary runs that chain alone.']);
+  assert.deepEqual(made.leftOut, ['Anchors on the ledger "local" are not trusted. The server runs that chain alone.']);
   assert.equal(made.runBy.at(-1), "CN=Root, C=US: Stamps Inc., but no signer in this file has that name");
   assert.equal((await attestry("trust new --from trust.json --out again.json"))[0].fingerprint, made.fingerprint);
 

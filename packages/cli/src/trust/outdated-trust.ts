@@ -30,7 +30,7 @@ export async function withOutdatedTrust(
   try {
     const outdatedTrust = findOutdatedTrust(trust, await published);
     const lacksWitness = report.checks.some(({ name, status }) => name === "witnesses" && status === "unknown");
-    const sentences = outdatedTrust ? ["Your trust file may be outdated: the notary publishes another."] : [];
+    const sentences = outdatedTrust ? ["Your trust file may be outdated: the server publishes another."] : [];
     if (report.verdict === "incomplete" && lacksWitness)
       sentences.push(
         `${outdatedTrust ? "If you keep yours, try" : "Try"} again later. If a cosignature stays missing, ask ${nameWitnesses(trust)} why.`,
@@ -38,7 +38,7 @@ export async function withOutdatedTrust(
     return { ...report, summary: [report.summary, ...sentences].join(" "), ...(outdatedTrust && { outdatedTrust }) };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    const remedy = "The notary's present trust file could not be read, so ask the agency whether yours is outdated.";
+    const remedy = "The server's present trust file could not be read, so ask the agency whether yours is outdated.";
     return { ...report, summary: `${report.summary} ${remedy}` };
   }
 }
@@ -59,7 +59,7 @@ export function formatOutdatedTrust({ outdatedTrust, asked }: FileReport, path: 
     : "replace your file, and verify again";
   return [
     "",
-    `The trust file that the notary publishes now differs from ${path}:`,
+    `The trust file that the server publishes now differs from ${path}:`,
     ...formatDifferences(differences),
     `Its fingerprint is ${fingerprint}.`,
     "If you chose those differences yourself, keep your file: replacing it undoes them.",
@@ -74,7 +74,7 @@ export function hasProof(path: string): boolean {
 }
 
 export function formatDifferences(differences: OutdatedTrust["differences"]): string[] {
-  const caution = "Ask that witness whether this is right: an office that rewrites its log would drop its witness too.";
+  const caution = "Ask that witness whether this is right: an agency that rewrites its log would drop its witness too.";
   return [
     ...differences.map((difference) => `  - ${describeTrustDifference(difference)}`),
     ...(differences.some(isDroppedWitness) ? [caution] : []),

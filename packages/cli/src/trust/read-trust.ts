@@ -26,7 +26,7 @@ export async function readTrustOptions(options: { trust?: string; policy?: strin
   if (options.policy === undefined) return trust;
   if (trust === undefined) {
     const message =
-      "--policy requires --trust, since a policy lacks the key of a log's receipts. Ask the agency for its trust file, or make one: attestry trust new";
+      "--policy requires --trust, since a policy lacks the key of a log's receipts. Ask the agency for its trust file, or create one: attestry trust new";
     throw new AttestryError("USAGE", message);
   }
   const [policy, { withPolicy }] = await Promise.all([readPolicy(options.policy), import("@attestry/core/tlog")]);

@@ -17,8 +17,8 @@ test("a served proof must be of the expected content and kind, in that log, unde
   await checkServedProof(proof, { digest: sha256(Buffer.from("deed")), contentType: "text/plain" }, log, "it");
   await assert.rejects(checkServedProof(proof, { digest: sha256(proof) }, log, "it"), /other content/);
   await assert.rejects(checkServedProof(proof, { contentType: "text/csv" }, log, "it"), /another kind/);
-  await assert.rejects(checkServedProof(proof, {}, { ...log, origin: "other.example" }, "it"), /does not hold/);
-  await assert.rejects(checkServedProof(proof, {}, { ...log, trust: emptyTrust }, "it"), /does not hold/);
+  await assert.rejects(checkServedProof(proof, {}, { ...log, origin: "other.example" }, "it"), /is not valid/);
+  await assert.rejects(checkServedProof(proof, {}, { ...log, trust: emptyTrust }, "it"), /is not valid/);
 });
 
 test("a notary that shows other keys than the pinned ones is refused", async () => {

@@ -54,7 +54,7 @@ export async function checkServedProof(
   const report = await verify({ proof, trust, isOfEntry: true });
   const { statement, entry } = report;
   if (statement === undefined || entry?.origin !== origin || !isInLog(report))
-    throw createRefusalError(`Its proof of ${name} does not hold for the log ${origin}.`);
+    throw createRefusalError(`Its proof of ${name} is not valid for the log ${origin}.`);
   if (digest !== undefined && encodeHex(statement.digest) !== encodeHex(digest))
     throw createRefusalError(`Its proof of ${name} is about other content.`);
   if (contentType !== undefined && statement.contentType !== contentType)
@@ -64,6 +64,6 @@ export async function checkServedProof(
 
 /** @param problem a sentence */
 export function createRefusalError(problem: string): AttestryError {
-  const message = `The notary's answer is refused. ${problem} Check the notary's address, and tell its office.`;
+  const message = `The server's answer is refused. ${problem} Check the server's URL, and tell the agency that runs it.`;
   return new AttestryError("VERIFY_DIGEST", message);
 }

@@ -7,7 +7,7 @@ import type { TrustJson } from "@attestry/core/internal/trust-draft";
 import { parseOptionValue, readText } from "../settings/cli-settings.ts";
 
 const hintByReason: Readonly<Record<TrustSources["omissions"][number]["reason"], string>> = {
-  "own-chain": "The notary runs that chain alone.",
+  "own-chain": "The server runs that chain alone.",
   "block-hash-only": "Its blocks cannot be checked offline. A verifier asks a node: attestry verify --ledger URL",
   unavailable: "It cannot be read now. Run this again before you publish the file.",
   "not-described": "Add it with --ledger-file (docs/reference/commands.md#attestry-trust-new).",
@@ -43,7 +43,7 @@ export function readLedgerEntries(path: string): TrustJson[] {
   if (json === undefined)
     throw new AttestryError(
       "USAGE",
-      `--ledger-file ${path} is not JSON. It holds an entry of a trust file's "ledgers".`,
+      `--ledger-file ${path} is not JSON. It should contain an entry of a trust file's "ledgers".`,
     );
   const entries = [json].flat();
   for (const [index, entry] of entries.entries())

@@ -45,7 +45,7 @@ export async function replaceTrustFile(file: string, options: UpdateOptions, out
     ...formatDifferences(differences),
     ...(keptRules.length === 0
       ? []
-      : [`It keeps your own rules (${keptRules.join(", ")}), so its own fingerprint is another.`]),
+      : [`It keeps your own rules (${keptRules.join(", ")}), so its own fingerprint is different.`]),
   ];
   for (const line of lines) output.line(sanitize(line));
   return 0;
@@ -56,5 +56,5 @@ function chooseAddress({ addresses = [] }: Trust, { server, isFolderServer }: Up
   const [url, ...others] = new Set(addresses.map((address) => address.url));
   if (url !== undefined && others.length === 0) return url;
   if (url === undefined && server) return serverUrl(server);
-  throw new AttestryError("USAGE", "The trust file does not name one notary. Name the agency's notary with --server.");
+  throw new AttestryError("USAGE", "The trust file does not name one server. Name the agency's server with --server.");
 }

@@ -17,7 +17,7 @@ export async function listCases(options: VaultOptions, output: Output): Promise<
     cursor = next;
     count += cases.length;
   } while (cursor !== undefined);
-  if (count === 0) output.line("The vault has no such case.");
+  if (count === 0) output.line("There is no such case.");
   return 0;
 }
 

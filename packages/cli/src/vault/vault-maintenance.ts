@@ -56,7 +56,7 @@ export async function rotateKeys(options: VaultOptions, output: Output): Promise
     );
     return 0;
   }
-  const reason = rotation.problem === undefined ? "" : ` (${sanitize(rotation.problem)}; see the notary's log)`;
+  const reason = rotation.problem === undefined ? "" : ` (${sanitize(rotation.problem)}; see the server's log)`;
   output.note(
     `attestry: ${formatNumber(pending)} data keys are not re-wrapped yet${reason}. Run the same command again.`,
   );

@@ -66,7 +66,7 @@ export async function listRecords(options: VaultOptions, ref: string | undefined
       output,
       showsNotes && object.state === "whole" ? (await vault.label(object.id)).notes : undefined,
     );
-  if (records.length === 0) output.line("The vault has no such record.");
+  if (records.length === 0) output.line("There is no such stored file.");
   if (records.length === limit)
     output.note(`There may be more. Use a --limit above ${formatNumber(limit)} to see them.`);
   return records.length === 0 && resolvedRef !== undefined ? 1 : 0;
@@ -175,7 +175,7 @@ export const eraseRecord: RecordChange = async (vault, ref, { order, purpose, ye
   if (yes) return vault.erase(ref, order, purpose);
   const { id, subject, privateName, size: bytes, hash, parts = [], paper, releases } = await vault.object(ref);
   const ownerText =
-    paper === undefined ? "" : `, a paper of ${describeOwner(paper)}${releases ? ", with its redacted copies" : ""}`;
+    paper === undefined ? "" : `, a document of ${describeOwner(paper)}${releases ? ", with its redacted copies" : ""}`;
   const partsText = parts.map((part) => `, and ${part.privateName ?? part.subject}`).join("");
   const message = `This would permanently erase ${id} (record ${privateName ?? subject}, ${formatSize(bytes)}, SHA-256 ${hash})${ownerText}${partsText}. Add --yes to do it.`;
   throw new AttestryError("USAGE", message);
@@ -201,7 +201,7 @@ export function printRecord(object: VaultObject, output: Output, notes?: Notes):
     ["size", `${formatSize(object.size)}${object.contentType === undefined ? "" : `, ${object.contentType}`}`],
     ["stored", `${object.storedAt} (entry ${object.entryIndex})`],
     object.paper
-      ? ["paper of", describeOwner(object.paper)]
+      ? ["document of", describeOwner(object.paper)]
       : ["class", object.recordClass + describeRetention(object.retainUntil)],
     ["held by", object.holds.length === 0 ? undefined : object.holds.join("; ")],
     ["title", notes?.title],

@@ -21,11 +21,11 @@ test("a witness and a notary start without each other, and are paired by address
 
   const refusals: [string[], RegExp][] = [
     [add, new RegExp(`has the fingerprint ${witness.fingerprint}.*--fingerprint`)],
-    [[...add, "--fingerprint", fingerprint], /another fingerprint/],
+    [[...add, "--fingerprint", fingerprint], /a different fingerprint/],
     [[...add, "--fingerprint", witness.fingerprint.slice(0, 4)], /six groups/],
-    [[...accept, "--fingerprint", witness.fingerprint], /another fingerprint/],
+    [[...accept, "--fingerprint", witness.fingerprint], /a different fingerprint/],
     [["witness", "add", notary.url, "--data", "notary"], /no keys of a witness/],
-    [["witness", "add", witness.url, "--data", "w"], /not a notary's data folder/],
+    [["witness", "add", witness.url, "--data", "w"], /not a server's data folder/],
     [["witness", "accept", notary.url, "--data", "notary"], /not a witness's data folder/],
     [["witness", "remove", witness.url, "--data", "notary"], /It has: none/],
   ];

@@ -33,7 +33,7 @@ export function addPairingCommands(witnessCommand: Command): void {
       .command(name)
       .summary(summary)
       .description(`${summary} A running server follows within seconds (docs/trust/witness.md#run-a-witness-server).`)
-      .argument("<address>", "the address of the other side")
+      .argument("<address>", "the URL of the other side")
       .option("--data <dir>", "your own data folder (default: $ATTESTRY_DATA or ~/.attestry)")
       .option("--json", "print one JSON object");
     addExamplesHelp(command, { [`attestry witness ${name} ${example}`]: summary });
@@ -56,13 +56,13 @@ export function addPairingCommands(witnessCommand: Command): void {
   ] as const;
   addSubcommand(
     "add",
-    "On a notary: asks this witness for cosignatures.",
+    "On a server: asks this witness for cosignatures.",
     "https://witness.example.org",
     addWitness,
   ).option(...fingerprintOption);
   addSubcommand(
     "accept",
-    "On a witness: cosigns for this notary's log.",
+    "On a witness: cosigns for this server's log.",
     "https://notary.example.gov",
     acceptLog,
   ).option(...fingerprintOption);
@@ -75,7 +75,7 @@ async function addWitness(output: Output, options: PairingOptions, url: string):
   const dataDir = dataFolder(options.data);
   const settings = await loadFolderSettings(dataDir);
   if (settings === undefined && !existsSync(join(dataDir, "keys", "log-es256.pem")))
-    throw new AttestryError("USAGE", `${dataDir} is not a notary's data folder. Name that with --data.`);
+    throw new AttestryError("USAGE", `${dataDir} is not a server's data folder. Name that with --data.`);
   if (settings?.readValue("witnessPolicy") !== undefined)
     throw new AttestryError(
       "USAGE",
@@ -85,8 +85,8 @@ async function addWitness(output: Output, options: PairingOptions, url: string):
   await confirmFingerprint(peer, options, "The witness prints it when it starts.");
   const path = witnessListPath(dataDir);
   await writePeers(path, [...readPeers(path).filter((knownPeer) => !isSamePeer(knownPeer, peer)), peer]);
-  const notaryUrl = settings?.readValue("publicUrl") ?? "NOTARY_ADDRESS";
-  return printResult(output, peer, `This notary now asks the witness ${peerNameOf(peer)}.`, [
+  const notaryUrl = settings?.readValue("publicUrl") ?? "SERVER_URL";
+  return printResult(output, peer, `This server now asks the witness ${peerNameOf(peer)}.`, [
     `Its operator accepts your log, before or after this: attestry witness accept ${notaryUrl}`,
     `Tell them your fingerprint, which this shows: attestry status --data ${quotePath(dataDir)}`,
     `If another organization runs it, say so in the setting runBy: ${peerNameOf(peer)}=ORGANIZATION`,
@@ -119,7 +119,7 @@ async function acceptLog(output: Output, options: PairingOptions, url: string): 
   }
   await writePeers(path, [...knownPeers.filter((knownPeer) => !isSamePeer(knownPeer, peer)), peer]);
   return printResult(output, peer, `This witness now cosigns for the log ${origin}.`, [
-    "Its operator adds you, before or after this: attestry witness add WITNESS_ADDRESS",
+    "Its operator adds you, before or after this: attestry witness add WITNESS_URL",
   ]);
 }
 
@@ -183,7 +183,7 @@ async function confirmFingerprint(
     if (!/^[\da-f]{24}$/.test(normalize(expectedFingerprint)))
       throw new AttestryError("USAGE", `--fingerprint takes six groups of four digits and letters. ${hint}`);
     if (normalize(expectedFingerprint) === normalize(actualFingerprint)) return;
-    const message = `The keys at ${peer.url} have another fingerprint, so nothing was changed. Check both with its operator.`;
+    const message = `The keys at ${peer.url} have a different fingerprint, so nothing was changed. Check both with its operator.`;
     throw new AttestryError("VERIFY_SIGNATURE", message);
   }
   const notice = `${peerNameOf(peer)} has the fingerprint ${actualFingerprint}. Compare it with its operator, for example by telephone. ${hint}`;

@@ -142,7 +142,7 @@ export const downloadCalls: Readonly<Record<string, CallScenario>> = {
     check(outcome, honest) {
       const { isSuccess, files, shown } = outcome;
       if (!isSuccess) return assert.equal(files.size, 0, "it fails, but leaves a file");
-      const signed = [...shown.matchAll(/^out\/(.*?) {2}\d+ bytes.*signed with the step$/gm)];
+      const signed = [...shown.matchAll(/^out\/(.*?) {2}\d+ bytes.*signed with the change$/gm)];
       if (outcome === honest) assert.equal(signed.length, 1);
       for (const [, path = ""] of signed) assert.equal(String(files.get(path)), id, "it calls another file signed");
     },

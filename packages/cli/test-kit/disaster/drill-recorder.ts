@@ -92,7 +92,7 @@ export async function startDrillRecorder(t: TestContext): Promise<DrillRecorder 
     child.stderr?.on("data", (text) => {
       said += text;
     });
-    await until("the recorder starts", async () => said.includes("Recorder status: ", offset));
+    await until("the recorder starts", async () => said.includes("Device status: ", offset));
     return child;
   }
   async function until(what: string, isReached: () => Promise<boolean>): Promise<void> {

@@ -30,8 +30,8 @@ test("a file's name is private", { skip: withoutFfmpeg }, async (t) => {
     let said = "";
     child.stderr?.on("data", (text) => {
       said += text;
-      if (said.includes(`${lastFile} is in the vault`) && !child.killed) child.kill("SIGINT");
-      if (/is not (signed|in the vault)|refuse|POLICY/.test(said)) child.kill("SIGKILL");
+      if (said.includes(`${lastFile} is stored on the server`) && !child.killed) child.kill("SIGINT");
+      if (/is not (signed|stored yet)|refuse|POLICY/.test(said)) child.kill("SIGKILL");
     });
     assert.equal((await once(child, "close"))[0], 0, said);
   }

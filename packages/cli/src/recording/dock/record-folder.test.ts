@@ -149,5 +149,8 @@ test("a folder that cannot be listed is an alarm until it can, unless it is the 
       closedPattern = /lost\+found/;
     },
   ]);
-  assert.deepEqual(alarmsByStep, [["DCIM is not signed: it cannot be listed. Let the recorder's user read it."], []]);
+  assert.deepEqual(alarmsByStep, [
+    ["DCIM is not signed: it cannot be listed. Let the user that runs attestry record read it."],
+    [],
+  ]);
 });

@@ -58,7 +58,9 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
     const waitingCount = entries.filter(({ isDone }) => !isDone).length;
     const unreadableAlarms = [...unreadableSinceMs]
       .filter(([, sinceMs]) => performance.now() - sinceMs >= stalledAfterMs)
-      .map(([name]) => `${name} is not signed: ${skippedFiles.get(name)}. Let the recorder's user read it.`);
+      .map(
+        ([name]) => `${name} is not signed: ${skippedFiles.get(name)}. Let the user that runs attestry record read it.`,
+      );
     context.onFolderScan({
       waiting: waitingCount,
       passedOver: skippedFiles.size,
@@ -74,7 +76,7 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
       throw fileError(error, folder, "recorded");
     });
     for (const [name, reason] of scan.skippedFiles)
-      if (!skippedFiles.has(name)) note(`${sanitize(name)} is passed over: ${reason}.`);
+      if (!skippedFiles.has(name)) note(`${sanitize(name)} is skipped: ${reason}.`);
     skippedFiles = scan.skippedFiles;
     unreadableSinceMs = new Map(scan.unreadableNames.map((name) => [name, unreadableSinceMs.get(name) ?? startedAt]));
     trackedFiles = new Map(
@@ -201,7 +203,7 @@ async function signIfDue(
     (comparison.kind === "new" || comparison.kind === "unknown") &&
     context.device.uploads().some((upload) => upload.path === path)
   )
-    context.note(`The earlier ${sanitize(name)} was replaced before it was uploaded, and is not in the vault.`);
+    context.note(`The earlier ${sanitize(name)} was replaced before it was uploaded, and is not in the stored files.`);
   const warnIfIncomplete = async (): Promise<void> => {
     const completeness = await readCompleteness(path);
     if (completeness !== "whole") context.note(`${sanitize(name)} ${incompleteWarnings[completeness]}`);
@@ -224,7 +226,7 @@ const incompleteWarnings = {
 } as const;
 
 const signAgainReasons = {
-  new: "has other content than before, and is signed as a further recording.",
+  new: "has different content than before, and is signed as a further recording.",
   unknown: "cannot be compared with its damaged proof, and is signed as a further recording.",
   grown: "has grown since it was signed, and is signed again.",
   edited: "changed when it was finished, and is signed again.",

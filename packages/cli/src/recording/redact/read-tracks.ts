@@ -85,7 +85,7 @@ async function* readFragments(
   for await (const box of boxes) {
     const fragment = fragmentBox && parseFragment(fragmentBox.bytes.subarray(fragmentBox.headerLength), movie);
     if (fragmentBox !== undefined && (box.type !== "mdat" || fragment === undefined))
-      throw new AttestryError("USAGE_FILE", `ffmpeg made a fragment of ${path} that cannot be read.`, {
+      throw new AttestryError("USAGE_FILE", `ffmpeg wrote a fragment of ${path} that cannot be read.`, {
         data: { path },
       });
     if (fragmentBox !== undefined && fragment !== undefined)
