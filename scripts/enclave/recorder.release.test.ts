@@ -63,8 +63,8 @@ function start(config: object, host: Readonly<Record<string, string>> = {}) {
     until,
     says,
     async readStatus(page = ""): Promise<string> {
-      await says(/Recorder status: /);
-      return (await fetch(new URL(page, /Recorder status: (\S+)/.exec(output.stderr)?.[1]))).text();
+      await says(/Device status: /);
+      return (await fetch(new URL(page, /Device status: (\S+)/.exec(output.stderr)?.[1]))).text();
     },
     async stop(): Promise<void> {
       child.kill(/^sys\.enable_sigterm_injection = true$/m.test(manifest) ? "SIGTERM" : "SIGKILL");
@@ -165,7 +165,7 @@ describe("the enclave", { skip: standIn.skip }, () => {
     await recorder.stop();
     assert.equal(await verdictOf("gate.ts"), "verified");
     const next = start(config);
-    await next.says(/gate\.ts is in the vault/);
+    await next.says(/gate\.ts is stored on the server/);
     await next.stop();
   });
 
@@ -173,10 +173,10 @@ describe("the enclave", { skip: standIn.skip }, () => {
     const { config, pathOf, verdictOf } = createDock("card");
     writeFileSync(pathOf("card.mp4"), "");
     const recorder = start(config);
-    await recorder.says(/card\.mp4 is passed over: it is empty/);
+    await recorder.says(/card\.mp4 is skipped: it is empty/);
     for (const [seed, done] of [
-      [1, /card\.mp4 is in the vault/],
-      [2, /(is in the vault.*){2}/s],
+      [1, /card\.mp4 is stored on the server/],
+      [2, /(is stored on the server.*){2}/s],
     ] as const) {
       writeFileSync(pathOf("card.mp4"), videoOf(framesOf(4, seed)));
       await recorder.says(done);

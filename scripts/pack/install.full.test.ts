@@ -175,7 +175,7 @@ async function checkBrowserBundle(folder: string): Promise<void> {
 }
 
 function startNotary(running: AsyncDisposableStack, folder: string, env: NodeJS.ProcessEnv): Promise<string> {
-  return startServer(running, folder, ["up", "--port", "0"], env, /address +(http:\S+)/);
+  return startServer(running, folder, ["up", "--port", "0"], env, /URL +(http:\S+)/);
 }
 
 /** Returns the first group of `addressPattern`, once a line of the command's output matches. */

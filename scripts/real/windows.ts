@@ -55,7 +55,7 @@ async function installService(story: Story, { run, folder }: Wine, data: string)
   const readLog = (): string => readFileSync(join(folder, data, "service.log"), "utf8");
   story.addFailureSection(`the log of ${data}`, async () => readLog().slice(-4000));
   const output = await run(`attestry service install --data ${data}`);
-  assert.match(readLog(), /The notary is running/, "it is RUNNING only once it listens");
+  assert.match(readLog(), /The server is running\./, "it is RUNNING only once it listens");
   assert.match(output, /access list .* cannot be read/, "the stub of icacls is not believed");
   await run("attestry service status");
   return {

@@ -223,7 +223,7 @@ describe("notarize", () => {
     assert.equal(code, 3);
     assert.equal(
       stderr,
-      'attestry: The notary at http://127.0.0.1:9 cannot be reached. Start one with "attestry up", or name another with --server.\n',
+      'attestry: The server at http://127.0.0.1:9 cannot be reached. Start one with "attestry up", or name another with --server.\n',
     );
     assert.deepEqual(readdirSync(at.home), ["a.pdf"]);
     const elsewhere = createServer((_request, response) => void response.end("<h1>Hello</h1>"));

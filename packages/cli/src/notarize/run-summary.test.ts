@@ -38,7 +38,7 @@ test("repeated lines are shortened, every file's error is shown, and the last li
   assert.equal(lines[20], "  … and more like this");
   assert.equal(lines[21], "50 files notarized at log.example/a (http://127.0.0.1:8080); 50 files without a proof.");
   assert.equal(notes.length, 50);
-  assert.match(notes[49] ?? "", /^✗ g49: A claim/);
+  assert.match(notes[49] ?? "", /^✗ g49: The statement has a claim/);
   assert.equal(values.length, 100);
 });
 

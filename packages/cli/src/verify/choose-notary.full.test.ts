@@ -143,5 +143,5 @@ test("a trust file gets the public address, unless that is plain http", async (t
   const plain = await startTestServer(t, { publicUrl: "http://records.example.gov" });
   const withoutAddress = await attestry(`trust new --out plain.json --server ${plain.url}`);
   assert.deepEqual(withoutAddress.notaries, []);
-  assert.match(withoutAddress.leftOut[0], /address is left out.*https/);
+  assert.match(withoutAddress.leftOut[0], /URL is left out.*https/);
 });

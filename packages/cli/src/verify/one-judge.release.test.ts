@@ -224,14 +224,14 @@ testBoth("keys that differ from the pinned ones cause a warning, and no verdict 
   // An impostor's proof can claim the log's name even while the real notary answers.
   const stranger = await reader.verify(forged.file, forged.proof);
   assert.equal(stranger.verdict, "untrusted");
-  assert.match(stranger.words, /Somebody may be impersonating/);
+  assert.match(stranger.words, /Someone may be impersonating/);
   front.target = impostor.url;
   const whole = await reader.verify(file, proof);
   assert.equal(whole.verdict, "verified");
-  assert.match(whole.words, /Somebody may be impersonating it/);
+  assert.match(whole.words, /Someone may be impersonating it/);
   const { verdict, words } = await reader.verify(file);
   assert.equal(verdict, "incomplete");
-  assert.match(words, /Somebody may be impersonating it/);
+  assert.match(words, /Someone may be impersonating it/);
 });
 
 test("the verdict says in short what it is based on", async (t) => {

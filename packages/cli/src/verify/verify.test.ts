@@ -495,7 +495,7 @@ describe("verify", { concurrency: 2 }, () => {
         assert.deepEqual([code, error.code], [3, "UNAVAILABLE_SERVER"], args.join(" "));
         assert.match(
           error.message,
-          /^No notary answers at this address.* Check the address\.$| Check the notary's address\.$/,
+          /^No notary answers at this address.* Check the address\.$| Check the (notary's address|server's URL)\.$/,
           args.join(" "),
         );
       }

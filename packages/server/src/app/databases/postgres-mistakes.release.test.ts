@@ -49,7 +49,7 @@ test("a grant takes away what is too much, and says so", { skip }, async (t) => 
 
   const swapped = await attestry(0, ["grant", "--to", auditor, "--auditor", notary]);
   assert.match(swapped, new RegExp(`Took from ${notary}: DELETE on \\d+ tables; INSERT on \\d+ tables; UPDATE on`));
-  assert.match(swapped, new RegExp(`A notary that runs as ${notary} can no longer register`));
+  assert.match(swapped, new RegExp(`A server that runs as ${notary} can no longer register`));
   await attestry(0, grant);
   assert.deepEqual(await rights(), proper);
 
