@@ -76,7 +76,7 @@ export function configure(command: Command): void {
   configureSetSilence(command);
   const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes a device's key and token."));
   revokeCommand.argument("<name>", "the device's name, as listed");
-  revokeCommand.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was returned");
+  revokeCommand.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was taken back");
   revokeCommand.option(...sinceOption);
   addExamplesHelp(revokeCommand, {
     'attestry devices revoke cam-7 --since 2026-12-18T16:00Z --reason "stolen from a car"':
