@@ -11,14 +11,16 @@ import { capture, enterDoor } from "./browser.ts";
 /** Returns a PNG. */
 type Scene = (page: Page, demo: TestDemo) => Promise<Uint8Array>;
 
-/** The README shows three pictures in a row, so they are narrow, and have the shape of a letter-size page. */
+/** These pictures are narrow, and have the shape of a letter-size page. */
 const rowSize = { width: 748, height: 968 };
 
 export const scenes: Readonly<Record<string, Scene>> = {
   async tour(page) {
     await page.setViewportSize({ width: 1280, height: 900 });
-    await page.locator(".county__owner").waitFor();
-    return capture(page);
+    await page.locator('#deed [data-step="verify"] button[aria-disabled="false"]').click();
+    await page.locator('#deed [data-link="anchors"][data-status="pass"]').waitFor();
+    await page.addStyleTag({ content: ".header, .hero, .county { display: none }" });
+    return capture(page, page.locator("#deed .scene").last());
   },
 
   async counter(page) {

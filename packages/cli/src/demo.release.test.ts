@@ -7,12 +7,13 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { type Check, encodeHex, sha256 } from "@attestry/core";
 import { createFeedClient } from "@attestry/core/client";
 import { hasGeth } from "@attestry/network/internal/geth";
 import type { FrameLocator, Locator, Page } from "playwright-core";
 import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import { buildIfNeeded } from "../../portal/build.ts";
-import { checkFocusShows, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
+import { checkFocusShows, look, openPage, screenshot, tabTo, widths } from "../../portal/test-kit/browser.ts";
 import { startDemo, type TestDemo } from "../test-kit/demo.ts";
 import { takeDoors } from "../test-kit/demo-doors.ts";
 import { collect } from "../test-kit/hosts.ts";
@@ -73,7 +74,7 @@ test("the demo", async (t) => {
     assert.equal((await demo.ask("chapters/insider")).view.isEdited, true);
     assert.match(await paste("insider", "ask"), /Stored now: Victor Crane/);
     assert.match(await paste("video", "cut"), /Missing: 0:08 to 0:12/);
-    assert.match(await paste("offline", "stop"), /are stopped.*deed\.txt: verified.*notary is stopped/s);
+    assert.match(await paste("offline", "stop"), /are stopped.*deed\.txt: verified.*server is stopped/s);
   });
 });
 
@@ -105,7 +106,8 @@ async function checkNightlyExport(demo: TestDemo): Promise<void> {
   assert.notEqual(await openDoor(), swapped, "new work arrives, even if the visitor has stopped the feed");
 }
 
-async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> {
+async function takeTour(t: TestContext, demo: TestDemo): Promise<void> {
+  const { tour, url } = demo;
   const page = await openPage(t, tour);
   if (page === undefined) return;
   const take = (step: string, outcome: RegExp): Promise<void> => takeStep(page, step, outcome);
@@ -114,7 +116,9 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.locator('.map__parcel[data-mark="frozen"]').first().click();
   await page.locator(".history").getByText("Frozen by a court").waitFor();
 
+  await findStep(page, "deed/change").getByText("Verify the deed first.").waitFor();
   await take("deed/verify", /^Verified/);
+  await checkDeedEvidence(page, demo);
   await seeOnScreen(page, "deed", /^Verified$/);
   await seeOnScreen(page, "deed", /Juniper County \(invented\)/);
   await page.getByLabel("New price").fill("1");
@@ -126,11 +130,32 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
     "it keeps the focus",
   );
 
-  await page.locator("#sale").evaluate((sale) => scrollBy(0, sale.getBoundingClientRect().top - 300));
-  await take("sale/apply", /Still to sign: Sam Okafor, Ruth Chen/);
+  const follow = page.locator('[data-step="follow"] .terminal__commands');
+  const beforeRestart = await follow.getByText("--ledger").locator("..").textContent();
+  await page.locator("#insider").evaluate((insider) => scrollBy(0, insider.getBoundingClientRect().top - 300));
+  await take("insider/edit", /The database accepted your edit/);
   assert.deepEqual(await foldedChapters(page), [], "a finished chapter stays open while it is in sight");
-  await takeStepInPlace(page, "sale/accept", /Still to sign: Ruth Chen/);
+  await takeStepInPlace(
+    page,
+    "insider/ask",
+    /^Tampering.*Record \d+ of the register “land”.*Eleanor Whitfield.*Victor Crane/,
+  );
   assert.deepEqual(await foldedChapters(page), ["deed"]);
+  await page.locator("#insider").getByText("Why are backups not enough?").waitFor();
+  await seeOnScreen(page, "insider", /differs from the audit trail/);
+  await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
+  await seeOnScreen(page, "insider", /Eleanor Whitfield/);
+
+  await page.evaluate(() => document.body.style.setProperty("overflow-anchor", "none")); // as in browsers that lack it
+  await takeStepInPlace(page, "video/verify", /^Verified/);
+  assert.deepEqual(await foldedChapters(page), ["deed", "insider"]);
+  await page.getByRole("slider").fill("7");
+  await take("video/cut", /Missing: 0:07 to 0:11/);
+  await seeOnScreen(page, "video", /0:07/);
+  await playThroughGap(page.locator(".player"));
+
+  await takeStepInPlace(page, "sale/apply", /Still to sign: Sam Okafor, Ruth Chen/);
+  await take("sale/accept", /Still to sign: Ruth Chen/);
   await take("sale/register", /^Registered/);
   await page.locator(".title__owner").getByText("Sam Okafor").waitFor();
   await seeOnScreen(page, "sale", /Sam Okafor/); // only staff can see names
@@ -142,25 +167,14 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.getByRole("link", { name: "Back to the tour" }).click();
   await page.locator(".title__owner").waitFor();
   await page.context().clearCookies(); // not earlier, since the portal would cover its page with the end of the session
-  assert.deepEqual(await foldedChapters(page), ["deed"], "the folds outlast the page");
+  assert.deepEqual(await foldedChapters(page), ["deed", "insider", "video"], "the folds outlast the page");
   await page.getByRole("link", { name: "Forge a deed" }).click();
   await page.locator("del").getByText("$285,000").waitFor();
   assert.deepEqual(await page.locator(".outcome").allTextContents(), outcomes, "the results outlast the page");
   await page.getByRole("button", { name: "Sell it back" }).click();
   await page.getByText("You are Sam Okafor, the seller").waitFor();
 
-  const follow = page.locator('[data-step="follow"] .terminal__commands');
-  const beforeRestart = await follow.getByText("--ledger").locator("..").textContent();
-  await page.evaluate(() => document.body.style.setProperty("overflow-anchor", "none")); // as in browsers that lack it
-  await takeStepInPlace(page, "insider/edit", /The database took it/);
-  assert.deepEqual(await foldedChapters(page), ["deed", "sale"]);
-  await take("insider/ask", /^Refused.*Record \d+ of the register “land”.*Eleanor Whitfield.*Victor Crane/);
-  await page.locator("#insider").getByText("Why are backups not enough?").waitFor();
-  await seeOnScreen(page, "insider", /differs from the audit trail/);
-  await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
-  await seeOnScreen(page, "insider", /Eleanor Whitfield/);
-
-  await take("guard/begin", /^200 rows, signed/);
+  await take("guard/begin", /^200 rows signed/);
   await take("guard/edit", /^Alarm.*Account 3 changed in the column “value”/);
   await seeOnScreen(page, "guard", /1 open alarm/);
   await take("guard/acknowledge", /^Acknowledged/);
@@ -168,15 +182,9 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   const row = await page.getByRole("link", { name: "Save the proof" }).getAttribute("href");
   assert.deepEqual((await (await fetch(url + row)).json()).values, { account: "3", value: "285000" });
 
-  await take("video/verify", /^Verified/);
-  await page.getByRole("slider").fill("7");
-  await take("video/cut", /Missing: 0:07 to 0:11/);
-  await seeOnScreen(page, "video", /0:07/);
-  await playThroughGap(page.locator(".player"));
-
   await take("offline/follow", /^Verified/);
   assert.equal(await follow.getByText("--ledger").locator("..").textContent(), beforeRestart);
-  assert.equal(await page.locator('.chain [data-status="pass"]').count(), 5);
+  assert.equal(await page.locator('#offline .chain [data-status="pass"]').count(), 5);
   await seeOnScreen(page, "offline", /^Verified$/);
   const earlierVerdict = await findScreen(page, "offline").locator(".verdict").elementHandle();
   await take("offline/stop", /^Verified/);
@@ -184,17 +192,18 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await seeOnScreen(page, "offline", /^Verified$/);
   assert.equal((await fetch(`${url}/v1/status`)).status, 503);
 
-  await page.getByLabel("Regions").selectOption("3");
+  await take("network/plan", /^The network can lose 1 nodeIt also survives the loss of any region/);
+  await page.getByRole("combobox", { name: "Agencies" }).selectOption("4");
   assert.equal(await page.locator(".terminal[open]").count(), 0);
   await page.locator('#network [data-step="plan"] .terminal > summary').click();
-  await page.locator("#network .terminal__commands").getByText("usgovarizona").waitFor();
-  await take("network/plan", /^It can lose 1 nodeIt stops if its largest region is lost/);
+  await page.locator("#network .terminal__commands").getByText("county,court,police,state").waitFor();
+  await takeStepInPlace(page, "network/plan", /^The network can lose 1 nodeIt stops if its largest region fails/);
   assert.equal(await page.locator(".region").count(), 3);
   await takeStepInPlace(page, "network/files", /^\d+ files written/);
   const lastStep = page.locator('#network [data-step="run"]');
-  if (await hasGeth()) await take("network/run", /^4 nodes made blocks/);
+  if (await hasGeth()) await take("network/run", /^4 nodes produced blocks/);
   else {
-    await lastStep.getByText(/^With geth.*attestry install geth/).waitFor();
+    await lastStep.getByText(/^This step needs geth.*attestry install geth/).waitFor();
     assert.equal(await lastStep.locator('button[aria-disabled="false"], .step__mark svg, .outcome').count(), 0);
   }
   await page.locator('.contents [href="#network"][data-done="true"]').waitFor();
@@ -222,15 +231,29 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await screenshot(page, "tour-status");
 }
 
+/** The first chapter shows this deed's own hash, block and stored file. */
+async function checkDeedEvidence(page: Page, demo: TestDemo): Promise<void> {
+  const hash = encodeHex(sha256(readFileSync(join(demo.data, "files/deed.txt"))));
+  assert.equal(await page.locator('#deed [data-link="content"] code').textContent(), hash);
+  assert.equal(await page.locator('#deed .chain [data-status="pass"]').count(), 5);
+
+  const { checks } = (await demo.ask("chapters/deed/verify", "POST")).at(-1).value;
+  const { block } = checks.find(({ name }: Check) => name === "anchors").facts;
+  assert.equal(await page.locator("#deed .chain__block").textContent(), `Block ${block}`);
+
+  const { storedCopy } = (await demo.ask("chapters/deed")).view;
+  assert.equal(await page.locator(".stored-copy .bytes").textContent(), `${storedCopy.excerpt}…`);
+}
+
 async function takeShortTour(t: TestContext, { tour }: TestDemo): Promise<void> {
   const page = await openPage(t, tour, { width: "phone" });
   if (page === undefined) return;
-  await page.getByRole("heading", { name: "The five-minute tour: chapters 1, 3 and 5" }).waitFor();
-  assert.deepEqual(await page.locator('[data-short-tour="true"] .number').allInnerTexts(), ["1", "3", "5"]);
-  await page.locator('[data-short-tour="true"] a').first().click();
-  for (const link of [/^Continue/, /^Continue/, /^look around/])
-    await page.locator(":target .short-tour").getByRole("link", { name: link }).click();
-  const chapters = page.locator(".chapter:has(.short-tour)");
+  await page.getByRole("link", { name: "Start the five-minute tour" }).click();
+  for (const name of ["Next: Edit the database", "Next: Cut a video"])
+    await page.locator(":target").getByRole("link", { name }).click();
+  await page.locator("#video:target + #more").waitFor();
+  const chapters = page.locator(".chapter:has(h2 .number)");
+  assert.deepEqual(await chapters.locator("h2 .number").allInnerTexts(), ["1", "2", "3"]);
   assert.equal(await chapters.locator("[data-step]").count(), 7);
   const wordCount = (await chapters.allInnerTexts()).join(" ").split(/\s+/).length;
   t.diagnostic(`The five-minute path has ${wordCount} words.`);
@@ -252,7 +275,7 @@ async function readMail(t: TestContext, { tour }: TestDemo): Promise<void> {
   const text = '<img src="/x"> https://other.example/ and http://localhost:1/help#top.';
   const mail = { time: "2026-01-05T17:00:00Z", to: ["a@example.org"], subject: "<b>Subject</b>", text };
   await page.route("**/tour/api/mail", (route) => route.fulfill({ json: [mail] }));
-  await page.getByRole("link", { name: "Sent mail" }).click();
+  await page.getByRole("link", { name: "Sent email" }).click();
   await page.getByText(mail.subject).waitFor();
   const elements = page.locator(".mail > p *");
   assert.deepEqual(await elements.allTextContents(), [`${new URL(tour).origin}/help#top`], "only its own link");
@@ -308,16 +331,16 @@ async function takeStepInPlace(page: Page, name: string, outcome: RegExp): Promi
 /** After a reload the same chapters are folded, even before the demo answers, and the keyboard opens each of them. */
 async function reloadAndUnfold(page: Page): Promise<void> {
   const folded = await foldedChapters(page);
-  assert.deepEqual(folded, ["deed", "sale", "insider", "guard", "video", "offline"]);
+  assert.deepEqual(folded, ["deed", "insider", "video", "sale", "offline", "guard"]);
   const answer = Promise.withResolvers<void>();
   await page.route("**/tour/api/demo", (route) => answer.promise.then(() => route.continue()));
   await page.reload();
   assert.deepEqual(await foldedChapters(page), folded);
   answer.resolve();
   await page.getByRole("heading", { name: /^Corte cuatro segundos de un video ?, hecho$/ }).waitFor();
-  await page.locator("#network > details > summary").focus();
-  for (const _ of folded) {
-    await page.keyboard.press("Shift+Tab");
+  await page.locator(".start__button").focus();
+  for (const name of folded) {
+    await tabTo(page, `#${name} > details > summary`);
     await checkFocusShows(page);
     await page.keyboard.press("Enter");
   }

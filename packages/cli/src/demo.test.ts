@@ -1,10 +1,11 @@
 /** `attestry demo` through the program. The tour in a browser and in a shell is in `demo.release.test.ts`. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
+import { encodeHex } from "@attestry/core";
 import { startDemo } from "../test-kit/demo.ts";
 import { type Json, run, runJson, temporaryHome } from "../test-kit/program.ts";
 
@@ -35,6 +36,17 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.ok(stdout.includes(`run by ${neighbor}: cosigned`), stdout);
   });
 
+  await t.test("the deed's chapter shows the stored file as it is on the disk, encrypted", async () => {
+    const { text, storedCopy } = (await demo.ask("chapters/deed")).view;
+    const list = ["vault", "list", join(demo.data, "files/deed.txt"), "--server", demo.url, "--data", demo.data];
+    const [{ id }] = (await runJson(list, { home })).values;
+    assert.ok(storedCopy.path.endsWith(`/${id}`), storedCopy.path);
+
+    const stored = readFileSync(join(demo.data, storedCopy.path));
+    assert.equal(storedCopy.excerpt, encodeHex(stored.subarray(0, 96)));
+    assert.ok(text.includes("WARRANTY") && !stored.includes("WARRANTY"));
+  });
+
   await t.test("verdicts follow from what the visitor did", async () => {
     assert.equal((await last("deed/change?price=285001")).verdict, "altered");
     assert.equal((await last("deed/change?price=285000")).verdict, "verified");
@@ -61,7 +73,7 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
   await t.test("the failures that a network survives follow from the visitor's plan", async () => {
     assert.equal((await last("network/plan?members=4&regions=2")).survivesRegion, false);
     assert.equal((await last("network/plan?members=5&regions=3")).survivesRegion, false, "the files run Besu");
-    assert.equal((await last("network/plan?members=3&regions=3")).survivesRegion, true);
+    assert.equal((await last("network/plan")).survivesRegion, true, "the default plan");
     assert.ok((await last("network/files")).written.includes("police/mainTemplate.json"));
   });
 
@@ -118,7 +130,7 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     for (const name of ["attestry-demo.json", "letter.txt"]) writeFileSync(join(home, "other", name), "{}");
     for (const [args, refusal] of [
       [["demo", "--data", "other", "--port", "0"], /attestry-demo\.json is damaged/],
-      [["demo", "--data", "notary"], /has the keys of a real notary/],
+      [["demo", "--data", "notary"], /has the keys of a real server/],
       [["up", "--data", demo.data, "--port", "0", "--no-ledger"], /is the folder of a demo/],
       [["demo", "--port", "0"], /A demo is already running/],
       [["demo", "--data", "second", "--port", new URL(demo.url).port], /another program listens there/],

@@ -70,7 +70,7 @@ async function beCustodian(page: Page, width: string): Promise<void> {
   await page.getByRole("button", { name: "Send", exact: true }).click();
   await page.getByText("The link was sent to nadia.brooks@defender.example.gov").waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-  await page.getByRole("link", { name: "Sent mail" }).click();
+  await page.getByRole("link", { name: "Sent email" }).click();
   // After the insider's edit, an alarm's mail may be newer.
   const newestMail = page.locator(".mail", { hasText: "To nadia.brooks@defender.example.gov" }).first();
   await newestMail.waitFor();
@@ -119,5 +119,5 @@ async function approve(page: Page, pictureName: string): Promise<void> {
 
 async function leave(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Back to the tour" }).click();
-  await page.waitForURL("**/tour");
+  await page.waitForURL("**/tour#more");
 }

@@ -24,7 +24,7 @@ export const networkChapter: Chapter<NetworkView> = {
     const isPlanned = existsSync(resolvePath(`${folder}/network.yaml`));
     const downCommand = attestryCommand("network", "down", folder);
     const removeCommand = toolCommand("forget-network");
-    const chosenArgs = ["--members", joinFirst(agencies, "members", 4), "--regions", joinFirst(regions, "regions", 2)];
+    const chosenArgs = ["--members", joinFirst(agencies, "members", 3), "--regions", joinFirst(regions, "regions", 3)];
     const canRun = await hasGeth();
     const steps = {
       plan: [

@@ -1,20 +1,16 @@
-/** The chapter in which the visitor follows a proof to its witness and its block, then verifies it offline. */
+/** The chapter in which the visitor verifies a deed, stops the server, and verifies the deed offline. */
 import { type Chapter, trustArgs } from "./chapter.ts";
-
-const file = "files/deed.txt";
+import { deedFile, listVerifyCommands } from "./deed-chapter.ts";
 
 export const offlineChapter: Chapter = {
   name: "offline",
-  async readContent({ attestryCommand, notary, chainUrl, startCommand, stopCommand }) {
-    const runningNotary = notary.getRunningServer();
-    const ledgerArgs = (await notary.getChainUrl()) === undefined ? [] : ["--ledger", chainUrl];
+  async readContent(context) {
+    const { attestryCommand, notary, startCommand, stopCommand } = context;
+    const isRunning = notary.getRunningServer() !== undefined;
     const steps = {
-      follow: runningNotary !== undefined && [
-        attestryCommand("proof", "refresh", file),
-        attestryCommand("verify", file, ...trustArgs, ...ledgerArgs),
-      ],
-      stop: [stopCommand, attestryCommand("status"), attestryCommand("verify", file, "--offline", ...trustArgs)],
-      start: runningNotary === undefined && [startCommand],
+      follow: isRunning && (await listVerifyCommands(context)),
+      stop: [stopCommand, attestryCommand("status"), attestryCommand("verify", deedFile, "--offline", ...trustArgs)],
+      start: !isRunning && [startCommand],
     };
     return { steps };
   },

@@ -10,6 +10,6 @@ export async function waitForMail(context: DemoContext, address: string, pattern
     context.listMails().flatMap(({ to, text }) => (to.includes(address) && pattern.exec(text)?.[1]) || [])[0];
   await waitFor(async () => findMatch() !== undefined, timeoutMs, 50);
   const match = findMatch();
-  if (match === undefined) throw new Error(`The county's mail to ${address} has not arrived.`);
+  if (match === undefined) throw new Error(`The county's email to ${address} has not arrived.`);
   return match;
 }

@@ -94,7 +94,7 @@ async function listen(server: Server, port: number): Promise<void> {
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const reason = code === "EADDRINUSE" ? "another program listens there" : code;
-    const message = `Cannot listen on port ${port}: ${reason}. Name another: --port N (0 picks a free one).`;
+    const message = `Cannot listen on port ${port}: ${reason}. Choose another port with --port N (0 picks a free one).`;
     throw new AttestryError("USAGE", message, { cause });
   }
 }

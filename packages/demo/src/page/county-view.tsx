@@ -11,7 +11,7 @@ import { ApiError, useRemote, useTour } from "./parts/tour-client.ts";
 const en = {
   heading: "The county’s land register",
   map: (count: number) => `A map of ${count} parcels on both sides of a river`,
-  choose: "Choose a parcel, here or on the map",
+  choose: "Choose a parcel here or on the map",
   park: "Town Park",
   badges: {
     imported: "Same owner",
@@ -32,10 +32,10 @@ const en = {
     freeze: "Frozen by a court",
   },
   entry: (index: number) => `registration ${index}`,
-  waiting: "waits for signatures",
-  mismatch: "Refused: this record differs from the audit trail. Repair it in chapter 3.",
-  stopped: "The register does not answer while the server is stopped.",
-  noColorsNote: "The colors come from the register, which does not answer now.",
+  waiting: "waiting for signatures",
+  mismatch: "This record differs from the audit trail, so the server refuses to show it. Repair it in chapter 2.",
+  stopped: "The register is unavailable while the server is stopped.",
+  noColorsNote: "The map has no colors because the register is unavailable.",
   portalLink: "Open it in the portal",
 };
 const es: typeof en = {
@@ -63,7 +63,7 @@ const es: typeof en = {
   },
   entry: (index) => `entrada ${index}`,
   waiting: "espera firmas",
-  mismatch: "Rechazado: esta inscripción no concuerda con el historial de auditoría. Repárela en el capítulo 3.",
+  mismatch: "Rechazado: esta inscripción no concuerda con el historial de auditoría. Repárela en el capítulo 2.",
   stopped: "El registro no responde mientras el servidor está detenido.",
   noColorsNote: "Los colores vienen del registro, que ahora no responde.",
   portalLink: "Abrirla en el portal",

@@ -6,30 +6,30 @@ import { callApi } from "./parts/tour-client.ts";
 
 const en = {
   title: "Look around",
-  intro: "There is more to the county. These buttons sign you in as its administrator, who may open every page.",
+  intro: "These buttons sign you in to the portal as the county’s administrator, who can open every page.",
   destinations: {
-    "/staff/work": ["The work queue", "Applications that wait for the office."],
-    "/registers/instruments/day-book": ["The daily report", "What was recorded today, and the fees taken."],
+    "/staff/work": ["The work queue", "Applications waiting for a clerk."],
+    "/registers/instruments/day-book": ["The daily report", "What was recorded today, and the fees collected."],
     "/registers?in=instruments&q=Larkspur+Savings": [
       "The grantor–grantee index",
       "A mortgage and its release, with certified copies.",
     ],
     "/registers/births/records/B-101": ["A birth", "Closed to the public, open to staff."],
     "/registers/court-orders/records/CV-17": ["A court order", "It freezes a title until the heirs are known."],
-    "/vault": ["Stored files", "Videos, a bus’s track and stored deeds."],
-    "/notarize": ["Certify a file", "One of your own. It stays on your computer."],
-    "/admin/people": ["The staff", "Who works here, and what each may do."],
-    "/status": ["System status", "Its audit trail, and who vouches for it."],
+    "/vault": ["Stored files", "Videos, a bus route and deeds."],
+    "/notarize": ["Certify a file", "Try your own file. It stays on your computer."],
+    "/admin/people": ["The staff", "Staff members and their permissions."],
+    "/status": ["System status", "The audit trail and who confirms it."],
   },
-  ownNotaryIntro: "For a system of your own, without demo data and shortcuts:",
+  ownNotaryIntro: "To start your own server, without demo data or shortcuts, run",
   orInClone: "or, in a clone,",
   manual: "Read the manual",
 };
 const es: typeof en = {
   title: "Eche un vistazo",
-  intro: "El condado tiene más. Estos botones inician la sesión de administración, que puede abrir todas las páginas.",
+  intro: "Estos botones inician la sesión de administración, que puede abrir todas las páginas.",
   destinations: {
-    "/staff/work": ["Los pendientes", "Solicitudes que esperan a la oficina."],
+    "/staff/work": ["Los pendientes", "Solicitudes que esperan al personal."],
     "/registers/instruments/day-book": ["El informe diario", "Lo inscrito hoy y las cuotas cobradas."],
     "/registers?in=instruments&q=Larkspur+Savings": [
       "El índice de otorgantes y beneficiarios",
@@ -42,7 +42,7 @@ const es: typeof en = {
     "/admin/people": ["El personal", "Quién trabaja aquí y qué puede hacer."],
     "/status": ["El estado del sistema", "Su historial de auditoría y quién responde de él."],
   },
-  ownNotaryIntro: "Para un sistema propio, sin datos de demo ni atajos:",
+  ownNotaryIntro: "Para iniciar su propio servidor, sin datos de demo ni atajos, ejecute",
   orInClone: "o, en un clon,",
   manual: "Leer el manual",
 };

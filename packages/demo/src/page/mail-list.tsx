@@ -7,10 +7,10 @@ import { LanguageContext, useTexts } from "./parts/language.ts";
 import { useRemote, useTour } from "./parts/tour-client.ts";
 
 const en = {
-  title: "The county’s sent mail",
-  intro: "No mail leaves this computer. It arrives here, the newest first, and its links work.",
+  title: "The county’s sent email",
+  intro: "No email leaves this computer. Every message appears here, newest first, with working links.",
   to: "To",
-  none: "The county has sent no mail yet.",
+  none: "The county has sent no email yet.",
 };
 const es: typeof en = {
   title: "El correo enviado por el condado",

@@ -1,40 +1,24 @@
-/** The tour's page: the doors, the county's map, the chapters, and where to go next. It also shows the county's mail. */
+/** The demo's page: a frame with the tour's shared state, around the tour or the county's sent email. */
 import { render, type VNode } from "preact";
-import { useCallback, useContext, useEffect, useState } from "preact/hooks";
+import { useCallback, useEffect, useState } from "preact/hooks";
 import type { DemoState } from "../stage/tour-protocol.ts";
-import { chapterPages } from "./chapters/chapter-pages.ts";
-import { CountyView } from "./county-view.tsx";
-import { DoorList } from "./doors/door-list.tsx";
-import { Explore } from "./explore.tsx";
 import { MailList } from "./mail-list.tsx";
-import { ChapterSection, expandChapter, NumberedTitle } from "./parts/chapter-section.tsx";
 import { Icon } from "./parts/icon.tsx";
-import {
-  initialLanguage,
-  type Language,
-  LanguageContext,
-  languageNames,
-  saveLanguage,
-  useTexts,
-} from "./parts/language.ts";
+import { initialLanguage, type Language, LanguageContext, languageNames, saveLanguage } from "./parts/language.ts";
 import { callApi, TourContext, useRemote } from "./parts/tour-client.ts";
 import { useSessionStateFor } from "./parts/use-session-state.ts";
-import { ShortTourLink, shortTour } from "./short-tour.tsx";
+import { Tour } from "./tour.tsx";
 
 const en = {
   documentTitle: "Tour of the demo | Attestry",
-  banner: "An invented county, on this computer alone.",
+  banner: "An invented county that runs only on this computer.",
   portal: "Portal",
-  mail: "Sent mail",
+  mail: "Sent email",
   back: "Back to the tour",
   language: "Language",
-  title: "Try to cheat Larkspur County",
-  intro:
-    "Attestry anchors each record’s signed thumbprint on a blockchain, and keeps the file off the chain, encrypted. A neighboring office confirms the history, so nobody can change it unnoticed. Both offices are invented. Their systems are real, and run on your computer.",
-  chapters: "The five-minute tour: chapters 1, 3 and 5",
   stopped: "The county’s server is stopped.",
-  start: "Start it",
-  demoUnreachable: "The demo does not answer. Start it again in your terminal.",
+  start: "Start it again",
+  demoUnreachable: "The demo is not responding. Start it again in your terminal.",
   retry: "Try again",
 };
 const es: typeof en = {
@@ -44,12 +28,8 @@ const es: typeof en = {
   mail: "Correo",
   back: "Volver al recorrido",
   language: "Idioma",
-  title: "Intente engañar al condado de Larkspur",
-  intro:
-    "Attestry ancla la huella firmada de cada documento en una cadena de bloques y guarda el archivo aparte, cifrado. Una oficina vecina confirma el historial: nadie puede cambiarlo sin que se note. Ambas oficinas son inventadas. Sus sistemas son reales y funcionan en su computadora.",
-  chapters: "En cinco minutos: capítulos 1, 3 y 5",
   stopped: "El servidor del condado está detenido.",
-  start: "Iniciarlo",
+  start: "Iniciarlo de nuevo",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
   retry: "Reintentar",
 };
@@ -119,52 +99,6 @@ function App(): VNode {
         </main>
       </TourContext.Provider>
     </LanguageContext.Provider>
-  );
-}
-
-function Tour({ finishedChapters }: { readonly finishedChapters: readonly string[] }): VNode {
-  const texts = useTexts({ en, es });
-  const language = useContext(LanguageContext);
-  return (
-    <>
-      <div class="hero">
-        <div class="sheet">
-          <h1>{texts.title}</h1>
-          <p class="intro">{texts.intro}</p>
-          <nav aria-labelledby="contents-title">
-            <h2 id="contents-title">{texts.chapters}</h2>
-            <ol class="contents">
-              {chapterPages.map(({ name, texts: chapterTexts }, index) => (
-                <li key={name} data-short-tour={shortTour.includes(name)}>
-                  <a href={`#${name}`} data-done={finishedChapters.includes(name)} onClick={() => expandChapter(name)}>
-                    <NumberedTitle
-                      number={index + 1}
-                      isFinished={finishedChapters.includes(name)}
-                      text={chapterTexts[language].shortTitle}
-                    />
-                  </a>
-                </li>
-              ))}
-            </ol>
-          </nav>
-          <DoorList />
-        </div>
-      </div>
-      <div class="sheet">
-        <CountyView />
-      </div>
-      {chapterPages.map((page, index) => (
-        <ChapterSection
-          key={page.name}
-          page={page}
-          number={index + 1}
-          isFinished={finishedChapters.includes(page.name)}
-        >
-          <ShortTourLink chapter={page.name} />
-        </ChapterSection>
-      ))}
-      <Explore />
-    </>
   );
 }
 

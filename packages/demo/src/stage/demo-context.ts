@@ -80,12 +80,12 @@ export function createDemoContext({ folder: { path: folder, origin }, run, ...pa
     async runOrThrow(...args) {
       const { code, printed } = await run(args);
       if (code !== 0)
-        throw new Error(`The county cannot be made: attestry ${formatCommandLine(args)} says: ${printed}`);
+        throw new Error(`Cannot create the county: attestry ${formatCommandLine(args)} printed: ${printed}`);
     },
     stopCommand: createCommandLine(formatScriptCall("notary", "stop"), async () => {
       await office.waitUntilIdle();
       await notary.stop();
-      return "The county's notary and chain are stopped.";
+      return "The county's server and blockchain are stopped.";
     }),
     startCommand: createCommandLine(formatScriptCall("notary", "start"), () =>
       notary.start().then(notary.getChainUrl).then(describeStart),
@@ -95,13 +95,13 @@ export function createDemoContext({ folder: { path: folder, origin }, run, ...pa
 
 function describeStart(chainUrl: string | undefined): string {
   return chainUrl === undefined
-    ? "The county's notary is running, without a chain."
-    : "The county's notary and chain are running.";
+    ? "The county's server is running without a blockchain."
+    : "The county's server and blockchain are running.";
 }
 
 export function notaryStoppedError(): AttestryError {
   return new AttestryError(
     "UNAVAILABLE_SERVER",
-    `The demo's notary is stopped. Start it in the tour: ${formatScriptCall("notary", "start")}`,
+    `The demo's server is stopped. Start it in the tour, or run: ${formatScriptCall("notary", "start")}`,
   );
 }

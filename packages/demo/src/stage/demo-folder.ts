@@ -57,10 +57,10 @@ export function lockDemoFolder(path: string, chapters: readonly string[]): DemoF
 }
 
 function foreignFolderError(path: string): AttestryError {
-  const problem = existsSync(join(path, "keys")) ? "has the keys of a real notary or user" : "is not empty";
+  const problem = existsSync(join(path, "keys")) ? "has the keys of a real server or user" : "is not empty";
   return new AttestryError(
     "USAGE",
-    `${path} ${problem}. The demo needs a folder of its own; name a new one: --data DIR.`,
+    `${path} ${problem}. The demo needs its own folder. Choose a new one with --data DIR.`,
   );
 }
 
@@ -71,7 +71,7 @@ function readMarker(path: string): DemoMarker | undefined {
     const markerSchema = looseObject({ origin: v.string(), chapters: v.array(v.string()) });
     return v.parse(markerSchema, JSON.parse(readFileSync(path, "utf8")));
   } catch (cause) {
-    throw new AttestryError("USAGE_FILE", `${path} is damaged. Name a new folder: --data DIR.`, { cause });
+    throw new AttestryError("USAGE_FILE", `${path} is damaged. Choose a new folder with --data DIR.`, { cause });
   }
 }
 
@@ -84,8 +84,10 @@ function lockFolder(folder: string): Disposable {
     return lockFile(join(folder, lockName));
   } catch (cause) {
     if (sqliteFaultOf(cause) !== "busy")
-      throw new AttestryError("USAGE_FILE", `${folder} cannot be written. Name another: --data DIR.`, { cause });
-    const message = `A demo is already running in ${folder}. Open the address that it printed, stop it with Ctrl-C, or name another folder: --data DIR.`;
+      throw new AttestryError("USAGE_FILE", `${folder} cannot be written. Choose another folder with --data DIR.`, {
+        cause,
+      });
+    const message = `A demo is already running in ${folder}. Open the URL that it printed, stop it with Ctrl-C, or choose another folder with --data DIR.`;
     throw new AttestryError("CONFLICT_LOCKED", message, { cause });
   }
 }

@@ -46,7 +46,7 @@ export function createOfficeFilling(): OfficeFilling {
     waitUntilFilled: () => filled,
     waitUntilIdle: () => idle,
     [Symbol.asyncDispose]() {
-      stopping.abort(new Error("The demo was stopped before its office was filled."));
+      stopping.abort(new Error("The demo was stopped before its sample data was complete."));
       return idle;
     },
   };

@@ -8,12 +8,5 @@ import { offlinePage } from "./offline-page.tsx";
 import { salePage } from "./sale-page.tsx";
 import { videoPage } from "./video-page.tsx";
 
-export const chapterPages: readonly ChapterPage[] = [
-  deedPage,
-  salePage,
-  insiderPage,
-  guardPage,
-  videoPage,
-  offlinePage,
-  networkPage,
-];
+export const mainChapters: readonly [ChapterPage, ...ChapterPage[]] = [deedPage, insiderPage, videoPage];
+export const moreChapters: readonly ChapterPage[] = [salePage, offlinePage, networkPage, guardPage];

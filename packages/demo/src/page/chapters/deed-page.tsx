@@ -1,9 +1,10 @@
-/** The chapter in which the visitor verifies a deed, changes its price, and verifies it again. */
+/** The chapter in which the visitor sees a deed's thumbprint, block and encrypted copy, and then forges the deed. */
 import type { VNode } from "preact";
-import type { DeedView } from "../../chapters/deed-chapter.ts";
+import type { DeedView, StoredCopy } from "../../chapters/deed-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
 import { PortalScreen } from "../parts/portal-screen.tsx";
+import { ProofChain } from "../parts/proof-chain.tsx";
 import { VerdictOutcome, verifyOutputOf } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
@@ -12,35 +13,47 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Forge a deed",
   title: "Verify a deed, then forge it",
-  intro: "The county has certified this deed. Change one digit, and anybody can tell.",
+  intro:
+    "A hash is a number computed from a file. Any edit changes it. The county signed this deed’s hash together with the time, and the result is the deed’s thumbprint.",
   finishedSummary: "Your forgery was caught.",
-  verify: { title: "Check the deed as it is", button: "Verify the deed" },
-  change: { title: "Change its price", button: "Forge and verify" },
+  verify: { title: "Trace the deed to the blockchain", button: "Verify the deed" },
+  change: { title: "Now change the price", button: "Forge and verify", hint: "Verify the deed first." },
   price: "New price in dollars",
-  verified: "This is exactly what the county’s recorder signed.",
-  altered: "This is not what the recorder signed.",
-  downloadIntro: "With your own hands: download",
+  verified: "This is exactly the deed that the county recorder signed.",
+  altered: "This file’s hash does not match the thumbprint, so this is not the deed that the recorder signed.",
+  chain: "From thumbprint to blockchain",
+  storedCopy: "Encrypted copy, off the blockchain",
+  storedAs: "The county keeps the deed in its own storage, where it looks like this:",
+  downloadIntro: "Or download",
   deedLink: "the deed",
   and: "and",
   proofLink: "its proof",
-  dropInstruction: "edit the deed, and drop both on",
+  dropInstruction: "edit the deed, and drop both files on",
   portalLink: "the portal",
 };
 const es: typeof en = {
   shortTitle: "Falsifique una escritura",
   title: "Verifique una escritura y falsifíquela",
-  intro: "El condado certificó esta escritura. Cambie una cifra y cualquiera lo notará.",
+  intro:
+    "Un hash es un número calculado a partir de un archivo. Cualquier edición lo cambia. El condado firmó el hash de esta escritura junto con la hora, y el resultado es la huella de la escritura.",
   finishedSummary: "Su falsificación se detectó.",
-  verify: { title: "Compruebe la escritura tal como está", button: "Verificar la escritura" },
-  change: { title: "Cambie su precio", button: "Falsificar y verificar" },
+  verify: { title: "Siga la escritura hasta la cadena de bloques", button: "Verificar la escritura" },
+  change: {
+    title: "Ahora cambie el precio",
+    button: "Falsificar y verificar",
+    hint: "Verifique primero la escritura.",
+  },
   price: "Nuevo precio en dólares",
-  verified: "Es exactamente lo que firmó el registro del condado.",
-  altered: "No es lo que firmó el registro.",
-  downloadIntro: "Con sus propias manos: descargue",
+  verified: "Es exactamente la escritura que firmó el registro del condado.",
+  altered: "El hash de este archivo no coincide con la huella, así que no es la escritura que firmó el registro.",
+  chain: "De la huella a la cadena de bloques",
+  storedCopy: "Copia cifrada, fuera de la cadena",
+  storedAs: "El condado guarda la escritura en su propio almacenamiento, donde se ve así:",
+  downloadIntro: "O descargue",
   deedLink: "la escritura",
   and: "y",
   proofLink: "su prueba",
-  dropInstruction: "edite la escritura y suelte ambas en",
+  dropInstruction: "edite la escritura y suelte ambos archivos en",
   portalLink: "el portal",
 };
 
@@ -50,19 +63,69 @@ function Body(): VNode {
   const [shownPrice, setShownPrice] = useSessionState<string | undefined>("deed shown price", undefined);
   const chapter = useChapter<DeedView>("deed", { price: price || "0" });
   const { view, resultsByStep } = chapter;
-  useMarkFinished("deed", verifyOutputOf(resultsByStep["change"])?.verdict === "altered");
+  const report = verifyOutputOf(resultsByStep["verify"]);
+  const forgeryVerdict = verifyOutputOf(resultsByStep["change"])?.verdict;
+  useMarkFinished("deed", forgeryVerdict === "altered");
+
   const renderOutcome = (lines: readonly CommandLineResult[]): VNode => (
     <VerdictOutcome commandResults={lines} verified={texts.verified} altered={texts.altered} />
   );
-  function begin(step: string, nextPrice: string | undefined): void {
-    chapter.clearResults(step); // they are about the earlier file, also if the step fails
+  function begin(nextPrice: string | undefined, ...outdatedSteps: string[]): void {
+    chapter.clearResults(...outdatedSteps); // they are about the earlier file, also if the step fails
     setShownPrice(() => nextPrice);
   }
+
+  const paragraphs = view?.text.split("\n").filter(Boolean) ?? [];
+  const titleAndPrice = paragraphs.filter((paragraph, index) => index === 0 || pricePattern.test(paragraph));
   const shownResults = resultsByStep[shownPrice === undefined ? "verify" : "change"];
   const files = shownResults ? [shownPrice === undefined ? "deed.txt" : "changed.txt", "deed.txt.proof"] : [];
-  const picture = (
+  return (
     <>
-      <DeedPreview text={view?.text ?? ""} price={shownPrice} verdict={verifyOutputOf(shownResults)?.verdict} />
+      <Scene
+        illustration={<DeedPreview paragraphs={paragraphs} verdict={report?.verdict} />}
+        evidence={
+          <>
+            <div class="card">
+              <p class="card__head">{texts.chain}</p>
+              <ProofChain report={report} />
+            </div>
+            {view?.storedCopy && <StoredCopyCard {...view.storedCopy} />}
+          </>
+        }
+      >
+        <Step
+          chapter={chapter}
+          name="verify"
+          {...texts.verify}
+          renderOutcome={renderOutcome}
+          onRun={() => begin(undefined, "verify", "change")}
+        />
+      </Scene>
+      <Scene
+        illustration={<DeedPreview paragraphs={titleAndPrice} price={shownPrice} verdict={forgeryVerdict} />}
+        screen={<PortalScreen path="/" files={files} revision={shownResults} />}
+      >
+        <Step
+          chapter={chapter}
+          name="change"
+          {...texts.change}
+          isLocked={resultsByStep["verify"] === undefined}
+          renderOutcome={renderOutcome}
+          onRun={() => begin(price, "change")}
+        >
+          <label class="field">
+            {texts.price}
+            <input
+              inputMode="numeric"
+              pattern="[0-9]{1,9}"
+              maxLength={9}
+              required
+              value={price}
+              onInput={({ currentTarget }) => setPrice(() => currentTarget.value.replace(/\D/g, ""))}
+            />
+          </label>
+        </Step>
+      </Scene>
       <p class="aside">
         {texts.downloadIntro}{" "}
         <a href="/tour/api/files/deed.txt" download>
@@ -80,52 +143,36 @@ function Body(): VNode {
       </p>
     </>
   );
+}
+
+function StoredCopyCard({ path, excerpt }: StoredCopy): VNode {
+  const texts = useTexts({ en, es });
   return (
-    <Scene screen={<PortalScreen path="/" files={files} revision={shownResults} />} illustration={picture}>
-      <Step
-        chapter={chapter}
-        name="verify"
-        {...texts.verify}
-        renderOutcome={renderOutcome}
-        onRun={() => begin("verify", undefined)}
-      />
-      <Step
-        chapter={chapter}
-        name="change"
-        {...texts.change}
-        renderOutcome={renderOutcome}
-        onRun={() => begin("change", price)}
-      >
-        <label class="field">
-          {texts.price}
-          <input
-            inputMode="numeric"
-            pattern="[0-9]{1,9}"
-            maxLength={9}
-            required
-            value={price}
-            onInput={({ currentTarget }) => setPrice(() => currentTarget.value.replace(/\D/g, ""))}
-          />
-        </label>
-      </Step>
-    </Scene>
+    <div class="card stored-copy">
+      <p class="card__head">{texts.storedCopy}</p>
+      <p>
+        {texts.storedAs} <code class="bytes">{excerpt}…</code> <code class="label">{path}</code>
+      </p>
+    </div>
   );
 }
 
 interface DeedPreviewProps {
-  readonly text: string;
+  /** The title comes first. */
+  readonly paragraphs: readonly string[];
   /** The price to show instead of the one in the deed. */
-  readonly price: string | undefined;
+  readonly price?: string | undefined;
   readonly verdict: string | undefined;
 }
 
-function DeedPreview({ text, price, verdict }: DeedPreviewProps): VNode {
-  const [title, ...paragraphs] = text.split("\n").filter(Boolean);
+const pricePattern = /^Price: (.*)/;
+
+function DeedPreview({ paragraphs: [title, ...paragraphs], price, verdict }: DeedPreviewProps): VNode {
   return (
     <div class="paper" lang="en" data-verdict={verdict}>
       <p class="paper__title">{title}</p>
       {paragraphs.map((paragraph) => {
-        const [, originalPrice] = /^Price: (.*)/.exec(paragraph) ?? [];
+        const [, originalPrice] = pricePattern.exec(paragraph) ?? [];
         const displayedPrice = price === undefined ? originalPrice : `$${Number(price).toLocaleString("en-US")}`;
         if (originalPrice === undefined) return <p key={paragraph}>{paragraph}</p>;
         return (

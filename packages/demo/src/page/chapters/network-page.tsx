@@ -14,38 +14,40 @@ import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 import { useSessionState } from "../parts/use-session-state.ts";
 
 const en = {
-  shortTitle: "Share a ledger",
-  title: "Make a ledger with other agencies",
+  shortTitle: "Share a blockchain",
+  title: "Share a blockchain with other agencies",
   intro:
-    "The county anchors its thumbprints on a blockchain that it runs alone. No agency can rewrite one that several run together. Plan it, and see what it would survive on Azure, where it runs Besu.",
-  finishedSummary: "You planned a shared ledger.",
-  plan: { title: "Choose agencies and regions", button: "Make plan and keys" },
-  files: { title: "Write what runs it in Azure Government", button: "Write the files" },
-  run: { title: "Run it on this computer", button: "Start, check and stop" },
+    "So far, the county runs its blockchain alone. If several agencies run it together, no single agency can rewrite it. Plan such a network, and see which outages it would survive on Azure.",
+  finishedSummary: "You planned a shared blockchain.",
+  plan: { title: "Choose agencies and regions", button: "Create the plan and keys" },
+  files: { title: "Generate deployment templates for Azure Government", button: "Generate the files" },
+  run: { title: "Run the network on this computer", button: "Start, check and stop" },
   members: "Agencies",
   regions: "Regions",
-  planFirst: "Make a plan first.",
+  planFirst: "Create a plan first.",
   empty: "No plan yet",
   spareNodes: (count: number) =>
-    count === 0 ? "It can lose no node" : `It can lose ${count} ${count === 1 ? "node" : "nodes"}`,
-  region: { survives: "It also survives the loss of any region.", stops: "It stops if its largest region is lost." },
+    count === 0
+      ? "The network stops if any node fails"
+      : `The network can lose ${count} ${count === 1 ? "node" : "nodes"}`,
+  region: { survives: "It also survives the loss of any region.", stops: "It stops if its largest region fails." },
   filesWritten: (count: number) => (count === 0 ? "The files are up to date" : `${count} files written`),
   preview:
-    "Each agency has its own folder in azure/. These templates run Besu, and are a preview. Nothing was deployed.",
-  nodesRan: (count: number) => `${count} ${count === 1 ? "node" : "nodes"} made blocks`,
-  stopped: "They were real geth nodes, with the contract for anchors. They are stopped again.",
-  install: "With geth, this step runs real nodes. The demo does not download it. To get it, run",
+    "Each agency has its own folder in azure/. The templates use Besu, an Ethereum node. They are a preview and have never run on Azure. Nothing was deployed.",
+  nodesRan: (count: number) => `${count} ${count === 1 ? "node" : "nodes"} produced blocks`,
+  stopped: "Real geth nodes ran with Attestry’s anchor contract. They are now stopped.",
+  install: "This step needs geth, an Ethereum node that the demo does not download. To install geth, run",
   blockReached: (height: number) => `reached block ${height}`,
-  caveat: "All keys are in the demo’s folder. In real use, each agency makes its own.",
+  caveat: "All keys are in the demo’s folder. In real use, each agency creates its own keys.",
 };
 const es: typeof en = {
   shortTitle: "Comparta una cadena",
   title: "Cree una cadena con otras agencias",
   intro:
-    "El condado ancla sus huellas en una cadena de bloques que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué resistiría en Azure, donde ejecuta Besu.",
+    "El condado ancla sus huellas en una cadena de bloques que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué fallas resistiría en Azure.",
   finishedSummary: "Usted planificó una cadena común.",
   plan: { title: "Elija agencias y regiones", button: "Crear plan y claves" },
-  files: { title: "Escriba lo que la ejecuta en Azure Government", button: "Escribir los archivos" },
+  files: { title: "Genere las plantillas para Azure Government", button: "Generar los archivos" },
   run: { title: "Ejecútela en esta computadora", button: "Iniciar, comprobar y detener" },
   members: "Agencias",
   regions: "Regiones",
@@ -59,10 +61,10 @@ const es: typeof en = {
   },
   filesWritten: (count) => (count === 0 ? "Los archivos están al día" : `${count} archivos escritos`),
   preview:
-    "Cada agencia tiene su carpeta en azure/. Estas plantillas ejecutan Besu y son preliminares. No se desplegó nada.",
+    "Cada agencia tiene su carpeta en azure/. Estas plantillas usan Besu, un nodo de Ethereum. Son preliminares y nunca se han ejecutado en Azure. No se desplegó nada.",
   nodesRan: (count) => `${count} ${count === 1 ? "nodo creó" : "nodos crearon"} bloques`,
   stopped: "Eran nodos reales de geth, con el contrato de los anclajes. Ya están detenidos.",
-  install: "Con geth, este paso ejecuta nodos reales. La demo no lo descarga. Para obtenerlo, ejecute",
+  install: "Este paso necesita geth, un nodo de Ethereum que la demo no descarga. Para obtenerlo, ejecute",
   blockReached: (height) => `llegó al bloque ${height}`,
   caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada agencia crea las suyas.",
 };
@@ -90,7 +92,7 @@ const resultOf = <Value,>(line: CommandLineResult | undefined): Value | undefine
 
 function Body(): VNode {
   const texts = useTexts({ en, es });
-  const [choice, setChoice] = useSessionState("network choice", { members: "4", regions: "2" });
+  const [choice, setChoice] = useSessionState("network choice", { members: "3", regions: "3" });
   const chapter = useChapter<NetworkView>("network", choice);
   const { resultsByStep, clearResults } = chapter;
   const planOutput = resultOf<PlanOutput>(resultsByStep["plan"]?.at(-1));

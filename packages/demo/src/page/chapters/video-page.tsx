@@ -17,27 +17,27 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Cut a video",
   title: "Cut four seconds out of a video",
-  intro: "A body camera saw who hit the mailbox, and signed every second. Make the red car disappear.",
-  finishedSummary: "The missing seconds were named.",
-  verify: { title: "Check the recording as it is", button: "Verify the video" },
-  cut: { title: "Choose four seconds, and cut them", button: "Cut and verify" },
+  intro: "A body camera recorded who hit the mailbox, and signed every second. Make the red car disappear.",
+  finishedSummary: "The check found the missing seconds.",
+  verify: { title: "Check the original", button: "Verify the video" },
+  cut: { title: "Choose four seconds to cut", button: "Cut and verify" },
   from: "Cut",
   span: (from: string, to: string) => `${from} to ${to}`,
   verified: "Every second that the camera signed is here.",
-  altered: (spans: string) => `Missing: ${spans}. The check was given only the cut file and the camera’s proof.`,
+  altered: (spans: string) => `Missing: ${spans}. The check needed only your copy and the camera’s proof.`,
   missing: "Missing",
   original: "The recording",
   copy: "Your cut copy",
-  originalCaption: "A drawn street, without sound. At 0:10 a red car knocks a mailbox over.",
-  cutCaption: "Seconds that the file lacks are marked on the strip.",
+  originalCaption: "A silent animation. The car hits the mailbox at 0:10.",
+  cutCaption: "The timeline marks the missing seconds.",
   enclave: {
-    question: "Could somebody copy the camera’s key?",
+    question: "Could someone copy the camera’s key?",
     answer:
-      "A device can keep it in an enclave: a part of its processor that other programs cannot read. The chip then vouches for the program that signed. This camera has none, and that feature is untested on real chips.",
+      "A device can protect its key in an enclave, a part of the processor that other programs cannot read. The chip also certifies which program signed. This camera has no enclave. Enclaves are a preview, untested on real chips.",
   },
   vehicles: {
-    drone: ["The drone", "It flew over the town, and signed its path."],
-    bus: ["The bus", "It passed the scene, and signed its route."],
+    drone: ["The drone", "See its signed flight path."],
+    bus: ["The bus", "See its signed route."],
   },
   withFfmpeg: "With ffmpeg installed, the evidence custodian can also cover faces in a video.",
 };
@@ -46,7 +46,7 @@ const es: typeof en = {
   title: "Corte cuatro segundos de un video",
   intro: "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Haga desaparecer el carro rojo.",
   finishedSummary: "Se señaló qué segundos faltan.",
-  verify: { title: "Compruebe la grabación tal como está", button: "Verificar el video" },
+  verify: { title: "Compruebe el original", button: "Verificar el video" },
   cut: { title: "Elija cuatro segundos y córtelos", button: "Cortar y verificar" },
   from: "Cortar",
   span: (from, to) => `de ${from} a ${to}`,
@@ -60,11 +60,11 @@ const es: typeof en = {
   enclave: {
     question: "¿Podría alguien copiar la clave de la cámara?",
     answer:
-      "Un dispositivo puede guardarla en un enclave: una parte de su procesador que otros programas no pueden leer. El chip responde entonces del programa que firmó. Esta cámara no lo tiene, y esa función no se ha probado en chips reales.",
+      "Un dispositivo puede guardarla en un enclave: una parte de su procesador que otros programas no pueden leer. El chip responde entonces del programa que firmó. Esta cámara no lo tiene, y esa función es preliminar: no se ha probado en chips reales.",
   },
   vehicles: {
-    drone: ["El dron", "Sobrevoló el pueblo y firmó su ruta."],
-    bus: ["El autobús", "Pasó por el lugar y firmó su trayecto."],
+    drone: ["El dron", "Vea su ruta de vuelo firmada."],
+    bus: ["El autobús", "Vea su trayecto firmado."],
   },
   withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además cubrir caras en un video.",
 };

@@ -10,15 +10,15 @@ import { enterDoor, forgetVisit, readVisit } from "../parts/visit.ts";
 import { doorTexts } from "./door-texts.ts";
 
 const en = {
-  title: "Or take a seat in the real portal",
+  title: "Play a role in the county’s portal",
   opening: "Opening…",
-  failed: "The door did not open.",
-  demoUnreachable: "The demo does not answer. Start it again in your terminal.",
+  failed: "The demo could not sign you in.",
+  demoUnreachable: "The demo is not responding. Start it again in your terminal.",
 };
 const es: typeof en = {
-  title: "O entre en el portal real",
+  title: "Asuma un papel en el portal del condado",
   opening: "Abriendo…",
-  failed: "La puerta no se abrió.",
+  failed: "La demo no pudo iniciar su sesión.",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
 };
 
@@ -47,7 +47,7 @@ export function DoorList(): VNode {
 
   return (
     <section aria-labelledby="doors-title">
-      <h2 id="doors-title">{texts.title}</h2>
+      <h3 id="doors-title">{texts.title}</h3>
       <ul class="doors">
         {doorNames.map((door) => (
           <li key={door}>

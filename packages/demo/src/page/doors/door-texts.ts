@@ -1,4 +1,4 @@
-/** What the doors say, on the tour's first screen and above the portal's pages. */
+/** What the doors say, in the tour and above the portal's pages. */
 import type { DoorName } from "../../stage/office-protocol.ts";
 import type { Dictionary } from "../parts/language.ts";
 
@@ -14,34 +14,34 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     citizen: {
       title: "Be the citizen",
       role: "citizen",
-      task: "Approve the purchase of your new house, and it becomes yours.",
+      task: "Approve the purchase of your new house.",
     },
     clerk: {
       title: "Be the clerk",
       role: "clerk",
-      task: "Approve the sale that waits for you, then record a scanned deed.",
+      task: "Approve a pending sale, then record a scanned deed.",
     },
     deputy: {
       title: "Be the deputy",
       role: "deputy",
-      task: "Reject the swapped image in the nightly export. The honest correction raised no alarm.",
+      task: "Reject a deed image that was swapped in the nightly export (preview).",
     },
     custodian: {
       title: "Be the evidence custodian",
       role: "evidence custodian",
-      task: "Select camera 14’s video, disclose it to the defense, and read the sent mail.",
+      task: "Disclose the video from camera 14 to the defense, then read the sent email.",
     },
     auditor: {
       title: "Be the auditor",
       role: "auditor",
-      task: "Run an audit, and see whether anybody has tampered with a record.",
+      task: "Run an audit to see whether anyone has tampered with a record.",
     },
   },
   es: {
     citizen: {
       title: "Sea quien compra",
       role: "particular",
-      task: "Apruebe la compra de su nueva casa y pasará a ser suya.",
+      task: "Apruebe la compra de su nueva casa.",
     },
     clerk: {
       title: "Atienda la ventanilla",
@@ -51,7 +51,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     deputy: {
       title: "Revise la exportación",
       role: "registradora adjunta",
-      task: "Rechace la imagen cambiada en la exportación nocturna. La corrección legítima no generó ninguna alarma.",
+      task: "Rechace la imagen de una escritura que se cambió en la exportación nocturna (preliminar).",
     },
     custodian: {
       title: "Custodie la evidencia",

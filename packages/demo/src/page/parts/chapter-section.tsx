@@ -10,7 +10,7 @@ import { useSessionState } from "./use-session-state.ts";
 
 export interface ChapterSectionProps {
   readonly page: ChapterPage;
-  readonly number: number;
+  readonly number: number | undefined;
   readonly isFinished: boolean;
   /** Shown at the chapter's end. */
   readonly children?: ComponentChildren;
@@ -47,16 +47,17 @@ export function ChapterSection({
   );
 }
 
-/** A chapter's name after its number, or after a tick once it is finished. */
+/** A chapter's name after its number, if it has one, or after a check mark once it is finished. */
 export function NumberedTitle({
   number,
   isFinished,
   text,
 }: Omit<ChapterSectionProps, "page" | "children"> & { readonly text: string }): VNode {
   const doneText = useTexts({ en: "done", es: "hecho" });
+  const mark = isFinished ? <Icon name="check" size={18} /> : number;
   return (
     <>
-      <span class="number">{isFinished ? <Icon name="check" size={18} /> : number}</span> {text}
+      {mark && <span class="number">{mark}</span>} {text}
       {isFinished && <span class="unseen">, {doneText}</span>}
     </>
   );

@@ -14,7 +14,7 @@ const en = {
   open: "Open this page",
   stopped: "The server is stopped.",
   waiting: "Waiting for the file.",
-  failed: "The file could not be checked here. Take the step again.",
+  failed: "The file could not be checked here. Repeat the step.",
 };
 const es: typeof en = {
   live: "El portal del condado, en vivo",

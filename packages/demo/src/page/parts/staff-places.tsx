@@ -12,7 +12,7 @@ interface StaffPlacesProps {
   preparePage(key: string): Promise<string>;
 }
 
-const en = { opening: "One moment…", failed: "The county’s server does not answer." };
+const en = { opening: "One moment…", failed: "The county’s server is not responding." };
 const es: typeof en = { opening: "Un momento…", failed: "El servidor del condado no responde." };
 
 export function StaffPlaces({ places, preparePage }: StaffPlacesProps): VNode {

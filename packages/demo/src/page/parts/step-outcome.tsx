@@ -10,7 +10,7 @@ export interface VerifyOutput {
   readonly verdict: string;
   readonly checks: readonly Check[];
   readonly segments?: SegmentsReport;
-  readonly currentAsOf?: string;
+  readonly statement?: { readonly hash: string; readonly issuer: string; readonly issuedAt: string };
   readonly entry?: { readonly index: number; readonly treeSize: number };
 }
 
@@ -49,8 +49,8 @@ export function Outcome({ tone, title, isFailure, text, children }: OutcomeProps
   );
 }
 
-const en = { verified: "Verified", altered: "Altered", unexpected: "The command said something else" };
-const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected: "El comando dijo otra cosa" };
+const en = { verified: "Verified", altered: "Altered", unexpected: "Unexpected result" };
+const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected: "Resultado inesperado" };
 
 /** Shows a result that the chapter has no text for, such as one caused by the visitor's own experiments. */
 export function UnexpectedOutcome({

@@ -5,9 +5,9 @@ import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "./language.ts";
 import { useTour } from "./tour-client.ts";
 
-const en = { title: "The same in a terminal", copy: "Copy", copied: "Copied", printed: "What it printed" };
+const en = { title: "Show the commands", copy: "Copy", copied: "Copied", printed: "Output" };
 const es: typeof en = {
-  title: "Lo mismo en una terminal",
+  title: "Ver los comandos",
   copy: "Copiar",
   copied: "Copiado",
   printed: "Resultado",

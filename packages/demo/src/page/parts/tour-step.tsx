@@ -26,18 +26,21 @@ export interface ChapterPage {
 
 export interface SceneProps {
   /** The portal's page, which shows what each step has done. */
-  readonly screen: ComponentChildren;
+  readonly screen?: ComponentChildren;
+  /** Shown instead of a screen. On a phone it follows the steps that fill it in. */
+  readonly evidence?: ComponentChildren;
   /** What the visitor works on, such as the deed or the database. */
   readonly illustration: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function Scene({ screen, illustration, children }: SceneProps): VNode {
+export function Scene({ screen, evidence, illustration, children }: SceneProps): VNode {
   return (
     <div class="scene">
       <div class="scene__picture">{illustration}</div>
-      <div class="scene__screen">{screen}</div>
+      {screen && <div class="scene__screen">{screen}</div>}
       <ol class="scene__steps">{children}</ol>
+      {evidence && <div class="scene__screen">{evidence}</div>}
     </div>
   );
 }
@@ -45,7 +48,7 @@ export function Scene({ screen, illustration, children }: SceneProps): VNode {
 const en = {
   working: "Working…",
   failed: "That did not work",
-  demoUnreachable: "The demo does not answer. Start it again in your terminal.",
+  demoUnreachable: "The demo is not responding. Start it again in your terminal.",
   stopped: "Start the server first.",
 };
 const es: typeof en = {
@@ -64,7 +67,7 @@ export interface StepProps {
   readonly hint?: ComponentChildren;
   /** If set, a stopped notary is not the reason. */
   readonly needsNoNotary?: boolean;
-  /** If set, the step's result stays visible and the step cannot be taken again. */
+  /** If set, the step cannot be taken, and its earlier result stays visible. */
   readonly isLocked?: boolean;
   /** Called when the button is pressed. */
   onRun?(): void;

@@ -8,7 +8,7 @@ import { callApi } from "../parts/tour-client.ts";
 import { forgetVisit, readVisit } from "../parts/visit.ts";
 
 const signedTexts = {
-  en: (name: string) => `The demo signed with ${name}’s passkey. A real phone would ask for a finger or a PIN.`,
+  en: (name: string) => `The demo signed with ${name}’s passkey. A real phone would ask for a fingerprint or a PIN.`,
   es: (name: string) => `La demo firmó con la llave de acceso de ${name}. Un teléfono real pediría el dedo o el PIN.`,
 };
 const noticeMs = 6000;

@@ -11,8 +11,8 @@ const en = {
   skip: "Skip to main content",
   work: "Your task",
   scan: "Take a sample scan",
-  scanFailed: "The demo has no scan to give now.",
-  mail: "Sent mail",
+  scanFailed: "No sample scan is available right now.",
+  mail: "Sent email",
   back: "Back to the tour",
 };
 const es: typeof en = {
@@ -58,7 +58,7 @@ export function VisitBanner({ visit: { door, name, path } }: { readonly visit: V
         )}
         {door !== "clerk" && <a href={path}>{texts.work}</a>}
         <a href="/tour/mail">{texts.mail}</a>
-        <a href="/tour">{texts.back}</a>
+        <a href="/tour#more">{texts.back}</a>
       </p>
     </div>
   );
