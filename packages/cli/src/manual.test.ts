@@ -71,10 +71,20 @@ test("the index names every page, except the parts of the formats", () => {
   assert.deepEqual(missing, ["README.md"]);
 });
 
-test("the README and the library's page show the example that the tests run", () => {
-  for (const page of ["README.md", "docs/develop/library.md"])
-    assert.ok(read(page).includes(read("examples/sale.js")), page);
-  assert.ok(read("docs/develop/library.md").includes(read("examples/vendor.js")));
+test("the library's page shows the examples that the tests run", () => {
+  for (const example of ["examples/sale.js", "examples/vendor.js"])
+    assert.ok(read("docs/develop/library.md").includes(read(example)), example);
+});
+
+test("the README has at most 900 words", () => {
+  const wordCount = read("README.md").trim().split(/\s+/).length;
+  assert.ok(wordCount <= 900, `it has ${wordCount}`);
+});
+
+test("the README's three figures are those of the page on performance", () => {
+  const figures = [...read("README.md").matchAll(/\| \*\*(\d.*)\*\* \|/g)].map(([, figure]) => figure);
+  assert.equal(figures.length, 3);
+  for (const figure of figures) assert.ok(read("docs/reference/performance.md").includes(`| ${figure} |`), figure);
 });
 
 /** Files whose paths of pages are not today's. */
