@@ -21,7 +21,7 @@ const en = {
   witness: "Juniper County also signed the audit trail.",
   block: (block: unknown) => `Block ${block}`,
   anchor: "of the demo’s Ethereum blockchain holds a hash of the audit trail, which covers this thumbprint.",
-  chainNotQueried: "This check did not contact the blockchain.",
+  chainNotQueried: "The proof names this block, but the check did not contact the blockchain.",
   noBlock: "The proof has no block yet. Verify again in a few seconds, with the server running.",
   status: { pass: "Passed", fail: "Failed", unknown: "Not checked" },
 };
@@ -38,7 +38,7 @@ const es: typeof en = {
   witness: "El condado de Juniper también firmó el historial.",
   block: (block) => `El bloque ${block}`,
   anchor: "de la cadena Ethereum de la demo contiene un hash del historial, que abarca esta huella.",
-  chainNotQueried: "Esta comprobación no consultó la cadena.",
+  chainNotQueried: "La prueba indica este bloque, pero la comprobación no consultó la cadena.",
   noBlock: "La prueba aún no tiene bloque. Verifique de nuevo en unos segundos, con el servidor en marcha.",
   status: { pass: "Superada", fail: "Fallida", unknown: "Sin comprobar" },
 };
@@ -87,7 +87,7 @@ function Anchor({ check }: { readonly check: Check | undefined }): VNode {
   return (
     <>
       <strong class="chain__block">{texts.block(block)}</strong> {texts.anchor}{" "}
-      {check?.status !== "pass" && texts.chainNotQueried}
+      {check?.status === "unknown" && texts.chainNotQueried}
     </>
   );
 }
