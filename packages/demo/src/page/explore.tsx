@@ -9,11 +9,8 @@ const en = {
   intro: "These buttons sign you in to the portal as the county’s administrator, who can open every page.",
   destinations: {
     "/staff/work": ["The work queue", "Applications waiting for a clerk."],
-    "/registers/instruments/day-book": ["The daily report", "What was recorded today, and the fees collected."],
-    "/registers?in=instruments&q=Larkspur+Savings": [
-      "The grantor–grantee index",
-      "A mortgage and its release, with certified copies.",
-    ],
+    "/registers/instruments/day-book": ["The daily report", "Today’s recorded documents and fees."],
+    "/registers?in=instruments&q=Larkspur+Savings": ["The grantor–grantee index", "A mortgage and its release."],
     "/registers/births/records/B-101": ["A birth", "Closed to the public, open to staff."],
     "/registers/court-orders/records/CV-17": ["A court order", "It freezes a title until the heirs are known."],
     "/vault": ["Stored files", "Videos, a bus route and deeds."],
@@ -33,7 +30,7 @@ const es: typeof en = {
     "/registers/instruments/day-book": ["El informe diario", "Lo inscrito hoy y las cuotas cobradas."],
     "/registers?in=instruments&q=Larkspur+Savings": [
       "El índice de otorgantes y beneficiarios",
-      "Una hipoteca y su cancelación, con copias certificadas.",
+      "Una hipoteca y su cancelación.",
     ],
     "/registers/births/records/B-101": ["Un nacimiento", "Cerrado al público, abierto al personal."],
     "/registers/court-orders/records/CV-17": ["Una orden judicial", "Bloquea un título hasta conocer a los herederos."],

@@ -19,7 +19,7 @@ const en = {
   intro:
     "So far, the county runs its blockchain alone. If several agencies run it together, no single agency can rewrite it. Plan such a network, and see which outages it would survive on Azure.",
   finishedSummary: "You planned a shared blockchain.",
-  plan: { title: "Choose agencies and regions", button: "Create the plan and keys" },
+  plan: { title: "Choose agencies and regions", button: "Create the plan" },
   files: { title: "Generate deployment templates for Azure Government", button: "Generate the files" },
   run: { title: "Run the network on this computer", button: "Start, check and stop" },
   members: "Agencies",
@@ -33,9 +33,9 @@ const en = {
   region: { survives: "It also survives the loss of any region.", stops: "It stops if its largest region fails." },
   filesWritten: (count: number) => (count === 0 ? "The files are up to date" : `${count} files written`),
   preview:
-    "Each agency has its own folder in azure/. The templates use Besu, an Ethereum node. They are a preview and have never run on Azure. Nothing was deployed.",
+    "Each agency has its own folder in azure/. These templates for Besu (an Ethereum node) are a preview. Nothing was deployed.",
   nodesRan: (count: number) => `${count} ${count === 1 ? "node" : "nodes"} produced blocks`,
-  stopped: "Real geth nodes ran with Attestry’s anchor contract. They are now stopped.",
+  stopped: "These real geth nodes are now stopped again.",
   install: "This step needs geth, an Ethereum node that the demo does not download. To install geth, run",
   blockReached: (height: number) => `reached block ${height}`,
   caveat: "All keys are in the demo’s folder. In real use, each agency creates its own keys.",
@@ -46,7 +46,7 @@ const es: typeof en = {
   intro:
     "El condado ancla sus huellas en una cadena de bloques que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué fallas resistiría en Azure.",
   finishedSummary: "Usted planificó una cadena común.",
-  plan: { title: "Elija agencias y regiones", button: "Crear plan y claves" },
+  plan: { title: "Elija agencias y regiones", button: "Crear el plan" },
   files: { title: "Genere las plantillas para Azure Government", button: "Generar los archivos" },
   run: { title: "Ejecútela en esta computadora", button: "Iniciar, comprobar y detener" },
   members: "Agencias",
@@ -61,9 +61,9 @@ const es: typeof en = {
   },
   filesWritten: (count) => (count === 0 ? "Los archivos están al día" : `${count} archivos escritos`),
   preview:
-    "Cada agencia tiene su carpeta en azure/. Estas plantillas usan Besu, un nodo de Ethereum. Son preliminares y nunca se han ejecutado en Azure. No se desplegó nada.",
+    "Cada agencia tiene su carpeta en azure/. Estas plantillas para Besu (un nodo de Ethereum) son preliminares. No se desplegó nada.",
   nodesRan: (count) => `${count} ${count === 1 ? "nodo creó" : "nodos crearon"} bloques`,
-  stopped: "Eran nodos reales de geth, con el contrato de los anclajes. Ya están detenidos.",
+  stopped: "Eran nodos reales de geth. Ya están detenidos.",
   install: "Este paso necesita geth, un nodo de Ethereum que la demo no descarga. Para obtenerlo, ejecute",
   blockReached: (height) => `llegó al bloque ${height}`,
   caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada agencia crea las suyas.",

@@ -5,9 +5,9 @@ import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "./language.ts";
 import { useTour } from "./tour-client.ts";
 
-const en = { title: "Show the commands", copy: "Copy", copied: "Copied", printed: "Output" };
+const en = { title: "Terminal commands", copy: "Copy", copied: "Copied", printed: "Output" };
 const es: typeof en = {
-  title: "Ver los comandos",
+  title: "Comandos de terminal",
   copy: "Copiar",
   copied: "Copiado",
   printed: "Resultado",
