@@ -82,7 +82,7 @@ test("the README has at most 900 words", () => {
 });
 
 test("the README's three figures are those of the page on performance", () => {
-  const figures = [...read("README.md").matchAll(/\| \*\*(\d.*)\*\* \|/g)].map(([, figure]) => figure);
+  const figures = [...read("README.md").matchAll(/\| \*\*(\d.*)\*\* \|/g)].map(([, figure = ""]) => figure);
   assert.equal(figures.length, 3);
   for (const figure of figures) assert.ok(read("docs/reference/performance.md").includes(`| ${figure} |`), figure);
 });
