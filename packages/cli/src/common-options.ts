@@ -2,7 +2,8 @@
 export const commonOptions: Readonly<Record<string, string>> = {
   init: "--data --yes --for --out --name --public-url --time-zone --registers --backup-to --tls-cert --tls-key --passphrase-file",
   up: "--data --port --host --public-url --tls-cert --tls-key --passphrase-file --database --backup-to --no-ledger --json",
-  notarize: "--server --out --subject --exclude --manifest --supersedes --reason --store --purpose --key --json",
+  notarize:
+    "--server --out --subject --exclude --manifest --supersedes --reason --force --store --purpose --key --json",
   seal: "--server --out --subject --print-address --key --json",
   container: "--out --server --key --pdf-certificate --pdf-key --json",
   verify: "--in-force --proof --manifest --server --offline --trust --verbose --json",

@@ -9,8 +9,8 @@ import type { CommandModule } from "./command.ts";
 import { asAttestryError } from "./file-errors.ts";
 import { shortenHelp, summarizeSubcommands } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
-import { addPreviewHelp } from "./preview-help.ts";
 import { formatFullMainHelp, formatShortMainHelp } from "./main-help.ts";
+import { addPreviewHelp } from "./preview-help.ts";
 import { createOutput, printError, sanitize, writeStdout } from "./terminal/output.ts";
 import { program as running } from "./terminal/program-output.ts";
 import { checkNoSingleQuotes } from "./terminal/single-quotes.ts";
@@ -105,10 +105,14 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: "feed",
-    summary: "notarize the records in an agency's nightly export",
+    summary: "notarize the records in a nightly export (preview)",
     load: () => import("./commands/feed.ts"),
   },
-  { name: "guard", summary: "detect changes in an existing database", load: () => import("./commands/guard.ts") },
+  {
+    name: "guard",
+    summary: "detect changes in an existing database (preview)",
+    load: () => import("./commands/guard.ts"),
+  },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
   {
     name: "export",

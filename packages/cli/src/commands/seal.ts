@@ -16,7 +16,7 @@ import { fileIdentity } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
-import type { IssuerConnection } from "../notarize/notarize-files.ts";
+import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { describeOtherContent } from "../notarize/other-content.ts";
 import { createPdfAdditions } from "../notarize/pdf-additions.ts";
 import { isFatalForRun } from "../notarize/register-statements.ts";

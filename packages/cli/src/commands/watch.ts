@@ -10,7 +10,7 @@ import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
 import { addExamplesHelp } from "../help.ts";
 import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
-import type { IssuerConnection } from "../notarize/notarize-files.ts";
+import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { listLogOrigins } from "../notarize/proof-status.ts";
 import { createRunSummary } from "../notarize/run-summary.ts";
 import { watchAndNotarize } from "../notarize/watch-and-notarize.ts";

@@ -21,7 +21,7 @@ import { retry } from "@attestry/core/retry";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
 import { checkStillCurrent, type FileEnding } from "../notarize/end-entries.ts";
 import type { RegistrationNotes } from "../notarize/file-outcome.ts";
-import type { IssuerConnection } from "../notarize/notarize-files.ts";
+import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { createOtherContentFinder } from "../notarize/other-content.ts";
 import { readEarlierFile } from "../notarize/read-earlier-file.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "../notarize/register-file.ts";

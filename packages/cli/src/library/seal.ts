@@ -1,6 +1,6 @@
 /** The library's `seal`. */
 import { AttestryError, checkSealable, encodeHex, openSealedPdf, sealPdf, sha256, tidyText } from "@attestry/core";
-import type { IssuerConnection } from "../notarize/notarize-files.ts";
+import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { createPdfAdditions, type PdfAdditions } from "../notarize/pdf-additions.ts";
 import type { FileClaims } from "../notarize/register-file.ts";
 import { checkPdf, sealedPathOf, sealFile } from "../notarize/seal-file.ts";

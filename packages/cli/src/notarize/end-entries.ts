@@ -8,7 +8,7 @@ import {
   recordNumberOf,
 } from "@attestry/core/internal/versions";
 import { checkMayRevoke } from "./check-may-revoke.ts";
-import type { IssuerConnection } from "./notarize-files.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
 import type { EarlierFile } from "./read-earlier-file.ts";
 import { type RegisteredFile, registerFiles, retryWhileUnavailable } from "./register-statements.ts";
 import { signDigest } from "./sign-file.ts";

@@ -4,7 +4,6 @@
  * file, and then reports the files that have no proof.
  */
 import type { AttestryError } from "@attestry/core";
-import type { NotaryClient } from "@attestry/core/client";
 import { asAttestryError } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import type { FoundFile } from "../files/walk-files.ts";
@@ -13,25 +12,17 @@ import type { FileEnding } from "./end-entries.ts";
 import { type FileOutcome, toFailedOutcome, toRefusedOutcome, withNotes, writeProof } from "./file-outcome.ts";
 import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { SigningContext } from "./hash-worker.ts";
-import type { OtherContentFinder } from "./other-content.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
 import { notarizeOneFile, registerFile } from "./register-file.ts";
 import { isFatalForRun, registerFiles } from "./register-statements.ts";
 import {
   newProofPathFor,
   proofPathFor,
   requestedClaimsOf,
-  type StatementContext,
   type StatementOptions,
   signFileIfNeeded,
   withFileSubject,
 } from "./sign-file.ts";
-
-/** The notary and the issuer. */
-export interface IssuerConnection extends StatementContext {
-  readonly notary: NotaryClient;
-  /** Absent where files have no record numbers of the user's. */
-  readonly findOtherContent?: OtherContentFinder;
-}
 
 export interface NotarizeFilesOptions extends StatementOptions {
   /** Hashing starts while the connection is still being made. */

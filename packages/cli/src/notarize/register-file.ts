@@ -6,7 +6,7 @@ import { hashFile } from "../files/hash-file.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { type EndingResult, endEntries, type FileEnding } from "./end-entries.ts";
 import { type FileOutcome, toFailedOutcome, withNotes, writeProof } from "./file-outcome.ts";
-import type { IssuerConnection } from "./notarize-files.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
 import type { OtherContent } from "./other-content.ts";
 import { type RegisteredFile, registerOneFile } from "./register-statements.ts";
 import { newProofPathFor, type StatementOptions, signDigest } from "./sign-file.ts";

@@ -23,9 +23,8 @@ import { siblingProofPath } from "../files/proof-location.ts";
 import { readSealedPdf } from "../files/read-pdf.ts";
 import { readProofBytes } from "../files/read-proof.ts";
 import { fileIdentity, writeFileAtomic } from "../files/write-file.ts";
-import { omitUndefined } from "../library/arguments.ts";
 import { quotePath } from "../terminal/output.ts";
-import type { IssuerConnection } from "./notarize-files.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
 import type { OtherContent } from "./other-content.ts";
 import type { PdfAdditions } from "./pdf-additions.ts";
 import { findOtherLog, type RequestedClaims, readProofStatus } from "./proof-status.ts";
@@ -255,10 +254,14 @@ async function matchesOptions(proof: Uint8Array, digest: Uint8Array, options: Se
 /** Never with `force`, which here only allows a file to be overwritten. */
 async function registerPdf(
   digest: Uint8Array,
-  pdfClaims: { readonly subject: string | undefined; readonly original?: Uint8Array },
+  { subject, original }: { readonly subject: string | undefined; readonly original?: Uint8Array },
   { connect, register }: SealFileOptions,
 ): Promise<FileRegistration> {
-  const claims = { contentType: "application/pdf", ...omitUndefined(pdfClaims) };
+  const claims = {
+    contentType: "application/pdf",
+    ...(subject !== undefined && { subject }),
+    ...(original && { original }),
+  };
   if (register !== undefined) return register(digest, claims);
   const connection = await connect?.();
   if (connection === undefined) throw new AttestryError("FATAL_INTERNAL");

@@ -42,7 +42,8 @@ import {
   withNotes,
   writeProof,
 } from "./file-outcome.ts";
-import type { IssuerConnection, NotarizeEvents, NotarizeFilesOptions } from "./notarize-files.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
+import type { NotarizeEvents, NotarizeFilesOptions } from "./notarize-files.ts";
 import { readProofStatus } from "./proof-status.ts";
 import {
   computeRetryDelayMs,

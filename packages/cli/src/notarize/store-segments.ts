@@ -12,7 +12,7 @@ import { isTransientUploadError, type ResumableContent, storeBytes } from "@atte
 import { retry } from "@attestry/core/retry";
 import { readProofBytes } from "../files/read-proof.ts";
 import { askAboutProof } from "./ask-vault.ts";
-import type { IssuerConnection } from "./notarize-files.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
 import { signDigest } from "./sign-file.ts";
 import type { UploadJournal } from "./upload-journal.ts";
 

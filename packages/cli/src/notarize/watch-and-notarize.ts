@@ -10,7 +10,8 @@ import { repeatUntilDone } from "@attestry/core/internal/every";
 import { backOff } from "@attestry/core/retry";
 import { createStabilityTracker, type FileStamp, stampKey } from "../files/stability-tracker.ts";
 import { type FoundFile, statIfExists, type WalkEvents, walkFiles } from "../files/walk-files.ts";
-import { type IssuerConnection, type NotarizeEvents, notarizeFiles } from "./notarize-files.ts";
+import type { IssuerConnection } from "./issuer-connection.ts";
+import { type NotarizeEvents, notarizeFiles } from "./notarize-files.ts";
 import { findOtherLog } from "./proof-status.ts";
 import { proofPathFor } from "./sign-file.ts";
 
