@@ -170,7 +170,7 @@ test("a login that works does not end the failure of a refused sender, and a los
   rmSync(join(data, "mail.secret"));
   const notices = await open(data);
   await notices.probeMail();
-  assert.match(failureOf(notices), /^No mail can be sent: .*mail\.secret/);
+  assert.match(failureOf(notices), /^No email can be sent: .*mail\.secret/);
   smtp.configure(data);
   await problemOf(notices);
   await notices.probeMail();

@@ -147,7 +147,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
 
   function channelsFor(to: string | undefined): NoticeChannel[] {
     if (to !== undefined && !isMailAddress(to))
-      throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
+      throw new AttestryError("MALFORMED_REQUEST", "That is not an email address such as name@example.org.");
     return channelsOf(config).filter((channel) => to === undefined || channel === "mail");
   }
 
@@ -176,14 +176,14 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     publicMail: {
       isEnabled: () => config.mail?.sendsAlerts === true,
       async send(mail) {
-        if (!config.mail?.sendsAlerts) throw new AttestryError("UNAVAILABLE_SERVER", "Alerts by mail are turned off.");
+        if (!config.mail?.sendsAlerts) throw new AttestryError("UNAVAILABLE_SERVER", "Alerts by email are turned off.");
         await sender.sendPublicMail("public", mail);
       },
     },
     directMail: {
       isEnabled: () => config.mail !== undefined,
       async send(mail) {
-        if (!config.mail) throw new AttestryError("UNAVAILABLE_SERVER", "The notary has no mail server.");
+        if (!config.mail) throw new AttestryError("UNAVAILABLE_SERVER", "The server has no mail server.");
         await sender.sendPublicMail("direct", mail);
       },
     },
@@ -195,7 +195,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     async sendTest(requester, to) {
       config = await readNoticeConfig(folder.notices);
       forgetRemovedReceivers();
-      const advice = "Nothing is wrong. The notary's notices will reach you this way.";
+      const advice = "Nothing is wrong. The server's notices will reach you this way.";
       const message = toMessage({ subject: "Attestry: a test notice", line: `Requested by ${requester}.`, advice });
       const results = await Promise.all(channelsFor(to).map((channel) => testChannel(channel, { ...message, to })));
       await recorder.flush();

@@ -53,6 +53,6 @@ export async function checkTls({ tls, publicUrl, proxyUrl, now }: TlsSubject): P
 /** Why the other checks' findings do not show that HTTPS is in order; undefined if they do. */
 export function findHttpsProblem(items: readonly CheckItem[]): string | undefined {
   const tlsItems = items.filter(({ check }) => check === "tls" || check === "tls-renewal");
-  if (tlsItems.length === 0) return "The notary has no certificate, and the setting trustProxy names no proxy.";
+  if (tlsItems.length === 0) return "The server has no certificate, and the setting trustProxy names no proxy.";
   return tlsItems.find(({ code }) => code !== "tls-valid" && code !== "tls-expiring")?.message;
 }

@@ -29,8 +29,8 @@ const buses = Array.from({ length: 100 }, (_, index): Outage => [`bus-${index}`,
 
 test("a hundred buses send one notice, and one when they are back; a camera that dies meanwhile sends its own", () => {
   assert.deepEqual(listNotices([...buses, ["cam-7", 60, never]], 300), [
-    "25 a device has fallen silent: 100",
-    "70 a device has fallen silent: cam-7",
+    "25 a device has stopped reporting: 100",
+    "70 a device has stopped reporting: cam-7",
     "205 a warning is over: 100",
   ]);
 });
@@ -46,7 +46,7 @@ test("the backlog of a bus that is back is no news, unless it lasts", () => {
 
 test("devices that keep falling silent delay a notice by half an hour at most", () => {
   const outages = Array.from({ length: 20 }, (_, index): Outage => [`cam-${index}`, index * 5, never]);
-  assert.deepEqual(listNotices(outages, 35), ["30 a device has fallen silent: 6"]);
+  assert.deepEqual(listNotices(outages, 35), ["30 a device has stopped reporting: 6"]);
 });
 
 test("a short outage is not told, a long one daily, and a second one again", () => {
@@ -60,10 +60,10 @@ test("a short outage is not told, a long one daily, and a second one again", () 
       1700,
     ),
     [
-      "10 a device has fallen silent: cam",
-      "1450 a device has fallen silent: cam",
+      "10 a device has stopped reporting: cam",
+      "1450 a device has stopped reporting: cam",
       "1510 a warning is over: cam",
-      "1610 a device has fallen silent: cam",
+      "1610 a device has stopped reporting: cam",
     ],
   );
 });

@@ -30,5 +30,7 @@ function mergeNotices([first, ...others]: readonly HeldNotice[]): Notice[] {
   if (others.length === 0) return [first.notice];
   const names = [first, ...others].slice(0, maxNames).map(({ about }) => about);
   const list = `${names.join(", ")}${others.length >= maxNames ? ", …" : ""}`;
-  return [{ ...first.notice, line: `This concerns ${others.length + 1} (${list}). The first: ${first.notice.line}` }];
+  return [
+    { ...first.notice, line: `This affects ${others.length + 1} items (${list}). The first: ${first.notice.line}` },
+  ];
 }

@@ -26,7 +26,7 @@ function listNotices({ finding, days }: Case): Case["notices"] {
   return subjectByHour;
 }
 
-const over = "Attestry: a warning is over";
+const over = "Attestry: a warning is resolved";
 
 /** Its feature has sent the first notice, so only the daily reminders follow. */
 function remindersOnly(finding: CheckResult, subject: string): Case {
@@ -34,7 +34,7 @@ function remindersOnly(finding: CheckResult, subject: string): Case {
 }
 
 const unready = "Attestry: nothing is registered";
-const closed = "Attestry: the notary is closed";
+const closed = "Attestry: the server is closed";
 
 const cases: Readonly<Record<string, Case>> = {
   "a failure is told at the second run, then daily, and when it is over": {

@@ -153,7 +153,8 @@ function createNotice(item: PlacedItem): Notice {
   return {
     subject: "Attestry: something is not set up",
     line: `${lineOf(item)} ${item.cure}`,
-    advice: "Administration, at /admin, and attestry doctor list what is left. These are not told again.",
+    advice:
+      "Administration, at /admin, and attestry doctor list what is left. You will not be notified of these again.",
   };
 }
 
@@ -163,6 +164,6 @@ function createEndNotice(finding: ToldFinding, siblings: readonly CheckItem[]): 
   const isReplaced = siblings.some((item) => needsNotice(item) && (item.about === undefined || !finding.about));
   if (definition === undefined || definition.endsSilently || isReplaced) return [];
   const passed = siblings.find(({ result, about }) => result === "pass" && (about === finding.about || !finding.about));
-  const line = `No longer so: ${lineOf(finding)}${passed === undefined ? "" : ` Now: ${passed.message}`}`;
-  return [{ subject: "Attestry: a warning is over", line, advice: "Nothing more needs to be done about this." }];
+  const line = `Resolved: ${lineOf(finding)}${passed === undefined ? "" : ` Now: ${passed.message}`}`;
+  return [{ subject: "Attestry: a warning is resolved", line, advice: "Nothing more needs to be done about this." }];
 }

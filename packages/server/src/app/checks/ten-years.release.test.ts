@@ -31,7 +31,7 @@ import { replaceLogKeys } from "../keys/replace-log-keys.ts";
 import { daySeconds } from "./expiry.ts";
 
 const intervalSeconds = 300;
-const over = "a warning is over";
+const over = "a warning is resolved";
 
 async function openOffice(t: TestContext) {
   const [smtp, data, proxy] = [await startMailServer(t), temporaryFolder(t), createServer((_, answer) => answer.end())];
@@ -232,7 +232,7 @@ test("an office lives ten years", async (t) => {
     await office.renewCertificate();
     await saveRestoreTrialResult(data, { time: toIsoTime(now() - 10 * daySeconds) });
     assert.deepEqual(await office.pass(357 * daySeconds), []);
-    await expect("a trial of a restore is due");
+    await expect("a trial restore is due");
     await saveRestoreTrialResult(data, { time: toIsoTime(now()) });
     await expect(over);
   });
@@ -240,7 +240,7 @@ test("an office lives ten years", async (t) => {
   await t.test("year 10: an officer leaves, whom the rules still name", async () => {
     await liveUntil(year(10));
     await officer.leave();
-    await expect("an office has only one holder");
+    await expect("a position has only one holder");
   });
 
   await t.test("the first day's proof verifies on the last, and so does the one from a restored backup", async () => {

@@ -57,7 +57,7 @@ test("a warning is told once, also across a restart, and so is its end; one that
   findings.disk = { code: "not-checked", problem: "no answer" };
   assert.deepEqual(await told(3, second), [], "what is not known is not over");
   findings.disk = free;
-  assert.deepEqual(await told(5, second), ["No longer so: /data has 0.9 GB free. Now: /data has 90.0 GB free."]);
+  assert.deepEqual(await told(5, second), ["Resolved: /data has 0.9 GB free. Now: /data has 90.0 GB free."]);
 });
 
 test("an overdue anchor is over when a newer one is final, not when a restart begins the wait anew", async (t) => {
@@ -69,7 +69,7 @@ test("an overdue anchor is over when a newer one is final, not when a restart be
   const restarted = start(findings, { path });
   assert.deepEqual(await told(3, restarted), []);
   findings["anchors"] = { code: "anchors-final", about: "l", count: 6 };
-  assert.deepEqual(await told(3, restarted), ["No longer so: l: Late. Now: l covers the log up to size 6."]);
+  assert.deepEqual(await told(3, restarted), ["Resolved: l: Late. Now: l covers the log up to size 6."]);
 });
 
 test("a deadline is told again as it nears, and a failure daily; what is not set up only once", async (t) => {

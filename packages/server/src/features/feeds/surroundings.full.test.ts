@@ -53,7 +53,7 @@ test("a correction reaches a record's subscribers by mail and by webhook, and wh
   const { record, step } = await heard.promise;
   assert.deepEqual({ record, step }, { record: "101", step: "feed-correction" });
   assert.match((await smtp.mailTo("doris@example.org", /#stop=/)).body, /^A document was recorded under the name/);
-  assert.match((await smtp.mailTo("bank@example.org", /#stop=/)).body, /^The office has changed this record/);
+  assert.match((await smtp.mailTo("bank@example.org", /#stop=/)).body, /^The agency has changed this record/);
 });
 
 test("a sender's token that is revoked sends nothing", async (t) => {

@@ -37,6 +37,6 @@ function createAlarmNotice(
   return {
     subject: "Attestry: a guard has stopped reporting",
     line,
-    advice: `Check that the guard runs, and reaches its database and this notary (docs/set-up/guard.md#when-a-guard-is-not-watching). ${acknowledgeHint} The checks warn until the guard scans again, or is retired.`,
+    advice: `Check that the guard runs, and reaches its database and this server (docs/set-up/guard.md#when-a-guard-is-not-watching). ${acknowledgeHint} The checks warn until the guard scans again, or is retired.`,
   };
 }

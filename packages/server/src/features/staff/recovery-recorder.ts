@@ -32,13 +32,13 @@ export function createRecoveryRecorder(
       if (addresses.length > 0 && notices?.listChannels().includes("mail") !== true)
         throw new AttestryError(
           "POLICY_FORBIDDEN",
-          "The former holders must be told by mail, and the notary has no mail server. Set one up (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+          "The former holders must be told by email, and the server has no mail server. Set one up (docs/operate/notices.md#send-notices-by-email-or-webhook).",
         );
       await tell(
         addresses,
         "Attestry: the officers of a register are to be replaced without their approval",
-        `From ${notices?.formatTime(toIsoTime(takesEffectAt))} on, the notary's operator can put new passkeys in office in the register "${register}", under these names: ${successors.join(", ")}. The operator says that the present passkeys are lost.`,
-        `If you held an office and did not expect this, object at ${page}. Your old passkey works for that, even if it no longer signs you in. Also tell the head of your agency.`,
+        `From ${notices?.formatTime(toIsoTime(takesEffectAt))} on, the server's operator can appoint new passkeys in the register "${register}" under these names: ${successors.join(", ")}. The operator says that the current passkeys are lost.`,
+        `If you held a position and did not expect this, object at ${page}. Your old passkey works for that, even if it no longer signs you in. Also tell the head of your agency.`,
       );
       const facts = { register, changes, successors: [...successors], unreached: [...unreached] };
       await access.actions.record(principal, "recovery-announced", facts);
@@ -50,10 +50,10 @@ export function createRecoveryRecorder(
       await tell(
         addresses,
         "Attestry: officers of a register were replaced without their approval",
-        `The notary's operator has put new passkeys in office in the register "${register}", under these names: ${successors.join(", ")}.`,
+        `The server's operator has appointed new passkeys in the register "${register}" under these names: ${successors.join(", ")}.`,
         announcement === null
           ? "Another holder, or the recovery key, approved this. If you did not expect it, tell the head of your agency."
-          : `Nobody else approved this, so every audit fails until somebody acknowledges it at ${page}. If you did not expect it, tell the head of your agency.`,
+          : `No one else approved this, so every audit fails until someone acknowledges it at ${page}. If you did not expect it, tell the head of your agency.`,
       );
       const facts = { register, proposal, passkeys: lostKeys.join(" "), ground: ground.kind, announcement };
       await access.actions.record(principal, "office-recovered", facts);

@@ -38,7 +38,10 @@ export function createMailLimiter(nowMs: () => number = () => performance.now())
       return locks[audience].run(async () => {
         const startedAt = nowMs();
         if (audience !== "operators" && (startedAt - queuedAt > maxWaitMs || !hasRoom(limits, shares[audience])))
-          throw new AttestryError("PUSHBACK", "The mail server takes no more mail now. Try again later.");
+          throw new AttestryError(
+            "PUSHBACK",
+            "The mail server is not accepting more email right now. Try again later.",
+          );
         startTimes = [...startTimes.filter((time) => time > startedAt - dayMs), startedAt];
         try {
           return await send();

@@ -26,7 +26,7 @@ const refusalSchema = v.object({
 
 /** By Microsoft Entra's error codes. */
 const hints: Readonly<Record<number, string>> = {
-  7000222: 'The secret has expired. Make a new one, put it into "secretFile", and set "secretExpires".',
+  7000222: 'The secret has expired. Create a new one, put it into "secretFile", and set "secretExpires".',
   7000215: '"secretFile" must hold the secret\'s value, not its ID.',
   700016: 'The tenant has no such application. Check "clientId" and "tenant".',
   90002: 'There is no such tenant. Check "tenant"; GCC High needs the server outlook.office365.us.',
@@ -54,7 +54,7 @@ async function requestToken(
   form: Readonly<Record<string, string>>,
 ): Promise<{ access_token: string; expires_in: number }> {
   const toError = (reason: string): AttestryError =>
-    new AttestryError("UNAVAILABLE_SERVER", `The mail's sign-in server ${url.host} ${reason}`);
+    new AttestryError("UNAVAILABLE_SERVER", `The email sign-in server ${url.host} ${reason}`);
   const post = async (): Promise<{ status: number; text: string }> => {
     const signal = AbortSignal.timeout(timeoutMs);
     const response = await fetch(url, { method: "POST", body: new URLSearchParams(form), redirect: "manual", signal });

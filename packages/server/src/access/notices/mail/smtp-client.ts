@@ -69,7 +69,7 @@ export function createSmtpClient(greeting: string | undefined): SmtpClient {
   async function createTransporter(config: MailConfig): Promise<{ transporter: Transporter; secrets: string[] }> {
     const { host, port, tls, login } = config;
     const { secret = "", ca } = await readMailFiles(config).catch((cause: Error) => {
-      throw new AttestryError("UNAVAILABLE_SERVER", `No mail can be sent: ${cause.message}`, { cause });
+      throw new AttestryError("UNAVAILABLE_SERVER", `No email can be sent: ${cause.message}`, { cause });
     });
     const { createTransport } = await import("nodemailer");
     const credential = login?.kind === "oauth" ? await tokens.get(login, secret) : secret;

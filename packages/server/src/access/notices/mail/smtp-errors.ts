@@ -47,7 +47,7 @@ const hints: readonly (readonly [reply: RegExp, hint: string])[] = [
 const loginHints = {
   password: 'Check "user" and "passwordFile".',
   oauth:
-    "The application needs its rights to the mailbox, and the mailbox SMTP (docs/operate/notices.md#microsoft-365).",
+    "The application needs permission to use the mailbox, and the mailbox needs SMTP turned on (docs/operate/notices.md#microsoft-365).",
 };
 
 const codesPattern = /^(\d{3})(?:[ -]#?([245]\.\d{1,3}\.\d{1,3}))?/;
@@ -82,6 +82,6 @@ export function describeSmtpError(error: SmtpError, context: ReplyContext): stri
   const explanation = explainReply(error, context);
   if (error.code === "ETLS")
     return `does not offer TLS (${status}). For a relay without a login, set "tls: false".${explanation}`;
-  if (error.code !== "EAUTH") return `refused the mail with status ${status}.${explanation}`;
+  if (error.code !== "EAUTH") return `refused the email with status ${status}.${explanation}`;
   return `refused the ${context.login?.kind === "oauth" ? "token" : "login"} (${status}).${explanation}`;
 }

@@ -8,7 +8,7 @@ const subject = "the backup is not kept locked";
 
 export const backupLockCodes: Readonly<Record<BackupLockCode, CodeDefinition>> = {
   "backup-lock-refused": warn(subject, ({ problem }) => [
-    `The backup's locks could not be read or extended. Once they end, it can be deleted. ${problem}`,
+    `The backup's locks could not be read or extended. Once they expire, the backup can be deleted. ${problem}`,
     "Allow s3:GetBucketObjectLockConfiguration, s3:GetObjectRetention and s3:PutObjectRetention. The next snapshot tries again (docs/set-up/storage.md#credentials).",
   ]),
   "backup-lock-partial": warn(subject, () => [
@@ -17,7 +17,7 @@ export const backupLockCodes: Readonly<Record<BackupLockCode, CodeDefinition>> =
   ]),
   "backup-lock-behind": warn(subject, () => [
     "Some of the backup's locks have not been extended in time.",
-    "Each snapshot extends more of them. If this stays, lower backupEvery, or lengthen the bucket's default retention (docs/set-up/storage.md#a-backup-stays-locked).",
+    "Each snapshot extends more of them. If this warning persists, lower backupEvery, or lengthen the bucket's default retention (docs/set-up/storage.md#a-backup-stays-locked).",
   ]),
   "backup-lock-fixed": warn(subject, () => [
     "The backup's locks cannot be extended. The container's policy counts from the first snapshot, and then the backup can be deleted.",

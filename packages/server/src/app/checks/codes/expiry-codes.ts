@@ -20,11 +20,11 @@ export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
     "tls",
     "the TLS certificate",
     () => "The TLS certificate",
-    "Renew it. The notary notices the new file by itself. A proxy may need a reload.",
+    "Renew it. The server loads the new file automatically. A proxy may need a reload.",
   ),
   "tls-misnamed": fail("the TLS certificate is for another host", ({ problem }) => [
-    `Browsers refuse the public address. ${problem}`,
-    "Install a certificate for the host in publicUrl, in the notary or its proxy.",
+    `Browsers refuse the public URL. ${problem}`,
+    "Install a certificate for the host in publicUrl, in the server or its proxy.",
   ]),
   "tls-renewal-refused": warn("a renewed TLS certificate was refused", ({ problem }) => [
     `The renewed TLS certificate was refused, so the previous one stays in use. ${problem}`,
@@ -34,7 +34,7 @@ export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
     "client-ca",
     "a certificate in clientCa",
     () => "A CA certificate in --client-ca",
-    "Add its successor to that file, which the notary then reads again. Remove the old one when no client needs it.",
+    "Add its successor to that file, which the server then reads again. Remove the old one when no client needs it.",
   ),
   ...defineExpiry(
     "stamps",
@@ -46,23 +46,23 @@ export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
     "stamp-root",
     "a time stamp authority's root",
     ({ about }) => `The newest root certificate of ${about}`,
-    "Get its new root from the authority. Add it to the file in the setting tsa, keep the old one there, and restart the notary.",
+    "Get its new root from the authority. Add it to the file in the setting tsa, keep the old one there, and restart the server.",
   ),
   ...defineExpiry(
     "pdf",
     "the certificate for signing PDFs",
     () => "The certificate in --pdf-certificate",
-    "Get a new one from its issuer, and restart the notary. No extract is issued without a valid one.",
+    "Get a new one from its issuer, and restart the server. No extract is issued without a valid one.",
   ),
   ...defineExpiry(
     "secret",
     "a client secret",
     ({ about }) => `The client secret for ${about}`,
-    "Make a new one at the provider, put it into its file and its last day into the settings, and restart the notary. Only then delete the old one.",
+    "Create a new secret at the provider, save it in the secret file, enter its expiration date in the settings, and restart the server. Only then delete the old one.",
   ),
   "secret-undated": toDo(({ about, names = [] }) => [
-    `Nobody will be warned before the client secret for ${about} expires.`,
-    `Write its last day as ${names.join()} into the settings, and restart the notary.`,
+    `No one will be warned before the client secret for ${about} expires.`,
+    `Write its last day as ${names.join()} into the settings, and restart the server.`,
   ]),
   "tokens-valid": pass(() => "No token expires within two weeks."),
   "token-expiring": warn("a token expires soon", (facts) => [

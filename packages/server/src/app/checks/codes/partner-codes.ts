@@ -4,11 +4,12 @@ import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "./code-d
 
 export type PartnerCode = `partner-${PartnerHealth["condition"] | "ended"}`;
 
-const callAdvice = "Call its administrator. Administration, Partner offices, has its address.";
-const formerAdvice = "Ask its administrator what was lost. Then take note of it, in Administration, Partner offices.";
+const callAdvice = "Call its administrator. Its URL is in Administration, Partner agencies.";
+const formerAdvice =
+  "Ask its administrator what was lost. Then acknowledge the warning in Administration, Partner agencies.";
 
 export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
-  "partner-working": pass(({ about }) => `This office is paired with ${about}.`),
+  "partner-working": pass(({ about }) => `This agency is paired with ${about}.`),
   "partner-waiting": warn(
     "a pairing is not complete",
     ({ about, problem = "" }) => [
@@ -18,58 +19,58 @@ export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
     afterHalfAnHour,
   ),
   "partner-silent": warn(
-    "a partner office is silent",
+    "a partner agency is not responding",
     ({ about, problem }) => [
-      `${about} is silent, so this office cannot vouch for its new records. ${problem}`,
+      `${about} is not responding, so this agency cannot vouch for its new records. ${problem}`,
       callAdvice,
     ],
     afterHalfAnHour,
   ),
-  "partner-refuses": fail("a partner office has seen another history", ({ about }) => [
+  "partner-refuses": fail("a partner agency has seen another history", ({ about }) => [
     `${about} has seen a different history of this log.`,
     "See docs/operate/restore.md#when-lost-entries-turn-up.",
   ]),
-  "partner-shorter": fail("a partner office has lost entries", ({ about }) => [
-    `The log of ${about} lacks entries that this office has cosigned. It was restored from an old copy, or rewritten.`,
+  "partner-shorter": fail("a partner agency has lost entries", ({ about }) => [
+    `The log of ${about} lacks entries that this agency has cosigned. It was restored from an old copy, or rewritten.`,
     callAdvice,
   ]),
   // Only a former partner's finding has a count.
-  "partner-successor": fail("a partner office has begun a log of another name", ({ about, count }) =>
+  "partner-successor": fail("a partner agency has started a log under a new name", ({ about, count }) =>
     count === undefined
       ? [
-          `${about} has begun a successor log, as after a restore, so this office no longer cosigns for it.`,
-          "Administration, Partner offices shows how many entries are missing. Call its administrator, and pair again.",
+          `${about} has started a successor log, for example after a restore, so this agency no longer cosigns for it.`,
+          "Administration, Partner agencies shows how many entries are missing. Call its administrator, and pair again.",
         ]
       : [
-          `${about} has begun a successor log, which lacks at least ${count} of the entries that this office cosigned. It was restored from an older copy, or rewritten.`,
+          `${about} has started a successor log, which lacks at least ${count} of the entries that this agency cosigned. It was restored from an older copy, or rewritten.`,
           formerAdvice,
         ],
   ),
-  "partner-other-log": warn("a former partner's address serves another log", ({ about }) => [
-    `The address of ${about} serves a log with unknown keys, which lacks entries that this office has cosigned.`,
+  "partner-other-log": warn("a former partner's URL serves another log", ({ about }) => [
+    `The URL of ${about} serves a log with unknown keys, which lacks entries that this agency has cosigned.`,
     formerAdvice,
   ]),
   "partner-rewritten": fail(
-    "a partner office has rewritten its log",
+    "a partner agency has rewritten its log",
     ({ about }) => [
-      `${about} has signed a history that contradicts the one that this office has cosigned.`,
-      "Tell the head of your office. The evidence is in the record of actions (docs/trust/witness.md#when-something-is-wrong). The alarm lasts until you end the pairing or, for a former partner, take note of it.",
+      `${about} has signed a history that contradicts the one that this agency has cosigned.`,
+      "Tell the head of your agency. The evidence is in the record of actions (docs/trust/witness.md#when-something-is-wrong). The alarm lasts until you end the pairing or, for a former partner, acknowledge it.",
     ],
     { runsBeforeNotice: 1 },
   ),
-  "partner-outdated": fail("this office has stopped vouching for a partner", ({ about }) => [
-    `This office has new keys, as after a restore, so it no longer cosigns for ${about}.`,
-    "Pair with it again, in Administration, Partner offices.",
+  "partner-outdated": fail("this agency has stopped vouching for a partner", ({ about }) => [
+    `This agency has new keys, for example after a restore, so it no longer cosigns for ${about}.`,
+    "Pair with it again, in Administration, Partner agencies.",
   ]),
-  "partner-memory-lost": fail("this office has stopped vouching for a partner", ({ about }) => [
-    `The record of what this office has cosigned for ${about} is missing, edited or old, so it no longer cosigns.`,
-    "Find out who changed the database. Then make new keys, and pair again, in Administration, Partner offices.",
+  "partner-memory-lost": fail("this agency has stopped vouching for a partner", ({ about }) => [
+    `The record of what this agency has cosigned for ${about} is missing, edited or old, so it no longer cosigns.`,
+    "Find out who changed the database. Then create new keys, and pair again, in Administration, Partner agencies.",
   ]),
   "partner-ended": warn(
-    "a partner office has ended the pairing",
+    "a partner agency has ended the pairing",
     ({ about }) => [
       `${about} has ended the pairing. Earlier proofs keep their confirmation.`,
-      "Pair with another office (docs/trust/witness.md#pair).",
+      "Pair with another agency (docs/trust/witness.md#pair).",
     ],
     { runsBeforeNotice: 1, endsSilently: true },
   ),

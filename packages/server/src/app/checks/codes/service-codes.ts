@@ -25,7 +25,7 @@ export type ServiceCode =
   | `notices-${"on" | "untried" | "missing" | "stuck"}`
   | `ping-${"answered" | "failed"}`;
 
-const isolationText = "It uses no backup, shared store, partner, ledger or mail.";
+const isolationText = "It uses no backup, shared store, partner, ledger or email.";
 const takeoverAdvice = "say so at /admin/restore, or with attestry reopen --take-over.";
 
 export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
@@ -35,88 +35,88 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     failsStatusCheck: true,
     ...afterHalfAnHour,
   },
-  "notary-ready": pass(() => "The notary accepts registrations."),
+  "notary-ready": pass(() => "The server accepts registrations."),
   "notary-unready": fail("nothing is registered", ({ problem }) => [
     `Nothing is registered: ${problem}`,
     "See docs/operate/operate.md#when-something-is-wrong.",
   ]),
-  "notary-closed": warn("the notary is closed", ({ problem = "" }) => [problem, "See docs/operate/restore.md#reopen."]),
+  "notary-closed": warn("the server is closed", ({ problem = "" }) => [problem, "See docs/operate/restore.md#reopen."]),
   "takeover-waiting": warn("this copy has not taken over yet", () => [
-    `This restored copy listens for the old notary. ${isolationText}`,
-    "Wait two minutes. If the old notary stays silent, this copy takes over once it is reopened.",
+    `This restored copy listens for the old server. ${isolationText}`,
+    "Wait two minutes. If the old server stays silent, this copy takes over once it is reopened.",
   ]),
   "takeover-unknown": fail("this copy has not taken over", () => [
-    `The old notary's backup is out of reach or full, so this restored copy cannot tell whether that notary runs. ${isolationText}`,
-    `If the old notary is gone, ${takeoverAdvice}`,
+    `The old server's backup is unreachable or full, so this restored copy cannot tell whether that server is running. ${isolationText}`,
+    `If the old server is gone, ${takeoverAdvice}`,
   ]),
   "takeover-rehearsal": fail("this copy is a rehearsal", () => [
     `This copy is a rehearsal. ${isolationText}`,
-    `Stop it and delete it when you are done. If it is to be the office, with all that was done on it, and the old notary is gone, ${takeoverAdvice}`,
+    `Stop it and delete it when you are done. If the old server is gone and this copy should replace it, with everything that was done on this copy, ${takeoverAdvice}`,
   ]),
   "takeover-replaced": fail(
     "another copy has taken over",
     () => [
-      "A restored copy has taken over this notary's backup, so the work here is not backed up.",
-      `If that copy is the office now, stop this notary. Otherwise stop the copy, and ${takeoverAdvice}`,
+      "A restored copy has taken over this server's backup, so the work here is not backed up.",
+      `If that copy is now the agency's server, stop this server. Otherwise stop the copy, and ${takeoverAdvice}`,
     ],
     { runsBeforeNotice: 1 },
   ),
   "backup-unreachable": warn("the backup cannot be reached", ({ problem }) => [
-    `The backup's location cannot be written to. ${problem}`,
-    "Check its share or bucket. The office works meanwhile, and the backup catches up by itself.",
+    `The backup location cannot be written to. ${problem}`,
+    "Check its share or bucket. The server keeps running, and the backup catches up automatically.",
   ]),
   "lost-entries-seen": fail(
     "entries that a restore lost have turned up",
     () => [
       "A proof shows entries that were lost in the last restore. New entries pause if they would get a lost one's number.",
-      "Go on under a new name: in the portal at /admin/restore, or with attestry reopen --decide (docs/operate/restore.md#reopen).",
+      "Continue under a new name: in the portal at /admin/restore, or with attestry reopen --decide (docs/operate/restore.md#reopen).",
     ],
     { runsBeforeNotice: 1 },
   ),
   "lost-entries-unrepeated": warn("lost work may have to be repeated", () => [
-    "This log has succeeded another, and nobody has confirmed that the staff repeated what was lost.",
+    "This log has succeeded another, and no one has confirmed that the staff repeated what was lost.",
     "Confirm it in the portal at /admin/restore, or with attestry reopen --confirm all (docs/operate/restore.md#reopen).",
   ]),
   "repair-needed": fail(
     "stored data needs repair",
     () => [
-      "The notary says that its stored data needs repair.",
-      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/operate/audit.md#repair-a-notary).",
+      "The server says that its stored data needs repair.",
+      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the server, and run attestry repair (docs/operate/audit.md#repair-a-notary).",
     ],
     { hasOwnNotice: true },
   ),
   "guard-alarm": fail(
     "a guard's alarm is open",
-    () => ["A guard has an alarm that nobody has acknowledged.", "An officer looks into it at /guards."],
+    () => ["A guard has an alarm that no one has acknowledged.", "An officer looks into it at /guards."],
     { hasOwnNotice: true },
   ),
   "date-unconfirmed": warn("nothing confirms the date", ({ count }) => [
-    `Nothing confirms that ${count} day${count === 1 ? " has" : "s have"} passed, so that time ends no application and no retention.`,
+    `Nothing confirms that ${count} day${count === 1 ? " has" : "s have"} passed, so that time does not count toward application deadlines or retention periods.`,
     confirmClockHint,
   ]),
   "pdf-unusable": fail("PDFs cannot be signed", ({ problem }) => [
     `No extract is issued while PDFs cannot be signed. ${problem}`,
-    "Check that the notary can reach the certificate's issuer, and that the certificate is not revoked.",
+    "Check that the server can reach the certificate's issuer, and that the certificate is not revoked.",
   ]),
   "pdf-missing": fail("PDFs cannot be signed", ({ problem }) => [
     `No extract is issued while PDFs cannot be signed. At the start: ${problem}`,
-    "Put the certificate and its key back, or correct the settings. Then restart the notary.",
+    "Put the certificate and its key back, or correct the settings. Then restart the server.",
   ]),
-  "file-missing": warn("a file that the settings name is missing", ({ problem }) => [
+  "file-missing": warn("a file named in the settings is missing", ({ problem }) => [
     `At the start: ${problem} Its copy from an earlier start is used.`,
-    "Put the file back, or correct the settings. Then restart the notary.",
+    "Put the file back, or correct the settings. Then restart the server.",
   ]),
   "security-log-whole": pass(() => "The security log has lost no lines since the start."),
   "security-log-lost": fail("the security log has lost lines", ({ count }) => [
     `Lines missing from the security log: ${count}.`,
-    "Check its disk and owner. Save the lines from the notary's standard error, then restart it.",
+    "Check its disk and owner. Save the lines from the server's standard error, then restart it.",
   ]),
   "witness-cosigns": pass(({ about, count }) => `${about} has cosigned the log at size ${count}.`),
   "witness-waiting": unknown(({ about }) => [`${about} has not cosigned anything yet.`]),
   "witness-idle": unknown(({ about, time }) => [`${about} has had nothing to cosign since ${time}.`]),
   "witness-missing": toDo(() => [
     "No witness would notice an old copy or a fork of the log.",
-    "Pair with another office, in Administration, Partner offices (docs/trust/witness.md#pair).",
+    "Pair with another agency, in Administration, Partner agencies (docs/trust/witness.md#pair).",
   ]),
   "witness-silent": warn(
     "a witness does not cosign",
@@ -131,13 +131,13 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     "Do not remove the witness. See docs/operate/restore.md#when-lost-entries-turn-up.",
   ]),
   "predecessors-missing": warn("earlier cosignatures are missing from proofs", () => [
-    "This notary lacks the cosignatures from before its log's restore, so earlier records may look backdated.",
-    "Copy the folder predecessors into its data folder, from the notary that was restored, or from a backup.",
+    "This server lacks the cosignatures from before its log's restore, so earlier records may look backdated.",
+    "Copy the folder predecessors into its data folder, from the server that was restored, or from a backup.",
   ]),
-  "leader-present": pass(({ count, names = [] }) => `Notaries running on this database: ${count}. ${names[0]} leads.`),
-  "leader-missing": fail("no notary leads", () => [
-    "The notaries cannot agree on a leader. Each does the periodic work itself, as far as the database lets it.",
-    "Check that the database runs, and that nobody locks or edits its table peer. The notaries' logs say what fails.",
+  "leader-present": pass(({ count, names = [] }) => `Servers running on this database: ${count}. ${names[0]} leads.`),
+  "leader-missing": fail("no server leads", () => [
+    "The servers cannot agree on a leader. Each does the periodic work itself, as far as the database lets it.",
+    "Check that the database runs, and that no one locks or edits its table peer. The servers' logs say what fails.",
   ]),
   "anchors-final": pass(({ about, count }) => `${about} covers the log up to size ${count}.`),
   "anchors-waiting": unknown(({ about }) => [`${about} has no final anchor yet.`]),
@@ -153,7 +153,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "ledger-degraded": warn(
     "a node of a ledger cannot be used",
     ({ about, problem }) => [
-      `${about} answers, but not all of its nodes are in order. ${problem}`,
+      `${about} answers, but not all of its nodes are working. ${problem}`,
       "Start the node, or tell the member that runs it.",
     ],
     afterHalfAnHour, // a node's daily backup stops it for up to 20 minutes
@@ -166,12 +166,12 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     ],
     { endsWithHigherCount: true },
   ),
-  "fees-high": warn("a ledger's fees are above your ceiling", ({ about, problem }) => [
+  "fees-high": warn("a ledger's fees are above your limit", ({ about, problem }) => [
     `${about}: ${problem}`,
-    "Anchors and registers' steps wait, and go on by themselves when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the notary (docs/trust/ledgers.md#fees).",
+    "Anchors and register changes wait, and resume automatically when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the server (docs/trust/ledgers.md#fees).",
   ]),
   "ledger-rate-limit": warn(
-    "a ledger's node limits the notary's calls",
+    "a ledger's node limits the server's calls",
     ({ about, problem }) => [
       `${about}: ${problem}`,
       "Ask the node's provider for a higher rate limit, or anchor less often (docs/trust/ledgers.md#use-several-nodes).",
@@ -188,18 +188,18 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ),
   "notices-on": pass(({ names = [] }) => `The people on duty are told by ${names.join(" and ")}.`),
   "notices-untried": unknown(({ names = [] }) => [
-    `No notice was seen to go out by ${names.join(" or ")} lately.`,
+    `No notice has been sent by ${names.join(" or ")} recently.`,
     "Run attestry notices test.",
   ]),
   "notices-missing": toDo(() => [
-    "Nobody is told when stored data is tampered with, or a backup fails.",
-    "Name a mail server under notices in settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+    "No one is told when stored data is tampered with, or a backup fails.",
+    "Set up a mail server under notices in settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
   ]),
   "notices-stuck": fail("notices cannot be delivered", ({ problem }) => [
     `Notices cannot be delivered. ${problem}`,
-    "Mend that, and run attestry notices test. The waiting notices are then sent.",
+    "Fix that, and run attestry notices test. The waiting notices are then sent.",
   ]),
-  "ping-answered": pass(({ about }) => `${about} would notice if the notary fell silent.`),
+  "ping-answered": pass(({ about }) => `${about} would notice if the server stopped responding.`),
   "ping-failed": warn(
     "the ping fails",
     ({ about, problem }) => [`The ping to ${about} failed: ${problem}`, "Check pingUrl in settings.yaml."],

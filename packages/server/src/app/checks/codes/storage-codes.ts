@@ -27,17 +27,17 @@ const describeSpace = ({ about, freeMegabytes = 0 }: Facts): string =>
 const spaceAdvice =
   "Enlarge the disk. Delete only what docs/operate/operate.md#the-disk-is-almost-full-what-can-i-delete lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
 const backupsAdvice =
-  "The notary backs itself up if settings.yaml has backupTo, and backupEvery is not off. Restart it after a change (docs/operate/backup.md#turn-it-on).";
+  "The server backs itself up if settings.yaml has backupTo, and backupEvery is not off. Restart it after a change (docs/operate/backup.md#turn-it-on).";
 const trialAdvice =
-  'Choose "Try a restore" at /admin, or run attestry restore --trial. The running notary is left alone.';
+  'Choose "Try a restore" at /admin, or run attestry restore --trial. The running server is not affected.';
 const auditAdvice = "Start one at /admin/audit, and check --audit-every.";
 const keyAdvice =
-  "Start another notary of this database that has the key, or copy the file from a backup. Keep the present file until an audit has passed.";
+  "Start another server of this database that has the key, or copy the file from a backup. Keep the current file until an audit has passed.";
 /** Two hours, in which the next scheduled backup or audit mends it. */
 const afterNextJob = { runsBeforeNotice: 25 };
 
 export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
-  "permissions-private": pass(() => "Only the notary's user can read the keys."),
+  "permissions-private": pass(() => "Only the server's user can read the keys."),
   "permissions-open": fail("others can read a secret", ({ about, remedy }) => [
     `Others can read or change ${about}.`,
     `Restrict it: ${remedy}`,
@@ -53,18 +53,18 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ]),
   "keys-of-user": toDo(({ names = [] }) => [
     `A copy of the folder exposes these secrets: ${names.join(", ")}.`,
-    "That is a user's key, which the notary does not need. Move it to that user's folder.",
+    "That is a user's key, which the server does not need. Move it to that user's folder.",
   ]),
   "keys-replaced": warn("a replaced key is still there", ({ about }) => [
     `${about} is a replaced key.`,
     "Delete it only once the ledgers have the new one (docs/operate/keys.md#the-logs-keys).",
   ]),
-  "folder-retired": fail("a retired notary is running", ({ problem }) => [
+  "folder-retired": fail("a retired server is running", ({ problem }) => [
     `${problem} It registers nothing.`,
     "Use the folder in which the log continues (docs/operate/move.md#to-another-machine-or-database).",
   ]),
   "settings-valid": pass(() => "The configuration files are valid."),
-  "settings-invalid": fail("the settings have a mistake", ({ problem = "" }) => [
+  "settings-invalid": fail("the settings contain an error", ({ problem = "" }) => [
     problem,
     "Fix this before you restart: the next start may fail.",
   ]),
@@ -74,7 +74,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "disk-full": fail("a disk is full", (facts) => [describeSpace(facts), spaceAdvice]),
   "disk-shared": toDo(({ about }) => [
     `The folder is on a network share (${about}).`,
-    "Stop the notary, and move it to a local disk (docs/operate/move.md#to-another-machine-or-database).",
+    "Stop the server, and move it to a local disk (docs/operate/move.md#to-another-machine-or-database).",
   ]),
   "disk-held": warn("a program holds a database open", ({ about }) => [
     `${about}-wal is larger than 200 MB.`,
@@ -90,20 +90,20 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
       : `The backup has everything until ${time}, ${count} seconds ago.`,
   ),
   "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
-    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them takes long."}`,
-    "Check the backup's storage, and the connection to it. The notary keeps trying, and catches up by itself (docs/operate/backup.md#when-something-is-wrong).",
+    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them is slow."}`,
+    "Check the backup's storage, and the connection to it. The server keeps trying, and catches up automatically (docs/operate/backup.md#when-something-is-wrong).",
   ]),
   "backup-copying": warn(
-    "stored files are still on their way to the backup",
+    "stored files are still being copied to the backup",
     ({ time, count }) => [
-      `The backup has all entries until ${time}. Stored files that are still on their way: ${count}.`,
-      "The running notary copies large files after their entries. If this lasts, it needs a faster line to the backup.",
+      `The backup has all entries until ${time}. Stored files still being copied: ${count}.`,
+      "The running server copies large files after their entries. If this lasts, it needs a faster connection to the backup.",
     ],
     afterNextJob,
   ),
   "backup-skipped": warn("the backup leaves out a file", ({ about, problem }) => [
-    `The backup leaves out ${about}, which is not one of the notary's files, and cannot be read: ${problem}.`,
-    "Move it out of the data folder, or let the notary's user read it.",
+    `The backup leaves out ${about}, which is not one of the server's files, and cannot be read: ${problem}.`,
+    "Move it out of the data folder, or let the server's user read it.",
   ]),
   "backup-missing": warn(
     "there is no backup",
@@ -126,22 +126,22 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ),
   "backup-failed": fail("the backup failed", ({ problem, time }) => [
     `The backup of ${time} failed. ${problem}`,
-    'Mend that. The notary tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/operate/backup.md#when-something-is-wrong).',
+    'Fix that. The server tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/operate/backup.md#when-something-is-wrong).',
   ]),
   "restore-tried": pass(({ time }) => `A backup was restored and audited on trial at ${time}.`),
   "restore-untried": toDo(() => ["No backup has been restored on trial.", trialAdvice]),
-  "restore-old": warn("a trial of a restore is due", ({ time }) => [
-    `The last trial of a restore is over a year old: ${time}.`,
+  "restore-old": warn("a trial restore is due", ({ time }) => [
+    `The last trial restore is over a year old: ${time}.`,
     trialAdvice,
   ]),
-  "restore-failed": fail("the trial of a restore failed", ({ problem, time }) => [
-    `The trial of a restore at ${time} failed. ${problem}`,
-    `Mend that, and make a new backup. ${trialAdvice}`,
+  "restore-failed": fail("the trial restore failed", ({ problem, time }) => [
+    `The trial restore at ${time} failed. ${problem}`,
+    `Fix that, and make a new backup. ${trialAdvice}`,
   ]),
   "audit-passed": pass(({ time }) => `The last audit ended at ${time} without findings.`),
   "audit-missing": warn(
     "no audit has run",
-    () => ["The notary has not audited itself yet.", auditAdvice],
+    () => ["The server has not audited itself yet.", auditAdvice],
     afterNextJob,
   ),
   "audit-old": warn(
@@ -172,14 +172,14 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     problem,
     "If the log is in a database, check --database. Otherwise see docs/operate/restore.md#restore.",
   ]),
-  "indexes-present": pass(() => "The vault's catalogue has its indexes."),
+  "indexes-present": pass(() => "The catalog of stored files has its indexes."),
   "indexes-missing": toDo(({ names = [], problem: statements }) => [
-    `The vault's listings are slow without these indexes: ${names.join(", ")}.`,
+    `Lists of stored files are slow without these indexes: ${names.join(", ")}.`,
     statements === undefined
-      ? "Restart the notary: it adds them."
+      ? "Restart the server: it adds them."
       : `As the database's owner, run each statement by itself: ${statements}`,
   ]),
-  "snapshots-on": pass(() => "The database lets reads and backups go on during a write."),
+  "snapshots-on": pass(() => "The database lets reads and backups continue during a write."),
   "snapshots-off": warn("the database needs a setting", ({ names = [] }) => [
     snapshotsOffProblem,
     `${snapshotsOffRemedy} ${names.join(" ")}`,
@@ -190,12 +190,12 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     "Name the replicas, and nothing else, in synchronous_standby_names (docs/set-up/databases.md#failover).",
   ]),
   "replicas-unknown": unknown(() => [
-    "PostgreSQL's synchronous_standby_names also covers a receiver that is no replica, so it may wait for no replica.",
-    "Name only the replicas there, or grant pg_monitor to the notary's login (docs/set-up/databases.md#failover).",
+    "PostgreSQL's synchronous_standby_names also covers a receiver that is not a replica, so PostgreSQL may not wait for any replica.",
+    "Name only the replicas there, or grant pg_monitor to the server's login (docs/set-up/databases.md#failover).",
   ]),
   "ffmpeg-present": pass(() => "ffmpeg has redacted a trial frame."),
   "ffmpeg-missing": toDo(() => [
-    "The vault has recordings, and none can be redacted without the program ffmpeg.",
+    "The stored files include recordings, and none can be redacted without the program ffmpeg.",
     "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/set-up/install.md#container).",
   ]),
   "ffmpeg-unusable": toDo(({ problem }) => [

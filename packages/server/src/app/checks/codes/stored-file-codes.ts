@@ -14,29 +14,29 @@ const unfinished = (obstacle: string, advice: string): CodeDefinition =>
     ]
       .filter(Boolean)
       .join(" "),
-    `${advice} The notary then finishes the erasure by itself.`,
+    `${advice} The server then finishes the erasure automatically.`,
   ]);
 
 export const storedFileCodes: Readonly<Record<StoredFileCode, CodeDefinition>> = {
   "erasure-held": unfinished(
-    "a legal hold or a disclosure keeps its paper",
-    "If the erasure prevails, a custodian who is also a registrar ends that in Stored files.",
+    "a legal hold or a disclosure protects its document",
+    "If the erasure takes priority, a custodian who is also a registrar lifts the hold or revokes the disclosure in Stored files.",
   ),
   "erasure-in-case": unfinished(
-    "an open case keeps its paper",
-    "A custodian who is also a registrar takes the paper out of the case, or closes the case.",
+    "an open case protects its document",
+    "A custodian who is also a registrar takes the document out of the case, or closes the case.",
   ),
   "erasure-copy-kept": unfinished(
-    "a redacted copy of its paper is kept",
-    "The copy's page in Stored files says what keeps it. End that.",
+    "a redacted copy of its document is kept",
+    "The copy's page in Stored files shows what prevents its erasure. Remove that obstacle.",
   ),
   "erasure-part-kept": fail("an erasure has not finished", ({ about, names = [] }) => [
     `The erasure of a recording has left its part ${about}, which may be needed now. Stored files: ${names.join(", ")}.`,
-    "Somebody has kept the part since, or a backup was restored. Once it is not needed, a custodian erases it in Stored files.",
+    "Someone has kept the part since, or a backup was restored. Once it is not needed, a custodian erases it in Stored files.",
   ]),
-  "erasure-failed": unfinished("it met an error", "Mend the storage, or run attestry audit."),
+  "erasure-failed": unfinished("an error occurred", "Fix the storage, or run attestry audit."),
   "files-unassigned": warn("the upgrade of stored files has not finished", () => [
-    "The upgrade has not found the owner of every stored file yet. Papers without one are kept, and closed in Stored files.",
-    "It runs by itself. If this stays, see the notary's log, and run attestry audit.",
+    "The upgrade has not found the owner of every stored file yet. Documents without one are kept, and closed in Stored files.",
+    "It runs automatically. If this warning persists, see the server's log, and run attestry audit.",
   ]),
 };

@@ -15,14 +15,14 @@ export const watcherCodes: Readonly<Record<WatcherCode, CodeDefinition>> = {
     "a guard is not watching",
     ({ about, time }) => [
       `The next scan of the guard ${about} is overdue.${time === undefined ? "" : ` Its last one is from ${time}.`}`,
-      `Check that the guard runs, and reaches its database and this notary. ${retireHint}`,
+      `Check that the guard runs, and reaches its database and this server. ${retireHint}`,
     ],
     { hasOwnNotice: true },
   ),
   "guard-unreported": stalled(
     "a guard is not watching",
     ({ about }) => [
-      `The notary has no report of the guard ${about}.`,
+      `The server has no report of the guard ${about}.`,
       `Run its next scan, which sends the reports again. ${retireHint}`,
     ],
     afterHalfAnHour,
@@ -44,10 +44,10 @@ export const watcherCodes: Readonly<Record<WatcherCode, CodeDefinition>> = {
     return awayNames.length === 0 ? text : `${text} Off or offline, and so not checked: ${awayNames.length}.`;
   }),
   "device-silent": stalled(
-    "a device has fallen silent",
+    "a device has stopped reporting",
     ({ about, time }) => [
       `Nothing was heard from the device ${about} since ${time}.`,
-      "Check its power and its connection. If it is meant to be off for so long, say so in Administration, Cameras, or with attestry devices set-silence. If it is gone for good, revoke it.",
+      "Check its power and its connection. If it is meant to be off for so long, say so in Administration, Cameras, or with attestry devices set-silence. If it is gone permanently, revoke it.",
     ],
     { isGathered: true },
   ),
@@ -59,5 +59,7 @@ export const watcherCodes: Readonly<Record<WatcherCode, CodeDefinition>> = {
     ],
     { isGathered: true, isAftermathOf: "device-silent" },
   ),
-  "device-off": unknown(({ about, time }) => [`The device ${about} is off since ${time}, and had a problem then.`]),
+  "device-off": unknown(({ about, time }) => [
+    `The device ${about} has been off since ${time}, and had a problem then.`,
+  ]),
 };

@@ -30,7 +30,7 @@ export function buildLinkMail(deps: DisclosureDeps, disclosure: Disclosure, to: 
     to,
     language,
     subject: "Evidence was disclosed to you",
-    paragraphs: [`${agencyName} discloses evidence to ${recipient}:`, link, instructions],
+    paragraphs: [`${agencyName} has disclosed evidence to ${recipient}:`, link, instructions],
   };
 }
 
@@ -46,6 +46,6 @@ export function buildCodeMail({ language }: Disclosure, to: string, code: string
         to,
         language: "en",
         subject: "Your code to open the evidence",
-        paragraphs: [`Your code is ${code}.`, "It works for ten minutes. Tell it to nobody."],
+        paragraphs: [`Your code is ${code}.`, "It works for ten minutes. Do not share it with anyone."],
       };
 }

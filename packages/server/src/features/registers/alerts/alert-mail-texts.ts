@@ -34,10 +34,10 @@ const en: AlertMailTexts = {
   confirm: {
     subject: "Confirm your alerts",
     recordRequest: (record) =>
-      `Somebody asked that this address be told of applications ${record === undefined ? "that concern their passkey" : `on record ${record}`}.`,
-    nameRequest: "Somebody asked that this address be told when a document is recorded under a certain name.",
+      `Someone asked for alerts to this email address about applications ${record === undefined ? "that concern their passkey" : `on record ${record}`}.`,
+    nameRequest: "Someone asked for alerts to this email address when a document is recorded under a certain name.",
     confirmPrompt: "If that was you, confirm it within a day:",
-    ignoreHint: "If not, ignore this mail. Your address has not been stored.",
+    ignoreHint: "If not, ignore this email. Your address has not been stored.",
   },
   alerts: {
     approval: {
@@ -45,39 +45,42 @@ const en: AlertMailTexts = {
       text: "An application awaits your approval. Read what it would change. If you did not expect it, refuse it.",
     },
     asked: {
-      subject: "The office needs more",
-      text: "The office has asked for more before it decides. Read the request, and add the document.",
+      subject: "The agency needs more information",
+      text: "The agency has asked for more information before it decides. Read the request, and add the document.",
     },
     accepted: {
       subject: "An application was accepted",
-      text: "The office has accepted it, and a registrar must still confirm it. You get another mail then.",
+      text: "The agency has accepted it, and a registrar must still confirm it. You will get another email then.",
     },
     lodged: {
-      subject: "Somebody has applied for a change",
-      text: "Somebody has applied for a change. If it affects you and you did not expect it, object now.",
+      subject: "Someone has applied for a change",
+      text: "Someone has applied for a change. If it affects you and you did not expect it, object now.",
     },
-    ready: { subject: "Your document is ready", text: "The office has approved the document that was ordered." },
+    ready: { subject: "Your document is ready", text: "The agency has approved the document that was ordered." },
     registered: { subject: "A change was registered", text: "The change that was applied for is now in the register." },
     recorded: {
       subject: "A document was recorded under your name",
-      text: "A document was recorded under the name that you watch. It may concern a namesake. If it concerns you and you did not expect it, tell the office at once.",
+      text: "A document was recorded under the name that you watch. It may concern someone else with the same name. If it concerns you and you did not expect it, tell the agency at once.",
     },
     changed: {
-      subject: "The office has changed a record",
-      text: "The office has changed this record in its own system. Read what has changed. If you did not expect it, tell the office at once.",
+      subject: "The agency has changed a record",
+      text: "The agency has changed this record in its own system. Read what has changed. If you did not expect it, tell the agency at once.",
     },
-    refused: { subject: "An application has ended", text: "It was refused or withdrawn. Nothing was changed." },
+    refused: {
+      subject: "An application was refused or withdrawn",
+      text: "The application was refused or withdrawn. Nothing was changed.",
+    },
   },
   ended: {
     subject: "Your alerts have ended",
     text: (register) =>
-      `The office has changed what the public sees of “${register}”. You will no longer be told when something is recorded under a name that you watch there, or changed in a record that you follow.`,
+      `The agency has changed what the public sees of “${register}”. You will no longer be told when something is recorded under a name that you watch there, or changed in a record that you follow.`,
     advice:
-      "This mail does not mean that anything was recorded or changed. Ask the office how else you can watch for fraud. If it offers alerts again, you must ask for them anew.",
+      "This email does not mean that anything was recorded or changed. Ask the agency how else you can watch for fraud. If it offers alerts again, you must sign up again.",
   },
   applicationHeading: (application, record) =>
     `Application ${application}${record === undefined ? "" : ` on record ${record}`}:`,
-  unsubscribePrompt: "To stop these mails:",
+  unsubscribePrompt: "To stop these emails:",
 };
 
 const es: AlertMailTexts = {
@@ -95,35 +98,38 @@ const es: AlertMailTexts = {
       text: "Una solicitud espera su aprobación. Lea qué cambiaría. Si no la esperaba, rechácela.",
     },
     asked: {
-      subject: "La oficina necesita algo más",
-      text: "La oficina pidió algo más antes de decidir. Lea la petición y agregue el documento.",
+      subject: "La agencia necesita algo más",
+      text: "La agencia pidió algo más antes de decidir. Lea la petición y agregue el documento.",
     },
     accepted: {
       subject: "Se aceptó una solicitud",
-      text: "La oficina la aceptó, y un registrador aún debe confirmarla. Entonces recibirá otro correo.",
+      text: "La agencia la aceptó, y un registrador aún debe confirmarla. Entonces recibirá otro correo.",
     },
     lodged: {
       subject: "Alguien solicitó un cambio",
       text: "Alguien solicitó un cambio. Si le afecta y no lo esperaba, opóngase ahora.",
     },
-    ready: { subject: "Su documento está listo", text: "La oficina aprobó el documento solicitado." },
+    ready: { subject: "Su documento está listo", text: "La agencia aprobó el documento solicitado." },
     registered: { subject: "Se inscribió un cambio", text: "El cambio solicitado ya consta en el registro." },
     recorded: {
       subject: "Se inscribió un documento a su nombre",
-      text: "Se inscribió un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la oficina de inmediato.",
+      text: "Se inscribió un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la agencia de inmediato.",
     },
     changed: {
-      subject: "La oficina cambió una inscripción",
-      text: "La oficina cambió esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la oficina de inmediato.",
+      subject: "La agencia cambió una inscripción",
+      text: "La agencia cambió esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la agencia de inmediato.",
     },
-    refused: { subject: "Una solicitud terminó", text: "Fue rechazada o retirada. No se cambió nada." },
+    refused: {
+      subject: "Una solicitud fue rechazada o retirada",
+      text: "Fue rechazada o retirada. No se cambió nada.",
+    },
   },
   ended: {
     subject: "Sus avisos terminaron",
     text: (register) =>
-      `La oficina cambió lo que el público ve de “${register}”. Ya no recibirá avisos cuando se inscriba algo a un nombre que usted vigila allí, ni cuando cambie una inscripción que usted sigue.`,
+      `La agencia cambió lo que el público ve de “${register}”. Ya no recibirá avisos cuando se inscriba algo a un nombre que usted vigila allí, ni cuando cambie una inscripción que usted sigue.`,
     advice:
-      "Este correo no significa que se haya inscrito o cambiado algo. Pregunte en la oficina de qué otra forma puede protegerse del fraude. Si vuelve a ofrecer avisos, deberá pedirlos de nuevo.",
+      "Este correo no significa que se haya inscrito o cambiado algo. Pregunte en la agencia de qué otra forma puede protegerse del fraude. Si vuelve a ofrecer avisos, deberá pedirlos de nuevo.",
   },
   applicationHeading: (application, record) =>
     `Solicitud ${application}${record === undefined ? "" : ` sobre la inscripción ${record}`}:`,

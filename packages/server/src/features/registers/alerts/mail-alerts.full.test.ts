@@ -56,7 +56,7 @@ test("alerts by mail", async (t) => {
       [...byName].map(([name, own]) => [name, own.map(({ body }) => body.split(".")[0] ?? "")]),
     );
   };
-  const [needed, lodged] = ["An application awaits your approval", "Somebody has applied for a change"];
+  const [needed, lodged] = ["An application awaits your approval", "Someone has applied for a change"];
   const registered = "The change that was applied for is now in the register";
 
   await t.test("a bad request is refused with a reason, and a good one stores nothing until confirmed", async () => {
@@ -132,7 +132,7 @@ test("alerts by mail", async (t) => {
     // Compared as sets, because a mail that was being sent when the clock jumped is sent twice.
     assert.deepEqual(
       new Set((await news())["mother"]),
-      new Set(["The office has approved the document that was ordered"]),
+      new Set(["The agency has approved the document that was ordered"]),
     );
     assert.doesNotMatch((await smtp.mailTo("mother@example.org", /Application/)).body, /\bB1\b|certify/);
   });
@@ -145,18 +145,18 @@ test("alerts by mail", async (t) => {
     assert.equal(await toMother(), undefined);
     for (const text of ["the hospital's confirmation", "a better photo"]) {
       await clientOf(server, clerk).ask("births", application, text);
-      assert.deepEqual(await news(), { mother: ["The office has asked for more before it decides"] });
+      assert.deepEqual(await news(), { mother: ["The agency has asked for more information before it decides"] });
     }
     const declaration = await clientOf(server, clerk).application("births", application);
     await anybody.approve("births", application, await clerk.sign(hashOf(declaration)));
-    assert.deepEqual(await toMother(), ["The office has accepted it, and a registrar must still confirm it"]);
+    assert.deepEqual(await toMother(), ["The agency has accepted it, and a registrar must still confirm it"]);
     const registration = await county.apply({ about: ["births", "B9", "register"] }, clerk);
     assert.equal(await toMother(), undefined);
     const [own, paper] = [clientOf(server, mother), new TextEncoder().encode("acknowledged")];
     const answer = () => own.addDocument("births", registration.application, paper, "father.txt");
     await assert.rejects(answer(), { code: "POLICY_FORBIDDEN" });
     await clientOf(server, officer).ask("births", registration.application, "the father's acknowledgement");
-    assert.deepEqual(await toMother(), ["The office has asked for more before it decides"]);
+    assert.deepEqual(await toMother(), ["The agency has asked for more information before it decides"]);
     const [asked] = (await own.applications("births", { own: true })).applications;
     assert.equal(asked?.requests?.[0]?.text, "the father's acknowledgement");
     await answer();

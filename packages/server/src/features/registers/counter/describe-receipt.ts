@@ -71,7 +71,7 @@ export function describeReceipt(
   const correction = last && previous && correctionRows(input, last, previous);
   const bill = last?.bill ?? billOf(input);
   if (bill === undefined && fieldValues["reason"] === undefined)
-    throw new AttestryError("NOT_FOUND", `${number} did not come over this counter, and has no receipt.`);
+    throw new AttestryError("NOT_FOUND", `${number} was not recorded at this recording desk, and has no receipt.`);
   const agencyName = notary.agency?.name ?? paperMessages[language].unnamedAgency;
   return {
     ...timeStyleOf(input),

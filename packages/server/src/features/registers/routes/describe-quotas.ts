@@ -31,7 +31,7 @@ export function describeQuotas(limits: StrangerLimits): Readonly<Record<Stranger
       perDayText,
       `${totalText} So can strangers, with one webhook per record for each domain, such as \`example.org\`.`,
     ],
-    mail: [`Mails that ask to confirm an address: ${formatCount(limits.dailyMailsPerNetwork)} a day per network.`],
+    mail: [`Emails that ask to confirm an address: ${formatCount(limits.dailyMailsPerNetwork)} a day per network.`],
     confirm: [perDayText, totalText],
   };
 }

@@ -29,10 +29,10 @@ interface PackageMessages extends Readonly<Record<Label, string>> {
 const en: PackageMessages = {
   index: "Index of exhibits",
   unconfirmed: (names) =>
-    `When this package was made, the confirmation of ${names} was still missing. Once it is given, “Verify this package” can get it from the agency. No new package is needed.`,
+    `When this package was created, the confirmation of ${names} was still missing. Once it is given, “Verify this package” can get it from the agency. No new package is needed.`,
   custody: "Custody report",
   custodyNote:
-    "These are all the actions up to the making of this package, oldest first. Each is in the folder custody with its proof. Delivery and receipt of this package come later, and are in the agency’s own record.",
+    "These are all the actions up to the creation of this package, oldest first. Each is in the folder custody with its proof. Delivery and receipt of this package come later, and are in the agency’s own record.",
   withheld: "Withheld",
   withheldNote:
     "The agency has withheld the text of some actions, since they may concern another case. For those, the file custody/withheld.json has only the hash and its proof. If the agency produces one later, its hash shows that it is unchanged.",
@@ -98,15 +98,15 @@ const en: PackageMessages = {
   statusWarnings: {
     revoked: "Its registration was revoked.",
     superseded: "A later registration has replaced it.",
-    revocation: "Its registration is the revocation of another.",
+    revocation: "Its registration revokes another registration.",
     issuer_revoked: "It was registered after the time from which the agency no longer accepts its signer.",
-    unknown: "The notary could not tell whether its registration is in force.",
+    unknown: "The agency’s system could not tell whether its registration is in force.",
   },
   trust: {
     heading: "What a check of this package shows",
     paragraphs: [
       "The page verify.html and the keys in trust.json came inside this package. They reveal damage, and a file that was lost, added or edited. They cannot reveal a forgery of the whole package, since a forger would replace them too.",
-      "To rule that out, get the agency’s trust file by another way, such as its website, and check with a copy of the page or of the program that did not come in this package. No check without a network shows what was revoked after the package was made. No check shows that a recording is truthful, or that the agency has disclosed all that it has.",
+      "To rule that out, get the agency’s trust file separately, such as from its website, and check with a copy of the page or of the program that did not come in this package. No check without a network shows what was revoked after the package was created. No check shows that a recording is truthful, or that the agency has disclosed everything that it has.",
     ],
     hash: "SHA-256 of trust.json",
     ownFile: "PUBLISHED-TRUST-FILE",
