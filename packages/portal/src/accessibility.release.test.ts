@@ -74,7 +74,7 @@ test("WCAG 2.1", async (t) => {
     await page.goto(`${url}/vault/cases?number=26-47`);
     await page.getByRole("checkbox", { name: "Select Interview 26-47" }).check();
     await disclose(page, { "Recipient’s name": "D. Counsel", "What it is for": "Discovery" });
-    await page.locator("dialog :focus").getByText("Give this link to the recipient").waitFor();
+    await page.locator("dialog :focus").getByText("Give this link only to the recipient").waitFor();
   });
 
   await t.test("a field for the user's own address says so", async () => {

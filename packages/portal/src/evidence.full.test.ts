@@ -119,16 +119,16 @@ test("dock, file, redact, disclose, receive, verify offline, withdraw, dispose",
   await custodian.goto(`${server.url}/vault/disposal`);
   await custodian.getByText("Nothing is due.").waitFor();
   await custodian.goto(`${server.url}/vault/${original.id}`);
-  await custodian.getByText("it keeps this original too").waitFor();
+  await custodian.getByText("This original cannot be erased while a redacted copy").waitFor();
   await look(custodian, "original-kept");
   await openCase(custodian, number);
   await custodian.locator("[data-disclosure=received]").waitFor();
   await look(custodian, "case-disclosed");
-  await press(custodian, "Withdraw");
-  await press(custodian, "Withdraw now");
+  await press(custodian, "Revoke");
+  await press(custodian, "Revoke now");
   await custodian.locator("[data-disclosure=withdrawn]").waitFor();
   await counsel.reload();
-  await counsel.getByText("has expired, or was withdrawn").waitFor();
+  await counsel.getByText("has expired, or was revoked").waitFor();
 
   await approveDue(custodian, "schedule 4");
   ahead += 8 * day;

@@ -57,7 +57,7 @@ test("the start page leads to each task, help is on every page, and empty pages 
   await look(administrator, "admin-enroll-by-link-phone");
   await administrator.getByRole("button", { name: "Enroll", exact: true }).click();
   await administrator.getByText("Done, and in the").waitFor();
-  await page.getByRole("button", { name: "Look again" }).click();
+  await page.getByRole("button", { name: "Check again" }).click();
   await page.getByRole("heading", { name: "Have your key enrolled" }).waitFor({ state: "detached" });
 
   await page.setViewportSize(widths.phone);

@@ -150,7 +150,7 @@ async function questions(office: Office): Promise<void> {
   assert.deepEqual([await numbers(deed), await numbers(annex)], [["2026-004711"], ["2026-004711"]]);
   await press(clerk, `Register again (${deed.name})`);
   await clerk.getByText("2 of 3 registered").waitFor();
-  await press(clerk, "No, use what is registered");
+  await press(clerk, "No, use the existing registration");
   await clerk.getByText("3 of 3 registered").waitFor();
   assert.deepEqual([await numbers(deed), await numbers(scan)], [["2026-004711", "2026-004711"], ["2026-004600"]]);
 
@@ -168,7 +168,7 @@ async function result(t: TestContext, { citizen }: Office): Promise<void> {
   );
   await showsPdf(t, citizen, "office-verified");
   await inSight(citizen.getByRole("link", { name: "Certificate to print" }));
-  assert.doesNotMatch(await citizen.locator("main").innerText(), /SHA-256|Every check|rests on/);
+  assert.doesNotMatch(await citizen.locator("main").innerText(), /SHA-256|Every check|is based on/);
   await checkAccessibility(citizen);
   await citizen.emulateMedia({ media: "print" });
   const printed = await citizen.locator("body").innerText();
@@ -193,7 +193,7 @@ async function qrCode(t: TestContext, office: Office): Promise<void> {
   await citizen.getByRole("heading", { name: "2026-004711" }).waitFor();
   await citizen.getByText(`${agency.name}, registration ${index}`).waitFor();
   await citizen.waitForFunction((title) => document.title === title, `2026-004711 | ${agency.name}`);
-  await citizen.getByRole("region", { name: "Only have paper?" }).locator('a[href="tel:6165550100"]').waitFor();
+  await citizen.getByRole("region", { name: "Only have a paper copy?" }).locator('a[href="tel:6165550100"]').waitFor();
   await citizen.locator("header img").evaluate((image: HTMLImageElement) => image.decode());
   await look(citizen, "office-qr-phone");
   assert.equal(await citizen.getByText("Replace or revoke").count(), 0);
@@ -271,7 +271,7 @@ async function recordings({ clerk, home, url }: Office): Promise<void> {
   await row("Yard.webm")
     .getByText(/May 3, 2026.*10:15/)
     .waitFor();
-  await row("Yard.webm").getByRole("button", { name: "Make a preview" }).click();
+  await row("Yard.webm").getByRole("button", { name: "Create a preview" }).click();
   await row("Yard.webm").getByText("Length 0:05").waitFor();
   await clerk.setViewportSize(widths.phone);
   await look(clerk, "office-vault-phone");
@@ -294,7 +294,7 @@ async function exportPackage({ clerk, citizen, home, url }: Office): Promise<voi
   await clerk.getByRole("link", { name: "Yard.webm" }).click();
   await press(clerk, "Export a package…");
   await clerk.getByLabel("What it is for").fill("order <b>12</b>");
-  await press(clerk, "Make the package");
+  await press(clerk, "Create the package");
   const link = clerk.getByRole("link", { name: "Download the package" });
   const [saved] = await Promise.all([clerk.waitForEvent("download"), link.click()]);
   const files = readZip(readFileSync(await saved.path()));
@@ -309,7 +309,7 @@ async function exportPackage({ clerk, citizen, home, url }: Office): Promise<voi
   );
   await citizen.goto("about:blank");
   await citizen.setContent(read("exhibit-001/custody-report.html"));
-  assert.match(await citizen.locator("main").innerText(), /Stored.*Looked at.*Exported.*order <b>12<\/b>/s);
+  assert.match(await citizen.locator("main").innerText(), /Stored.*Viewed.*Exported.*order <b>12<\/b>/s);
   await look(citizen, "office-report");
   const { code, stdout, stderr } = await run(["verify", folder, "--manifest", "--server", url], { home });
   assert.equal(code, 0, stdout + stderr);
@@ -344,7 +344,9 @@ async function exportClip({ clerk, citizen, home, url }: Office): Promise<void> 
   await clerk.getByText("The clip must end after it starts.").waitFor();
   await clerk.getByLabel("To", { exact: true }).fill("0:08");
   const files = await download(clerk, "Export the clip (ZIP)");
-  await clerk.getByText(/The clip has 0:04 to 0:08(\.\d)?, as it was signed\. That differs from your choice/).waitFor();
+  await clerk
+    .getByText(/The clip covers 0:04 to 0:08(\.\d)?, exactly as signed\. That differs from your choice/)
+    .waitFor();
   await look(clerk, "office-clip");
 
   for (const { name, content } of files) write(join(home, "clip", name), content);

@@ -27,7 +27,8 @@ test("an office without registers offers none, and its own chain is not called i
   await server.batch([await server.issuer.statement()]);
   await page.goto(`${server.url}/status`);
   await page.getByText("No independent ledger or authority confirms its age.").waitFor();
-  await page.getByText("Only by this system").waitFor();
+  const anchored = page.locator(".figures__one", { hasText: "Registrations anchored externally" });
+  assert.equal(await anchored.locator("dd").innerText(), "0");
   await look(page, "police-status-phone");
 });
 
@@ -36,7 +37,7 @@ test("a register without officers is not offered, and says so above its form", a
   const server = await startPortal(t, { agency });
   const page = await openPage(t, `${server.url}/registers`, { width: "phone" });
   assert.ok(page);
-  await page.getByText("It takes no applications yet").first().waitFor();
+  await page.getByText("Not accepting applications yet").first().waitFor();
   assert.equal(await page.locator('a[href*="declare"]').count(), 0);
   await page.goto(`${server.url}/registers/births/apply?step=declare`);
   await page.locator(".usa-alert:has(+ form)").getByText("cannot decide this application yet").waitFor();

@@ -94,11 +94,11 @@ test("homes, the search box and QR codes", async (t) => {
     const page = await county.open("/search?subject=Permit+4711", [], "phone");
     const answers = (name: string | RegExp): Promise<void> =>
       checkOnFirstScreen(page.locator(".verdict").getByRole("heading", { name }));
-    await answers("On record, and not withdrawn");
+    await answers("On record, and not revoked or replaced");
     await checkOnFirstScreen(page.locator(".summary time").first());
     await look(page, "qr-sealed");
     await goTo(page, `/entry/${county.permitIndex}`);
-    await answers("On record, and not withdrawn");
+    await answers("On record, and not revoked or replaced");
     await createCounterClient("instruments", { url: new URL(page.url()).origin }).paper(instrument, "certified-copy");
     await goTo(page, `/registers/instruments/copies/${instrument}?version=1`);
     await answers("On record at Larkspur County");

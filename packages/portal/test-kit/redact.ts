@@ -41,7 +41,7 @@ export async function drag(page: Page, ...points: readonly (readonly [number, nu
 
 /** Presses the editor's last button, and returns the release's id. */
 export async function makeCopy(page: Page): Promise<string> {
-  await page.getByRole("button", { name: "Make the redacted copy" }).click();
+  await page.getByRole("button", { name: "Create the redacted copy" }).click();
   const link = page.getByRole("link", { name: "Open the copy’s page" });
   await link.or(page.locator(".redact .usa-alert--warning, .redact .usa-alert--error")).first().waitFor();
   assert.ok(await link.isVisible(), await page.locator(".redact").innerText());

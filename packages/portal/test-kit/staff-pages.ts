@@ -71,8 +71,8 @@ export async function appoint(
   picks: readonly (readonly [office: string, name: string])[],
 ): Promise<Locator> {
   await goTo(administrator, "/admin/people");
-  const offices = administrator.getByRole("region", { name: `Offices: ${register}` });
-  await offices.getByText("Change who is in office").click();
+  const offices = administrator.getByRole("region", { name: `Positions: ${register}` });
+  await offices.getByText("Change appointments").click();
   for (const [office, label] of picks) await offices.getByLabel(`Add a person: ${office}`).selectOption({ label });
   await offices.getByRole("button", { name: /^(Appoint|Propose the change)$/ }).click();
   await administrator.getByText("Done, and in the").waitFor();

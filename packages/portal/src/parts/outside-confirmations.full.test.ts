@@ -44,10 +44,10 @@ test("a visitor follows a witness's name to its page, which confirms the genuine
   const admin = await openPage(t, `${first.url}/admin`, { signInLink: first.makePortalLink() });
   assert.ok(admin);
   const item = await openTask(admin, "time-stamps");
-  await item.getByText("Only a hash leaves the office").waitFor();
+  await item.getByText("Only a hash leaves the agency").waitFor();
   await look(admin, "checklist-time-stamps");
   await item.getByRole("button", { name: "Turn on public time stamps" }).click();
-  await item.getByText("The notary asks Stamps Inc. for time stamps.").waitFor();
+  await item.getByText("The server asks Stamps Inc. for time stamps.").waitFor();
   await openTask(admin, "trust-file");
   await admin.getByText("The file trusts, as run by Stamps Inc.:").waitFor();
   await admin.goto("about:blank");
@@ -73,18 +73,18 @@ test("a visitor follows a witness's name to its page, which confirms the genuine
   const visitor = await openPage(t, `${office.url}/entry/${index}`);
   assert.ok(visitor);
   const box = visitor.locator(".verdict--open");
-  await box.getByText(/^Registration cosigned by State Archives \(.*\), the office says\.$/).waitFor();
+  await box.getByText(/^The agency says it was cosigned by State Archives \(.*\)\.$/).waitFor();
   await visitor.locator(".details > summary").click();
-  await visitor.getByText(/^Time stamp of Stamps Inc\., .* An authority confirms only a time\./).waitFor();
-  await visitor.getByText("For whose they are, it has only the word of Kent County").waitFor();
-  assert.doesNotMatch(await visitor.locator("main").innerText(), /and when, rests solely|Also confirmed|is dated/);
+  await visitor.getByText(/^Time stamp from Stamps Inc\., .* An authority confirms only a time\./).waitFor();
+  await visitor.getByText("only Kent County says who made them").waitFor();
+  assert.doesNotMatch(await visitor.locator("main").innerText(), /who signed it and when|Also confirmed|is dated/);
   await look(visitor, "verdict-named-signers");
   const link = (await box.getByRole("link", { name: /^State Archives/ }).getAttribute("href")) ?? "";
   assert.equal(await readOutcome(t, link, "witness-confirms"), "confirmed");
   assert.equal((await fetch(`${witness.url}/?log=another`)).status, 404);
   await visitor.context().route("**/trust.json", (route) => route.abort(), { times: 1 });
   await visitor.reload();
-  await box.getByText("No outside confirmation could be checked.").waitFor();
+  await box.getByText("No independent confirmation could be checked.").waitFor();
 
   // The office rebuilds its log with a backdated record, and signs as "State Archives" with a key of its own.
   const rebuilt = await startPortal(t, { ...witnessed, data: earlyCopy, witnesses: [await startNamedWitness()] });
@@ -92,7 +92,7 @@ test("a visitor follows a witness's name to its page, which confirms the genuine
   await registerStamped(rebuilt);
   const misled = await openPage(t, `${rebuilt.url}/entry/${backdated}`, { width: "phone" });
   assert.ok(misled);
-  await misled.getByText(/^It is dated .*, but the first outside time is/).waitFor();
+  await misled.getByText(/^It is dated .*, but was first independently confirmed on/).waitFor();
   assert.doesNotMatch(await misled.locator(".verdict").innerText(), /confirmed by/i);
   assert.equal(await misled.locator(".verdict--open .verdict__late").count(), 1);
   await look(misled, "verdict-backdated");
@@ -110,7 +110,7 @@ test("an original order has the time stamp of its step, whose proof is not offer
   await registerStamped(office);
   const visitor = (await openPage(t, office.url, { width: "phone" })) ?? assert.fail();
   await visitor.locator(".verify > .file-drop input").setInputFiles(testFile("order.pdf", order));
-  await visitor.getByText("Time-stamped by Stamps Inc., the office says.").waitFor();
+  await visitor.getByText("The agency says it was time-stamped by Stamps Inc..").waitFor();
   // Nor does a link open the order in a tab of its own, which would outlast a session.
   assert.equal(await visitor.locator('a[href^="blob:"]').count(), 0);
 });

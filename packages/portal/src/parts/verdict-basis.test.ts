@@ -27,14 +27,14 @@ test("the agency's own witnesses and ledgers do not pass for somebody else's wor
   const vouchedBy = { signer: "log", time: "ledger", independent: false } as const;
   assert.equal(
     describeBasis(confirmations.vouched, vouchedBy, { independent: false }, "Kent County"),
-    "Who signed it, and when, rests solely on the records of Kent County.",
+    "Only the records of Kent County confirm who signed it and when.",
   );
   assert.equal(
     describeBasis(confirmations.vouched, vouchedBy, { independent: true }),
-    "Who signed it rests solely on the records of the office that registered it, and a ledger proves the time.",
+    "Only the records of the agency that registered it confirm who signed it, and a ledger proves the time.",
   );
   assert.equal(
     describeBasis(confirmations.vouched, { ...vouchedBy, signer: "trust_file", time: "nobody" }, undefined),
-    "Your trust file confirms who signed it, and nobody confirms the time.",
+    "Your trust file confirms who signed it, and no one confirms the time.",
   );
 });

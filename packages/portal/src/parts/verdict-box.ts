@@ -111,9 +111,9 @@ function describeConfirmation(
   { confirmedBy = [], notAfter }: Report,
   named: NamedSignersState,
 ): BoxPart[] {
-  const nameFirst = (label: string, names: readonly string[], end = ".", href?: string): BoxPart[] => {
+  const nameFirst = (label: string, names: readonly string[], href?: string): BoxPart[] => {
     const [name = "", ...others] = new Set(names);
-    return [`${label} `, { name, href }, others.length > 0 ? ` ${words.more(others.length)}` : "", end];
+    return [`${label} `, { name, href }, others.length > 0 ? ` ${words.more(others.length)}` : "", "."];
   };
   const confirmers = confirmedBy.flatMap(({ isTimeOnly, organizations }) => (isTimeOnly ? [] : organizations));
   if (confirmers.length > 0) return nameFirst(words.registration, confirmers);
@@ -127,7 +127,6 @@ function describeConfirmation(
   return nameFirst(
     label,
     signers.map(({ name }) => name),
-    words.officeSays,
     signers[0]?.link,
   );
 }

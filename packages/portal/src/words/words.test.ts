@@ -134,6 +134,33 @@ test("pages, papers, mails and profiles use none of the retired English words", 
   assert.deepEqual(findRetired(onlyQuotedTexts(sources), retiredInPages), []);
 });
 
+test("the portal, the emails and the server's checks use the glossary's vocabulary", () => {
+  const sources = readLines(
+    "packages/portal/src/words/en/*.ts",
+    "packages/server/src/app/checks/codes/*.ts",
+    "packages/server/src/features/guards/alarm-notices.ts",
+    "packages/server/src/features/staff/recovery-recorder.ts",
+    "packages/server/src/features/**/{*-messages,*-texts,*-mails}.ts",
+  );
+  const retiredInPortal: RetiredWords = [
+    [/(?<!signed )\bpapers?\b(?! copy)/i, 'document, or "paper copy"'],
+    [/(?<!\/)\boffices?\b/i, "agency, position or server"],
+    [/(?<!Corda, |signed by its |-)\bnotar(y|ies)\b/i, "server"],
+    [/\b(later|next|each|every|whole) step\b|\bsteps\b/i, "change, or change type"],
+    [/\bcounters?\b/i, "recording desk"],
+    [/\bstill holds\b|\bno longer holds?\b/i, "in force"],
+    [/\bended passkey\b|\b(keys?|enrollment|signer) (was|is|are) withdrawn\b/i, "revoked"],
+    [/\bmails?\b(?! server)/i, "email"],
+    [/\b(public|web) address\b/i, "URL"],
+    [/\b(whoever|(some|any|no|every)body)\b/i, "anyone, someone, no one, everyone, or the role"],
+    [/\bstand-ins?\b/i, "placeholder"],
+    [/\bgo(es)? on\b/i, "continue"],
+    [/\banew\b/i, "again"],
+    [/\bfor good\b/i, "permanently"],
+  ];
+  assert.deepEqual(findRetired(onlyQuotedTexts(sources), retiredInPortal), []);
+});
+
 test("the guides and the commands' help use none of the retired English words", () => {
   // The glossary explains the older words. The other three pages quote released names and messages.
   const isGuide = ([place]: [string, string]): boolean =>

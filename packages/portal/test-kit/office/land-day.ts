@@ -169,7 +169,7 @@ export async function sell(day: Day): Promise<void> {
   await phone.open(cleo, await sharedLinkOn(page));
   await heading(page, "Your approval is needed");
   await sees(page, "Kent Bank");
-  await sees(page, "If it concerns you, show your passkey before you approve.");
+  await sees(page, "If you are one of them, show your passkey before you approve.");
   await page.locator("input[type=file]").first().setInputFiles(own);
   await sees(page, "No, this is another file.");
   await page.locator("input[type=file]").first().setInputFiles(deed);
@@ -219,8 +219,8 @@ export async function inherit(day: Day): Promise<void> {
   const form = "/registers/land/apply?record=4712&step=inherit";
   await desk.open(people.officer, form);
   await apply(desk);
-  await sees(desk.page, "Whoever applies cannot also approve as an officer.");
-  await sees(desk.page, "Nobody can give this approval: The registrar.");
+  await sees(desk.page, "An applicant cannot also approve as an officer.");
+  await sees(desk.page, "No one can give this approval: The registrar.");
   await look(desk.page, "one-officer-form");
   await press(desk.page, "Apply");
   await approve(desk.page, "Another officer is needed");
@@ -293,10 +293,10 @@ export async function losePhone(day: Day): Promise<() => Promise<void>> {
   const application = applicationOn(page);
   await approveAwaiting(day, people.senior, "New passkey for a lost one");
   await approveAtDesk(day, "land", "New passkey for a lost one", "You have approved");
-  await sees(day.desk.page, "nobody has to act");
+  await sees(day.desk.page, "no action is needed");
   await phone.open(renewed, "/registers/mine");
   await press(page, "Show with your passkey");
-  await sees(page, "If nobody does, it is registered after");
+  await sees(page, "If no one objects, it is registered after");
   await day.look(page, "mine-during-notice");
   return async () => {
     assert.equal((await day.reconsider("land", application, renewed)).state, "registered");

@@ -96,23 +96,23 @@ test("an administrator enrolls a clerk's key and revokes it; each action links t
   await page.getByLabel("Name in the statements").fill("https://other.example");
   await page.getByRole("button", { name: "Enroll", exact: true }).click();
   await page.getByText("This name, key or certificate already exists.").waitFor();
-  const notary = row(page, "The notary’s own key");
+  const notary = row(page, "The server’s own key");
   await notary.waitFor();
   assert.equal(await notary.getByRole("button").count(), 0, "nobody can withdraw it");
-  await row(page, "<img src=x").getByRole("button", { name: "Withdraw" }).click();
+  await row(page, "<img src=x").getByRole("button", { name: "Revoke" }).click();
   assert.ok(await row(page, "<img src=x").locator(".ask button[type=submit]").isDisabled(), "it asks for the reason");
   await page.getByLabel("Reason").fill("has left the context");
   await look(page, "admin-issuers");
   await page.locator(".ask button[type=submit]").click();
-  await page.getByText("Withdrawn (1)").click();
+  await page.getByText("Revoked (1)").click();
   await page.getByText("has left the context").waitFor();
   const [ended] = server.notary.issuers.list().filter(({ revoked }) => revoked !== undefined);
   assert.deepEqual([ended?.issuer, ended?.revoked?.reason], [hostile, "has left the context"]);
   await page.getByRole("link", { name: "record of actions" }).first().click();
-  await row(page, "Issuer withdrawn: <img").waitFor();
-  await row(page, "Issuer withdrawn").getByText("Details").click();
+  await row(page, "Issuer revoked: <img").waitFor();
+  await row(page, "Issuer revoked").getByText("Details").click();
   await look(page, "admin-actions");
-  await row(page, "Issuer withdrawn").getByRole("link").click();
+  await row(page, "Issuer revoked").getByRole("link").click();
   await page.locator(".verdict[data-outcome=registered]").waitFor();
 });
 
@@ -168,7 +168,7 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   await page.getByLabel("Creator").check();
   await page.getByRole("button", { name: "Enroll the certificate" }).click();
   // The name is refused because it reverses the text direction.
-  await page.getByText("The notary refused this.").waitFor();
+  await page.getByText("The server refused this.").waitFor();
   await page.getByLabel("Name in the certificate").fill("CN=<b>gateway</b>,O=Kent");
   await page.getByRole("button", { name: "Enroll the certificate" }).click();
   await row(page, "CN=<b>gateway</b>,O=Kent").waitFor();
@@ -225,7 +225,7 @@ test("an issuer is enrolled by its root certificate, and holders of its certific
   await page.getByText("Enroll an issuer").click();
   await page.getByLabel("Key or certificate").fill(pem(root.der).replace("\nMII", "\nMIJ"));
   await page.getByRole("button", { name: "Enroll", exact: true }).click();
-  await page.getByText("The notary cannot read this certificate.").waitFor();
+  await page.getByText("The server cannot read this certificate.").waitFor();
   await page.getByLabel("Key or certificate").fill(pem(root.der));
   await page.getByLabel("Name in the statements").fill("https://deeds.kent.example.gov");
   await page.getByRole("button", { name: "Enroll", exact: true }).click();
@@ -264,10 +264,10 @@ test("a witness and a ledger are shown as working, and as failing once they are 
   await university.close();
   await chain.close();
   await notary.batch([await notary.issuer.statement()]);
-  await witness.getByText("In trouble").waitFor();
+  await witness.getByText("Has a problem").waitFor();
   await witness.getByText(/^Cosigned 1 of 2 entries/).waitFor();
   const lost = row(page, "Covers 1 of 2 entries");
-  await lost.getByText("In trouble").waitFor();
+  await lost.getByText("Has a problem").waitFor();
   await look(page, "admin-places-trouble");
 });
 
@@ -278,7 +278,7 @@ test("a silent witness is shown as failing, and a log without ledgers says so", 
   const verifierKeys = gone.witness.verifierKeys.map(({ text }) => text);
   const { server, page } = await enter(t, { at: "/places", server: { witnesses: [{ url: gone.url, verifierKeys }] } });
   await server.batch([await server.issuer.statement()]);
-  await row(page, "university.example.edu").getByText("In trouble").waitFor();
+  await row(page, "university.example.edu").getByText("Has a problem").waitFor();
   await page.getByText("Cosigned 0 of 1 entries").waitFor();
   await page.getByText("The log is not anchored.").waitFor();
   await look(page, "admin-places");

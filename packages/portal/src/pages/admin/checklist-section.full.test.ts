@@ -39,7 +39,7 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   for (const check of ["admins", "staff", "officers", "restore", "backup", "trust-file"]) await openTask(page, check);
   await item("admins").getByText("There is only one administrator.").waitFor();
   await item("staff").getByText("1 person signs in with a passkey.").waitFor();
-  await item("officers").getByText("Land register: nobody is appointed as registrar and second registrar.").waitFor();
+  await item("officers").getByText("Land register: no one is appointed as registrar and second registrar.").waitFor();
   await page.locator('[data-attention="keys"]').getByText("The keys have no passphrase.").waitFor();
   await look(page, "checklist");
 

@@ -85,8 +85,8 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   await page.getByText("Devices: 2. With a problem: 1.").waitFor();
   const [first = "", second = ""] = await page.locator(".fleet tbody tr").allInnerTexts();
   assert.match(first, /^drone-2\s+Has a problem.*Nothing.*Its disk is almost full\. Connect it so that/s);
-  assert.match(second, /^cam-7\s+Records.*Recordings to upload: 2 \(340 MB\).*None/s);
-  await page.getByText("Say how long a device may be off").click();
+  assert.match(second, /^cam-7\s+Recording.*Recordings to upload: 2 \(340 MB\).*None/s);
+  await page.getByText("Set how long a device may be off").click();
   await page.locator("#silence-device").selectOption("cam-7");
   await look(page, "admin-devices");
   await page.getByRole("button", { name: "Save the time" }).click();

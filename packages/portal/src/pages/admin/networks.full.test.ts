@@ -39,7 +39,7 @@ test("the form says which failures a planned network survives, and offers its fi
   await page.getByText("The smallest plan that goes on has 6 nodes in 3 regions.").waitFor();
   await page
     .getByLabel("Deployment target")
-    .selectOption({ label: "Azure: the nodes, a notary, portal, database and storage" });
+    .selectOption({ label: "Azure: the nodes, a server, portal, database and storage" });
   await page.getByLabel("Regions").fill("usgovvirginia, usgovarizona, usgovtexas");
   await page.getByRole("button", { name: "Check fault tolerance" }).click();
   await page.getByText("usgovtexas: police-1").waitFor();

@@ -45,7 +45,7 @@ test("the page lists who would come back, ends them again, and reopens the notar
   await page.getByText("Not for practice").click();
   await confirm("The other server is gone");
   await page.getByText("This system was restored from a backup.").waitFor();
-  await confirm("Go on under a new name");
+  await confirm("Continue under a new name");
   await page.getByRole("heading", { name: "What to publish" }).waitFor();
   await page.getByText("Shielded names and blacked-out areas").waitFor();
   await look(page, "after-a-restore");
@@ -72,10 +72,10 @@ test("the page lists who would come back, ends them again, and reopens the notar
   await assert.rejects(search(), { code: "UNAVAILABLE_LOG" });
 
   await confirm("Open the registers to the public");
-  await page.getByText("The notary is open.").waitFor();
+  await page.getByText("The server is open.").waitFor();
   await search();
 
   await visitor.goto(`${copy.url}/?entry=0&lang=en`);
   await visitor.locator(".details > summary").click();
-  await visitor.getByText("It has confirmed that its staff did the lost work again.").waitFor();
+  await visitor.getByText("It has confirmed that its staff redid the lost work.").waitFor();
 });

@@ -106,7 +106,7 @@ test("an entry shows its whole chain, verified in the browser, with its proof an
     "Valid, under the key that this site names",
     "Chain 1337",
     "Block 4711",
-    "The log has none that replaces or revokes this registration.",
+    "The log has no statement that replaces or revokes this registration.",
   ])
     assert.ok(await page.locator(".chain").getByText(text).first().isVisible(), text);
   assert.equal(await page.locator(".chain__status--pass").count(), 5);

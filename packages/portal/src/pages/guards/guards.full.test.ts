@@ -96,7 +96,7 @@ test("a registrar acknowledges a batch, and the change that stands out of it sta
   assert.ok(page);
   await page.getByLabel("Reason").fill("The nightly job");
   const open = page.locator('.alarm[data-open="true"] h3');
-  assert.match((await open.allInnerTexts()).join(), /stands out.*16,044 like changes$/);
+  assert.match((await open.allInnerTexts()).join(), /stands out.*16,044 similar changes$/);
   assert.match(await page.locator(".guard").innerText(), /rows are as of.*6 tables, 60 rows.*policy <b>hide<\/b>/s);
   await look(page, "guards-batch");
   await page.getByRole("button", { name: "Acknowledge" }).click();
@@ -132,7 +132,7 @@ test("the proof of a row verifies without the notary, and shows its columns only
   // A certificate links to the scan's entry page. That page must not offer to compare a row's proof with the scan.
   const page = await openPage(t, `${server.url}/entry/0`, { serviceWorker: true });
   assert.ok(page);
-  await page.getByRole("heading", { name: "A database’s scan is registered" }).waitFor();
+  await page.getByRole("heading", { name: "A database scan is registered" }).waitFor();
   assert.equal(await page.locator(".file-drop").count(), 0);
   await look(page, "entry-scan");
   await page.getByRole("link", { name: "Verify the proof of a row" }).click();

@@ -317,7 +317,7 @@ test("a file already in the list gets no second entry; a discarded file stays go
   assert.equal(server.notary.status.head.size, size + 3, "another record of the same content is another entry");
   await page.locator(".record .usa-input").fill("2026\u202e17");
   await drop(page, testFile("odd.txt", Buffer.from("odd")));
-  await state(page, "odd.txt").getByText("It could not be signed.").waitFor();
+  await state(page, "odd.txt").getByText("The file could not be signed.").waitFor();
   const asked = new Promise<string>((resolve) =>
     page.once("dialog", (dialog) => void dialog.accept().then(() => resolve(dialog.message()))),
   );
@@ -397,12 +397,12 @@ test("without a sign-in or enrollment the page says what to do", async (t) => {
     headers: { "content-type": "application/json", authorization: `Bearer ${server.token}` },
     body: JSON.stringify({ key: command?.split(" ").at(-1), issuer: office }),
   });
-  await page.getByRole("button", { name: "Look again" }).click();
+  await page.getByRole("button", { name: "Check again" }).click();
   await page.getByText(office).waitFor();
   const issuer = server.notary.issuers.list().find((one) => one.issuer === office);
   await server.notary.issuers.revoke(issuer?.id ?? "", "has left the office");
   await drop(page, testFile("late.txt", Buffer.from("late")));
-  await page.getByText("Refused: the enrollment of your key was withdrawn.").waitFor();
+  await page.getByText("Refused: your key was revoked.").waitFor();
   await page.reload();
   await page.getByText("has left the office").waitFor();
   assert.equal(await page.locator(".file-drop").count(), 0);
@@ -435,7 +435,7 @@ test("a clerk downloads a sealed PDF, which verifies alone and in a mail, but no
   assert.ok((await saved(page.getByText("Download all PDFs with proof"))).includes(sealed));
   await page
     .getByRole("alert")
-    .getByText("The proof could not be put into cut.pdf: it is damaged or cut short.")
+    .getByText("The proof could not be put into cut.pdf: it is damaged or incomplete.")
     .waitFor();
   await screenshot(page, "notarize-sealed");
 

@@ -36,7 +36,7 @@ async function enter(t: TestContext): Promise<Workplace | undefined> {
   const command = await page.getByText(/^attestry issuer add --key [\w-]{40,}$/).textContent();
   const enrolled = await server.ask("POST", "/v1/issuers", { body: { key: command?.split(" ").at(-1) } });
   assert.equal(enrolled.status, 200, await enrolled.clone().text());
-  await page.getByRole("button", { name: "Look again" }).click();
+  await page.getByRole("button", { name: "Check again" }).click();
   await chooseVault(page);
   return { server, page };
 }

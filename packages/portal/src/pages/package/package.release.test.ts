@@ -100,8 +100,8 @@ test("a package for a court", async (t) => {
     const custodian = await openPage(t, `${server.url}/vault/${id}`, await sessionOf(server, "R. Diaz", "custodian"));
     assert.ok(custodian);
     await disclose(custodian, { "Recipient’s name": "D. Counsel", "Days until": "0" });
-    await custodian.getByText("Write a number from 1 to 365.").waitFor();
-    await custodian.getByText("This system sends no mail").waitFor();
+    await custodian.getByText("Enter a number from 1 to 365.").waitFor();
+    await custodian.getByText("This system sends no email").waitFor();
     await look(custodian, "disclose-form");
     await custodian.getByLabel("Days until").fill("7");
     await custodian.getByLabel("What it is for").fill("Discovery");

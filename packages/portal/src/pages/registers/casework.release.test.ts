@@ -87,19 +87,19 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.locator("#to-name").fill("Carl Ruiz");
   await counter.locator("fieldset.choices input").check();
   await counter.locator("input[type=file]").setInputFiles(file("deed.txt", "Ana Moreau sells to Carl Ruiz."));
-  await counter.getByLabel("Send a copy to the office").waitFor();
+  await counter.getByLabel("Send a copy to the agency").waitFor();
   await look(counter, "casework-on-paper");
   await press(counter, "Apply");
-  await counter.getByText("once an official who decides this, other than you, has approved").waitFor();
+  await counter.getByText("once an owner or another deciding official has approved").waitFor();
   const fullDisk = { status: 503, contentType: "application/problem+json", json: { code: "UNAVAILABLE_STORAGE" } };
   await counter.route(/\/documents\?name=/, (route) => route.fulfill(fullDisk));
   await press(counter, "Approve with your passkey");
   await counter.getByText("The system cannot save anything right now.").waitFor();
-  await counter.getByRole("heading", { name: "the office lacks your documents" }).waitFor();
+  await counter.getByRole("heading", { name: "the agency has not received your documents" }).waitFor();
   await look(counter, "casework-unsent");
   await counter.unrouteAll();
   await press(counter, "Send again: deed.txt");
-  await counter.getByText("The office has received what you sent.").waitFor();
+  await counter.getByText("The agency has received what you sent.").waitFor();
   const sale = Number(/applications\/(\d+)/.exec(counter.url())?.[1]);
 
   await desk.goto(`${site}/land/applications/${sale}`);
@@ -118,12 +118,12 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.getByText(spanish.requests.answered).waitFor();
   await look(counter, "casework-answered-es");
   await desk.goto(`${site}/land/work`);
-  await desk.getByText("The request for more is answered. It is the office’s turn.").waitFor();
+  await desk.getByText("The request for more information was answered. It is the agency’s turn.").waitFor();
   await desk.getByText("Still to approve: Old Bank; The registrar").waitFor();
   await look(desk, "casework-work-list");
   for (const who of [officer, senior, bank]) await approveAs(who, sale);
   await desk.goto(`${site}/land/records/1`);
-  await desk.getByText("The clerk acted for those without a passkey, on a signed paper.").waitFor();
+  await desk.getByText("The clerk acted for those without a passkey, on a signed paper document.").waitFor();
   await desk.locator(".holders").getByText("Carl Ruiz").waitFor();
   await look(desk, "casework-history");
 
@@ -131,7 +131,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.locator("#set-date-of-birth").fill("2931-02-03");
   await counter.locator("#set-sex").selectOption("Female");
   await counter.locator("input[type=file]").setInputFiles(file("form.txt", "A declaration"));
-  await counter.getByLabel("Send a copy to the office").waitFor();
+  await counter.getByLabel("Send a copy to the agency").waitFor();
   await press(counter, "Apply");
   await counter.getByText("This day is in the future.").waitFor();
   await look(counter, "casework-birth");

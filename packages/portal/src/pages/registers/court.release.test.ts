@@ -78,7 +78,7 @@ test("protective orders, from the clerk's form to the officer's phone", { skip: 
     await page.waitForURL(/applications/);
     await approve(desk);
     if (signers.includes(judge)) {
-      await sees(page, "The office has received what you sent.");
+      await sees(page, "The agency has received what you sent.");
       await screenshot(page, `court-applied-${step}`);
       const address = `/registers/${register}/applications/${applicationOn(page)}`;
       await phone.open(judge, address, await passOf(server, judge));

@@ -56,7 +56,7 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   if (visitor === undefined) return;
   await visitor.locator(".verify > .file-drop input").setInputFiles(join(home, "first.txt"));
   await visitor.getByRole("heading", { name: "Replaced by a later version" }).waitFor();
-  await visitor.getByText(/A later step, of .*, has ended its effect/).waitFor();
+  await visitor.getByText(/It is no longer in force, because of a later change on/).waitFor();
   await look(visitor, "paper-behind-step");
   await visitor.getByRole("link", { name: "See the record and its history" }).click();
   await visitor.getByText("Full ownership was transferred").first().waitFor();

@@ -132,7 +132,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
           .getByRole("button", { name: reason ? "Object with your passkey" : "Take it back with your passkey" })
           .click();
         await bank
-          .getByRole("heading", { name: "Somebody objects" })
+          .getByRole("heading", { name: "Someone objects" })
           .waitFor({ state: reason ? "visible" : "detached" });
       }
       assert.equal((await approve(await applicationOf(ana), officer, senior)).reason, "NOTICE");

@@ -132,14 +132,14 @@ test("an objection gives a reason and blocks the application, and a registrar en
   await look(phone, "application-withheld-phone");
   await phone.getByRole("button", { name: "Show with your passkey" }).click();
   await phone.getByRole("heading", { name: "Your approval is not needed" }).waitFor();
-  await phone.getByRole("button", { name: "Somebody else approves on this device" }).click();
+  await phone.getByRole("button", { name: "Someone else approves on this device" }).click();
   await phone.getByText("This passkey does not belong to a required approver.").waitFor();
   await phone.getByText("I object").click();
   await phone.getByRole("button", { name: "Object with your passkey" }).click();
   await phone.getByText("Say why.").waitFor();
   await phone.getByLabel("Reason").fill("I owe nothing to anybody");
   await phone.getByRole("button", { name: "Object with your passkey" }).click();
-  await phone.getByRole("heading", { name: "Somebody objects" }).waitFor();
+  await phone.getByRole("heading", { name: "Someone objects" }).waitFor();
   await look(phone, "application-objection-phone");
 
   const registrar = await openPage(
@@ -148,15 +148,15 @@ test("an objection gives a reason and blocks the application, and a registrar en
     await sessionOf(server, "Olga", "registrar"),
   );
   assert.ok(registrar);
-  await registrar.getByText("Somebody objects.").waitFor();
+  await registrar.getByText("Someone objects.").waitFor();
   await registrar.getByText("It expires soon.").waitFor();
   await look(registrar, "work");
   await registrar.getByRole("link", { name: "Notice" }).click();
-  await registrar.getByText("Passkeys work on one address only").waitFor(); // the page is open at 127.0.0.1
+  await registrar.getByText("Passkeys work at only one URL").waitFor(); // the page is open at 127.0.0.1
   await registrar.locator("summary", { hasText: "Dismiss the objection" }).click();
   await registrar.getByLabel("Reason").first().fill("a notice takes nothing from the owner");
   await registrar.getByRole("button", { name: "Dismiss the objection" }).click();
-  await registrar.getByRole("heading", { name: "Somebody objects" }).waitFor({ state: "detached" });
+  await registrar.getByRole("heading", { name: "Someone objects" }).waitFor({ state: "detached" });
   await registrar.locator("summary", { hasText: "Refuse as the registrar" }).click();
   await registrar.getByLabel("Reason").fill("the claim is not signed");
   await registrar.getByRole("button", { name: "Refuse", exact: true }).click();

@@ -86,7 +86,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.getByText("EUR 250,000.00").first().waitFor();
   await phone.getByRole("link", { name: "Apply for a change" }).click();
   await phone.getByRole("link", { name: "Division of the land" }).click();
-  await phone.getByText("Leave it empty, and the office assigns one.").first().waitFor();
+  await phone.getByText("Leave it empty, and the agency assigns one.").first().waitFor();
   await phone.locator("#part-0").fill("KT1a");
   await phone.locator("#part-0-parcel-0").fill("P1a");
   await phone.locator("#part-0-area-0").fill("400");
@@ -116,7 +116,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.getByText("This record is closed. It continues in").waitFor();
   await look(phone, "record-split-phone");
   await phone.getByRole("link", { name: "KT1a" }).first().click();
-  await phone.getByText("Out of KT1").waitFor();
+  await phone.getByText("Created from KT1").waitFor();
   await phone.getByLabel("Map of parcel P1a").waitFor();
 
   await phone.getByRole("link", { name: "Apply for a change" }).click();
@@ -170,7 +170,7 @@ test("an owner splits a title and merges it with another, and each record links 
   // The first application is pending at once. The second is past the limit for strangers, and stays unlisted.
   for (const progress of [
     "Approvals can be given until",
-    "It counts once an official, an owner or a lender approves it too.",
+    "It becomes pending once an official, an owner or a lender approves it too.",
   ]) {
     const outsider = await openOwnPhone(t, `${site}/registers/land/apply?record=KT3&step=inherit`, passkeyHolder());
     await fill(outsider, "to-code", buyer.party);

@@ -12,7 +12,7 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
   const server = await startPortal(t, { agency: { name: "Kent County" } });
   const ana = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
   const dora = await acceptInvitation(t, await invite(ana, "Dora Clerk", []));
-  await dora.getByText("To certify files you need no role").waitFor();
+  await dora.getByText("To certify files you need an enrolled key, but no role").waitFor();
   await dora.locator("main").getByRole("link", { name: "Certify a file" }).click();
   await ana.goto((await dora.locator(".hand-over__link").textContent()) ?? "");
   for (const [label, holder, button] of [
@@ -22,13 +22,13 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
     assert.equal(await ana.getByLabel(label).inputValue(), holder);
     await ana.getByLabel(label).fill("Kent County");
     await ana.getByRole("button", { name: button, exact: true }).click();
-    await ana.getByText("signs as the agency, and this looks like its name").waitFor();
+    await ana.getByText("signs as the agency, and this looks like the agency’s name").waitFor();
     await ana.getByLabel(label).fill(`Desk ${holder[0]}`);
     await ana.getByRole("button", { name: button, exact: true }).click();
     await ana.getByRole("button", { name: button, exact: true }).waitFor({ state: "detached" });
     await goTo(ana, "/notarize");
   }
-  await dora.getByRole("button", { name: "Look again" }).click();
+  await dora.getByRole("button", { name: "Check again" }).click();
   const deed = { name: "deed.pdf", mimeType: "application/pdf", buffer: await deedPdf("2026-4711") };
   await dora.route("**/v1/entries", (route) => route.abort());
   await dora.locator(".file-drop input").setInputFiles(deed);
@@ -46,10 +46,10 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
 
   await goTo(ana, "/admin/people");
   await ana.getByRole("button", { name: "Has left Ana Lee" }).click();
-  await ana.getByText(/keys are withdrawn.*: \W?Desk A\W?$/).waitFor();
+  await ana.getByText(/keys are revoked.*: \W?Desk A\W?$/).waitFor();
   await ana.getByRole("button", { name: "Cancel" }).click();
   await ana.getByRole("button", { name: "Has left Dora Clerk" }).click();
-  await ana.getByText(/keys are withdrawn.*: \W?Desk D\W?$/).waitFor();
+  await ana.getByText(/keys are revoked.*: \W?Desk D\W?$/).waitFor();
   await look(ana, "people-leave");
   await ana.getByRole("button", { name: "Has left", exact: true }).click();
   await ana.getByText("Done, and in the").waitFor();

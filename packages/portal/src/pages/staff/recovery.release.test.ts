@@ -31,7 +31,7 @@ test("the land register is recovered with its key, and an officer stops the reco
   await goTo(ana, "/staff");
   await ana.getByRole("link", { name: "Recovery keys" }).click();
   const land = ana.locator('[data-register="land"]');
-  await land.getByRole("button", { name: "Make a recovery key" }).click();
+  await land.getByRole("button", { name: "Create a recovery key" }).click();
   const code = await land.locator(".recovery-sheet__code").innerText();
   await look(ana, "recovery-sheet");
   await ana.emulateMedia({ media: "print" });

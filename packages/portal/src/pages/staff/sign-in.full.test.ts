@@ -31,11 +31,11 @@ test("signing in, and staying signed in", async (t) => {
     await staff.setRoles(person.id, []);
     await page.goto(server.makePortalLink().replace(url, origin));
     await page.goto(`${origin}/admin/tokens`);
-    await page.getByText("These roles do not count now").waitFor();
+    await page.getByText("These roles are inactive").waitFor();
     await look(page, "token-lost-roles");
     await page.getByRole("button", { name: "Take over Permits" }).click();
     await page.getByRole("button", { name: "Take over", exact: true }).click();
-    await page.getByText(/Made by.*Lee.*taken over by.*administrator/).waitFor();
+    await page.getByText(/Created by.*Lee.*taken over by.*administrator/).waitFor();
   });
 
   await t.test("a user of single sign-on leaves, and comes back", async () => {
@@ -47,8 +47,8 @@ test("signing in, and staying signed in", async (t) => {
     await page.getByRole("button", { name: /^Has left entra:ana/ }).click();
     await page.getByRole("button", { name: "Has left", exact: true }).click();
     await page.locator("details.ended summary").click();
-    await page.getByRole("button", { name: /^Is back entra:ana/ }).click();
-    await page.getByRole("button", { name: "Is back", exact: true }).click();
+    await page.getByRole("button", { name: /^Has returned entra:ana/ }).click();
+    await page.getByRole("button", { name: "Has returned", exact: true }).click();
     await page.getByText("Uses single sign-on").waitFor();
   });
 

@@ -54,7 +54,7 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   const eva = await acceptInvitation(t, await invite(ana, "Eva Berg", []));
   const offices = await appoint(ana, "Land register", [["The registrar", "Eva Berg"]]);
   await offices.getByText("Awaiting approval").waitFor();
-  await offices.getByText("Change who is in office").click();
+  await offices.getByText("Change appointments").click();
   await ana.getByRole("button", { name: "Change roles Eva Berg" }).click();
   await look(ana, "people");
   assert.doesNotMatch(await ana.locator("main").innerText(), /[0-9a-f]{8}/);
@@ -70,7 +70,7 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   await actOn(ana, "Eva Berg", "Lost passkey");
   const evaAgain = await acceptInvitation(t, await shownLink(ana));
   await signInWithPasskey(eva);
-  await eva.getByText("This passkey is not of anybody on the staff").waitFor();
+  await eva.getByText("This passkey does not belong to a staff member").waitFor();
   await look(eva, "staff-sign-in");
   await evaAgain.getByRole("button", { name: "Sign out" }).click();
   await evaAgain.getByRole("link", { name: "For staff" }).waitFor();
@@ -81,7 +81,7 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   await goTo(ben, "/staff");
   await goTo(ana, "/admin/people");
   for (const officer of [ben, ana]) await approve(officer, /Eva Berg/);
-  await ana.getByText("Eva Berg (ended passkey)").first().waitFor({ state: "detached" });
+  await ana.getByText("Eva Berg (revoked passkey)").first().waitFor({ state: "detached" });
 
   // After he has left, Ben's passkey still approves his own removal.
   await markAsLeft(ana, "Ben <b>Ruiz</b>");

@@ -67,10 +67,7 @@ function KeyFigures({ status, words }: { readonly status: NotaryStatus; readonly
       label: labels.cosigned,
       value: witnesses.length === 0 ? labels.noWitness : labels.countOfTotal(upToDateWitnesses, witnesses.length),
     },
-    {
-      label: labels.anchored,
-      value: externalPlaces.length === 0 && places.length > 0 ? labels.onlyOwnChain : anchoredCount,
-    },
+    { label: labels.anchored, value: anchoredCount },
     { label: labels.waiting, value: (queue?.entries ?? 0).toLocaleString(localeOf(language)) },
   ];
   return (

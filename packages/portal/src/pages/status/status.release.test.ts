@@ -87,7 +87,7 @@ test("everybody sees the log's status, and the browser verifies signatures", asy
   const server = await startGrown(t);
   const page = await openPage(t, `${server.url}/status`);
   assert.ok(page);
-  await page.getByText("Holds", { exact: true }).waitFor();
+  await page.getByText("Valid", { exact: true }).waitFor();
   const size = String(server.notary.status.head.size);
   assert.equal(await page.locator(".figures dd").first().textContent(), size);
   await page.getByText("1 of 2").waitFor();
@@ -163,10 +163,10 @@ test("an empty log shows no charts", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, `${server.url}/status?span=nonsense`);
   assert.ok(page);
-  await page.getByText("Holds", { exact: true }).waitFor();
+  await page.getByText("Valid", { exact: true }).waitFor();
   await page.getByText("Nothing in this period.").first().waitFor();
   assert.equal(await page.locator(".plot__drawing").count(), 0);
-  await page.getByText("No witness is asked to cosign this audit trail.").waitFor();
+  await page.getByText("No witness is set up to cosign this audit trail.").waitFor();
   await page.getByText("This audit trail is not anchored.").waitFor();
   await checkAccessibility(page);
 });

@@ -27,7 +27,7 @@ test("staff see whose a paper is, and end what keeps one that they may not read"
 
   await page.goto(`${server.url}/vault?subject=${ids.order}`);
   await page.getByRole("link", { name: "Document of an application" }).click();
-  await page.getByText("does not show you this paper").waitFor();
+  await page.getByText("do not let you see this document").waitFor();
   await page.locator("[data-disclosure=stopped]").waitFor();
   assert.equal(await page.getByRole("button", { name: /Download|Export a/ }).count(), 0);
   await checkAccessibility(page);

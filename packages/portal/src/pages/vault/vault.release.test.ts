@@ -192,7 +192,7 @@ test("videos and pictures are displayed; types that may contain scripts are only
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "vault-video-desktop");
-  const onlySound = page.getByText("This browser plays only its sound.");
+  const onlySound = page.getByText("This browser can play only the sound.");
   assert.equal(await onlySound.count(), 0);
   const blind = await server.store(createWav(1), { subject: "Bodycam 8", type: "video/mp4" });
   // Without ffmpeg, only the browser can tell what the file holds.
@@ -338,7 +338,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await page.locator(".banner[data-retention=whole]").waitFor();
   await fill("erase", "order 77", "expungement");
   const dialog = page.getByRole("dialog");
-  await dialog.getByText("Nobody can restore it").waitFor();
+  await dialog.getByText("No one can restore it").waitFor();
   assert.equal(await dialog.getByRole("button", { name: "Erase permanently" }).isDisabled(), true);
   await page.locator(":focus", { hasText: /^Keep it$/ }).waitFor();
   await checkAccessibility(page);

@@ -57,7 +57,7 @@ test("a copy leads to the office's version", { skip: missingTool && `needs ${mis
     await t.test(`${name} is not verified, and has one link to its record`, async () => {
       await drop(name);
       assert.deepEqual(await leads.getByRole("link").allInnerTexts(), [`Open record ${number}`]);
-      assert.equal(await page.locator(".verdict--caution h2").innerText(), "Compare with the office’s record");
+      assert.equal(await page.locator(".verdict--caution h2").innerText(), "Compare with the agency’s record");
     });
 
   await t.test("the link opens the office's version to compare", async () => {
@@ -94,7 +94,7 @@ test("a copy leads to the office's version", { skip: missingTool && `needs ${mis
     save("cut.pdf", copy.subarray(0, -500));
     await page.goto(server.url);
     await page.locator(".verify > .file-drop input").setInputFiles(join(folder, "cut.pdf"));
-    await page.locator(".verdict", { hasText: "This file was cut short" }).waitFor();
+    await page.locator(".verdict", { hasText: "This file is incomplete" }).waitFor();
     assert.equal(await page.locator(".verdict").getAttribute("data-outcome"), "altered");
   });
 });

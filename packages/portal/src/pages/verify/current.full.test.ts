@@ -35,7 +35,7 @@ test("the verdict and an extract's page show the time at which the log proves th
   await run(["register", "import", "land", "titles.csv", "--server", server.url, "--data", server.data], { home });
   await page.goto(`${server.url}/registers/land/extracts/KT4711?version=1`);
   await page.getByText(/^Current as of .* this device has checked the proof\.$/).waitFor();
-  await page.getByText("this page confirms no name on the paper").waitFor();
+  await page.getByText("this page cannot confirm any name on the document").waitFor();
 
   await t.test(
     "a stranger's phone shows the facts in the QR code, and sends no name",
@@ -50,7 +50,7 @@ test("the verdict and an extract's page show the time at which the log proves th
       page.on("request", (request) => sent.push(JSON.stringify([request.headers(), request.postData()])));
       await page.setViewportSize({ width: 390, height: 800 });
       await page.goto(address);
-      const facts = page.getByRole("region", { name: "Compare with the paper" });
+      const facts = page.getByRole("region", { name: "Compare with your document" });
       await page.getByRole("heading", { name: "This certificate is still current" }).waitFor();
       assert.deepEqual(await facts.locator("dd").allTextContents(), [
         "Registered",
@@ -62,7 +62,7 @@ test("the verdict and an extract's page show the time at which the log proves th
       await screenshot(page, "extract-paper-phone");
 
       await page.goto(`${link}#${fragment.slice(0, -4)}`);
-      await page.getByRole("heading", { name: "Do not rely on this paper" }).waitFor();
+      await page.getByRole("heading", { name: "Do not rely on this document" }).waitFor();
       assert.deepEqual([await facts.count(), await page.getByText("still current").count()], [0, 0]);
       await screenshot(page, "extract-forged-phone");
     },

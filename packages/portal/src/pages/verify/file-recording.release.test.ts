@@ -52,7 +52,7 @@ test("changes to a recording are shown with their time ranges, and distinguished
   const made = (...parts: readonly Uint8Array[]): TestFile => testFile("copy", Buffer.concat(parts));
 
   await drop(page, file, proof);
-  await page.getByText("0:00 to 0:15: all that was recorded is here, as it was signed.").waitFor();
+  await page.getByText("0:00 to 0:15: everything that was recorded is here, exactly as signed.").waitFor();
   await page.getByText(/The device began to sign it on \w+ \d+, \d{4} at .* by its own clock\./).waitFor();
   const whole = await told(page);
   assert.equal(whole["outcome"], "verified");
@@ -202,7 +202,7 @@ test("for a redacted recording, the page says which parts are original, and who 
   const remux = videoOf(frames.toSorted((a, b) => a.track - b.track));
   assert.match(
     await shown(remux, signed),
-    /^altered Ask for the original file\s+The same pictures and sound, in another file.*in another container/s,
+    /^altered Ask for the original file\s+The pictures and sound are the same, but this is not the signed file.*in another container/s,
   );
   const cut = videoOf(frames.filter(({ time }) => time < 360_000 || time >= 540_000));
   assert.match(
@@ -218,7 +218,7 @@ test("for a redacted recording, the page says which parts are original, and who 
     /^verified .*Picture 0:00 to 0:02.*Changed by .*Picture 0:02 to 0:04.*signed: a <b>minor/s,
   );
   await checkAccessibility(page);
-  assert.match(await release(0, 10), /^incomplete .*none of its pictures can be shown to be from the recording/s);
+  assert.match(await release(0, 10), /^incomplete .*none of its pictures can be proven to come from the original/s);
 });
 
 test("a part of a flight log shows its track, and the selected position", async (t) => {

@@ -35,9 +35,9 @@ test("the verify page says why it cannot use its saved keys or trust file", asyn
   const text = JSON.stringify({ version: 2, logs: [] });
   const page = await openWith("attestry.trust-file", { name: "trust.json", text, logs: [server.notary.origin] });
   if (page === undefined) return;
-  await page.getByText("The installed trust file is of a newer version").waitFor();
+  await page.getByText("The installed trust file is too new for this page").waitFor();
   await page.getByRole("button", { name: "Remove the trust file" }).click();
   await page.locator(".trust input").setInputFiles(testFile("trust.json", Buffer.from(text)));
-  await page.getByText("This trust file is of a newer version than this page knows. Reload this page.").waitFor();
+  await page.getByText("This trust file is too new for this page. Reload this page.").waitFor();
   await look(page, "verify-too-new-trust-file");
 });

@@ -168,7 +168,7 @@ test("a certificate's box says what it is, who issued it, that it holds, and tha
     "Verified",
     "Issued by: Kent County · B-100 (Births)",
     "The file is unchanged. It is still current.",
-    "Nobody outside the office confirms it.",
+    "No one outside the agency confirms it.",
   ]);
 });
 
@@ -178,14 +178,14 @@ test("a box claims no more confirmation than was checked", () => {
     textOf(boxOf("en", one)).split("\n").at(-1),
   ]);
   assert.deepEqual(Object.fromEntries(lastLines), {
-    nobody: "Nobody outside the office confirms it.",
-    ownWitness: "Nobody outside the office confirms it.",
+    nobody: "No one outside the agency confirms it.",
+    ownWitness: "No one outside the agency confirms it.",
     checking: "Checking who else confirms it…",
-    unchecked: "No outside confirmation could be checked.",
-    namedWitness: "Registration cosigned by Birch County (host), the office says.",
-    namedWitnesses: "Registration cosigned by Birch County (host) and 2 more, the office says.",
-    namedAuthority: "Time-stamped by Acme Stamps, the office says.",
-    nobodyTrusted: "No outsider in your trust file confirms it.",
+    unchecked: "No independent confirmation could be checked.",
+    namedWitness: "The agency says it was cosigned by Birch County (host).",
+    namedWitnesses: "The agency says it was cosigned by Birch County (host) and 2 more.",
+    namedAuthority: "The agency says it was time-stamped by Acme Stamps.",
+    nobodyTrusted: "No independent party in your trust file confirms it.",
     trustedWitness: "Registration confirmed by Birch County.",
     trustedAuthority: "Time confirmed by Acme Stamps.",
   });
@@ -204,7 +204,7 @@ test("a backdated paper keeps its headline, is never fully green, and gets both 
   for (const paper of Object.values(papers))
     assert.equal(boxOf("en", paper, ...backdatings).title, boxOf("en", paper).title);
   for (const box of listBoxes("en", holding, backdatings)) {
-    assert.match(textOf(box), /It is dated DAY, but the first outside time is DAY\. Ask the office why\.$/);
+    assert.match(textOf(box), /It is dated DAY, but was first independently confirmed on DAY\. Ask the agency why\.$/);
     assert.doesNotMatch(textOf(box), /Birch County/);
   }
 });
@@ -224,7 +224,7 @@ test("a doubtful date does not hide that a paper has ended", () => {
 });
 
 test("a photo whose code was read is to be compared, and is not green", () => {
-  assert.equal(boxOf("en", photo).title, "Compare with the office’s record");
+  assert.equal(boxOf("en", photo).title, "Compare with the agency’s record");
   assert.equal(boxOf("en", photo).tone, "caution");
 });
 
@@ -238,6 +238,6 @@ test("a file that was only stored is not green, and has no issuer", () => {
     const box = boxOf("en", paper, { standing: unknown("stored") });
     assert.equal(box.title, "Stored, not certified");
     assert.equal(box.tone, "open");
-    assert.doesNotMatch(textOf(box), /Ana Lee|withdrawn/);
+    assert.doesNotMatch(textOf(box), /Ana Lee|not been revoked/);
   }
 });

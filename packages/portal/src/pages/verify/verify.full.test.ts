@@ -96,7 +96,7 @@ test("a registered file is verified from its content alone: who, when, where, an
   const { outcome, title, words } = await verdict(page);
   assert.deepEqual([outcome, title], ["verified", "Verified"]);
   assert.doesNotMatch(words, /cannot be reached/);
-  await page.locator(".verdict", { hasText: "Nobody outside the office confirms it." }).waitFor();
+  await page.locator(".verdict", { hasText: "No one outside the agency confirms it." }).waitFor();
   await page.locator(".details > summary").click();
   const facts = await page.locator(".facts").innerText();
   assert.match(facts, /deed 4711/);
@@ -107,7 +107,7 @@ test("a registered file is verified from its content alone: who, when, where, an
   assert.match(await check.innerText(), /Passed/);
   await check.locator("summary").click();
   await page.getByText("The signature covers").waitFor();
-  await page.getByText("What this verdict rests on").click();
+  await page.getByText("What this verdict is based on").click();
   assert.match(await page.locator(".trust").innerText(), /as this browser saved them/);
   await examine(page, "verified");
 });
@@ -123,7 +123,10 @@ test("a record that quotes a checkpoint shows its earliest time, and by whose cl
   assert.equal((await verdict(page)).outcome, "verified");
   await page.locator(".details > summary").click();
   const facts = await page.locator(".facts").innerText();
-  assert.match(facts, /Signed after \w+ \d+, \d{4}.*, as it quotes tree size 1 of the log .*, by that log’s clock/);
+  assert.match(
+    facts,
+    /Signed after \w+ \d+, \d{4}.*, because it refers to tree size 1 of the log .*, by that log’s clock/,
+  );
   await examine(page, "interval");
 });
 
@@ -278,12 +281,12 @@ test("a proof without its file asks for the file; one that lacks what the trust 
 
   // The trust file names first a witness that has not cosigned, and then another issuer.
   await page.locator(".details > summary").click();
-  await page.getByText("What this verdict rests on").click();
+  await page.getByText("What this verdict is based on").click();
   const key = publicKey("EdDSA", createIssuer("ed25519").signer.publicKey.bytes);
   const witness = encodeVerifierKey("w.example/1", key, signatureType.ed25519Cosignature);
   await installTrust(page, server, { witnesses: [witness], quorum: 1 });
   await page.locator('.verdict[data-outcome="incomplete"]').waitFor();
-  assert.match((await verdict(page)).words, /Fewer witnesses/);
+  assert.match((await verdict(page)).words, /Not enough witnesses/);
   await examine(page, "incomplete");
   await installTrust(page, server, { issuers: [{ issuer: "https://other.example", keys: [server.issuer.name] }] });
   await page.locator('.verdict[data-outcome="untrusted"]').waitFor();
@@ -302,7 +305,7 @@ test("a certificate's link shows the record, and the file is compared with it", 
   await drop(page, file);
   await page.locator('.verdict[data-outcome="verified"]').waitFor();
   await page.goto(`${server.url}/?hash=12`);
-  await page.getByText("The link names no record").waitFor();
+  await page.getByText("The link does not identify a record").waitFor();
 });
 
 test("in Spanish, on a phone: the checks and the trust settings", async (t) => {

@@ -9,7 +9,7 @@ test("the recipient is told of each track that a release lacks", () => {
     { channel: 4, kind: "sound" },
   ] as const;
   assert.deepEqual(describeRecipe(words, { boxes: [], mutes: [], omittedTracks }, "en"), [
-    ["Left out: all that one camera shows (track 2)."],
+    ["Left out: all video from one camera (track 2)."],
     ["Left out: a whole sound track (track 4)."],
   ]);
 });

@@ -9,11 +9,11 @@ export const words = {
   search: search as typeof search,
   several: {
     heading: "Several documents have this number",
-    text: "Open the one whose signer and date match your paper. If you have the file, checking it tells you which one it is.",
+    text: "Open the one whose signer and date match your document. If you have the file, checking it tells you which one it is.",
   },
   none: {
     heading: "No certified document has this number",
-    text: "Check that the number was copied correctly. If it was, do not rely on the paper, and ask the agency.",
+    text: "Check that the number was copied correctly. If it was, do not rely on the document, and ask the agency.",
   },
   similar: "Documents with a similar number",
   checkFile: "Check the file",

@@ -40,12 +40,12 @@ export const words = {
     errors: {
       USAGE: "Your device did not use a passkey, or you declined. Try again, or use the device that has it.",
       POLICY_FORBIDDEN:
-        "This passkey is not of anybody on the staff, or it was ended. Ask an administrator for a link.",
+        "This passkey does not belong to a staff member, or it was revoked. Ask an administrator for a link.",
       POLICY_SIGN_IN: "The sign-in took too long, or was refused. Try again.",
     },
     local:
       "New staff get a link from an administrator. The operator can open the link that the system printed when it started. This command prints a new one:",
-    useLocalhost: "If you signed in already, or have a passkey, continue at",
+    useLocalhost: "If you already signed in, or have a passkey, continue at",
   },
   sessionEnded: "Not signed in",
   signOut: "Sign out",
@@ -59,22 +59,22 @@ export const words = {
   problem: {
     unreachable: "The system cannot be reached.",
     mismatch:
-      "What is stored about this differs from the audit trail, so it is neither shown nor acted on. The agency’s IT staff can fix it: ask the agency.",
+      "The stored data differs from the audit trail, so the system does not show or use it. Ask the agency to have its IT staff fix it.",
     storage: "The system cannot save anything right now. Keep this page open and try again later, or tell the agency.",
     closed: "This is closed for now. Try again later, or ask the agency.",
     rate: "Too many requests. Wait a few seconds.",
     signedOut: "This was not done, because you were not signed in. If you are signed in now, try again.",
-    refused: "The system could not answer this.",
+    refused: "The system could not complete this request.",
     dataAsOf: "What you see is as of",
   },
-  mirror: "This is a mirror of the agency’s site. It knows of no registration or revocation after",
-  noticeAlarm: "Emails or warnings cannot be sent. Please tell an administrator, who may not have heard of it.",
-  backupAlarm: "The backups fail. An administrator must look into it.",
+  mirror: "This is a mirror of the agency’s site. It has no registrations or revocations made after",
+  noticeAlarm: "Emails or warnings cannot be sent. Please tell an administrator, who may not know yet.",
+  backupAlarm: "Backups are failing. An administrator must look into it.",
   guardAlarm: "A guard has raised an alarm.",
   repair: {
     heading: "Stored data needs repair.",
-    text: "What differs from the audit trail is neither shown nor acted on. The agency’s IT staff can fix it.",
-    affectedCount: (count: number): string => `What it concerns (${count})`,
+    text: "The system does not show or use data that differs from the audit trail. The agency’s IT staff can fix it.",
+    affectedCount: (count: number): string => `Affected items (${count})`,
     kinds: {
       mismatch: "Differs from the audit trail:",
       ledger: "Differs from its ledger, and needs a newer backup:",
@@ -87,7 +87,7 @@ export const words = {
     audit: "First run an audit, and save its report.",
   },
   footer: {
-    about: `${office} keeps proof of who signed each document that is registered here, and when, so that any later change shows.`,
+    about: `${office} keeps proof of who signed each document that is registered here, and when, so that any later change can be detected.`,
     status: "System status",
     help: "Help",
     accessibility: "Accessibility",

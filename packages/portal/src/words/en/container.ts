@@ -2,9 +2,9 @@
 
 export const words = {
   trackView: {
-    follows: "It follows exactly from the signed positions in the file of the same name.",
-    differs: "It does not follow from positions that were signed. Do not rely on it.",
-    lacksSource: "The signed file that it follows from, or that file’s proof, is missing.",
+    follows: "It exactly matches the signed positions in the file of the same name.",
+    differs: "It does not match any signed positions. Do not rely on it.",
+    lacksSource: "The signed file that it was generated from, or that file’s proof, is missing.",
     asSource: "It is no more reliable than the signed file of the same name.",
   },
   clipReport: {
@@ -16,7 +16,7 @@ export const words = {
     notKnownInForce: (count: number): string => `Not known to be in force: ${count}`,
     text: (name: string): string => `${name} has no proof of its own, so each document in it was checked.`,
     inFolder: "Each document in the folder was checked.",
-    noManifest: "Nothing shows who sent them, or that they are all.",
+    noManifest: "Nothing shows who sent them, or that none is missing.",
     comparedWithManifest: "They were also compared with the signed list of the folder’s files.",
     folder: {
       verified: "Complete: the folder has exactly the files of its signed list",
@@ -36,11 +36,11 @@ export const words = {
   askAgain: "Documents may have been removed, added or renamed. Ask its sender for it again.",
   useValidator: "Nothing here shows that it is complete. Check it with a signature validator.",
   signer: (subject: string, hash: string): string =>
-    `Its certificate names “${subject}”. Anybody can make such a certificate, so compare its digital fingerprint with the agency’s: ${hash}`,
+    `Its certificate names “${subject}”. Anyone can make such a certificate, so compare its digital fingerprint with the agency’s: ${hash}`,
   differences: { missing: "Missing:", added: "Added:", changed: "Changed:" },
   skippedHeading: "Not checked",
   skipReasons: {
-    system_file: "A file of the system or of an office program",
+    system_file: "A system file or temporary file",
     unused_proof: "A proof that was not needed",
     under_manifest: "Only compared with the signed list",
     container_part: "A part of the signed container itself",

@@ -8,9 +8,9 @@ export const words = {
     openEntry: "Open registration",
   },
   foreign:
-    "This file has a code that does not lead to a record on this site, so it was not followed. If another office issued the paper, find that office’s site yourself, and check the paper there. The code says:",
+    "This file has a code that does not lead to a record on this site, so it was not followed. If another agency issued the document, find that agency’s site yourself and check the document there. The code says:",
   noCode: "No QR code was found in the file.",
   partial: "The file could not be searched completely for QR codes.",
-  enterNumber: "If the paper claims to be from this office, enter its number here.",
-  advice: "Scan the QR code on the paper with your phone, or enter the paper’s number here.",
+  enterNumber: "If the document claims to be from this agency, enter its number here.",
+  advice: "Scan the QR code on the document with your phone, or enter the document number here.",
 };

@@ -9,7 +9,7 @@ export const words = {
     unknown: "The original may have been revoked since.",
   },
   entry: (index: number): string => `Registration ${index}`,
-  unknown: "Nothing is known here about that record. The file names this address for it:",
+  unknown: "Nothing is known here about that record. The file gives this URL for it:",
   advice:
     "Nothing shows that this copy is true. Ask its sender or the agency for the certified file, as it was issued.",
 };

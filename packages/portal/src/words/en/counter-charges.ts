@@ -8,7 +8,7 @@ export const words = {
     reason: (exemption: string): string => `Reason for “${exemption}”`,
     reasonHint: "It is printed on the receipt. The public does not see it.",
     needsReason: "Say why the document is exempt.",
-    incomplete: "The total follows when the price and any reason are entered.",
+    incomplete: "The total appears when the price and any reason are entered.",
     bill: "Fees",
     total: "Total",
     exemptCount: (count: number): string => `Exempt documents: ${count}`,
@@ -16,9 +16,9 @@ export const words = {
   access: {
     withholdImage: "Withhold the image from the public",
     notices: {
-      "image-withheld": "The image of this kind of document is not online. The office gives out copies.",
+      "image-withheld": "The image of this kind of document is not online. The agency gives out copies.",
       entitled:
-        "This kind of document is for entitled persons only. The public gets neither its names nor its image. Entitled persons can ask the office for a copy.",
+        "This kind of document is for entitled persons only. The public cannot see its names or its image. Entitled persons can ask the agency for a copy.",
     },
   },
   voiding: {
@@ -46,7 +46,7 @@ export const words = {
     heading: "On record",
     limits: "Recording does not prove ownership or validity.",
     read: "Read the later documents before you rely on it.",
-    incomplete: "This page cannot show for certain all that refers to it. Ask the office.",
+    incomplete: "This page may not show every document that refers to this one. Ask the agency.",
   },
   releasing: {
     heading: "Released",
@@ -56,11 +56,11 @@ export const words = {
   versions: {
     rescan: "Scan it again",
     rescanHint:
-      "Scan the whole document, with all its pages. The office keeps the earlier scan. Copies of it will show as replaced.",
+      "Scan the whole document, with all its pages. The agency keeps the earlier scan. Copies of it will show as replaced.",
     rescanReason: "Why it is scanned again",
     submitRescan: "Use this scan",
     rescanned: "The new scan is in use.",
-    rescannedOn: "The office scanned this document again on",
+    rescannedOn: "The agency scanned this document again on",
     correctFee: "Correct the price",
     charged: (amount: string): string => `Charged so far: ${amount}`,
     due: (amount: string): string => `Still to pay: ${amount}`,
@@ -74,8 +74,8 @@ export const words = {
     change: (before: string, after: string): string => `From ${before} to ${after}. The sums include the difference.`,
   },
   chargeFaults: {
-    old_rules: "The rules of this register do not have this yet. Ask your administrator to update them.",
-    same_scan: "This is the scan that the document has already.",
+    old_rules: "This register’s rules do not support this yet. Ask your administrator to update them.",
+    same_scan: "The document already has this scan.",
     other_instrument: "This scan belongs to another document. Scan this one.",
     other_total: "The fees have changed, and nothing is corrected yet. Reload the page, and check the total.",
     fee_changed: "The fees have changed, and nothing is recorded yet. Check the total, and press Record again.",

@@ -17,7 +17,7 @@ export const devices = {
   recorderMessages: "Device’s message",
   states: {
     trouble: "Has a problem",
-    recording: "Records",
+    recording: "Recording",
     stopped: "Switched off",
     away: "Off or offline",
     new: "Not started yet",
@@ -33,7 +33,7 @@ export const devices = {
     },
     sources: {
       summary: (count: string): string => `Sources not recording: ${count}.`,
-      hint: "Check that the camera or sensor is on and connected, and that its address in recorder.json is correct.",
+      hint: "Check that the camera or sensor is on and connected, and that its URL in recorder.json is correct.",
     },
     unregistered: {
       summary: (time: string): string => `Nothing was registered for ${time}.`,
@@ -55,16 +55,16 @@ export const devices = {
   },
   add: "Enroll a new device",
   newName: "Name of the device",
-  newNameHint: "Such as cam-7. Everybody can read it: no personal names.",
+  newNameHint: "Such as cam-7. This is public. Do not enter personal names.",
   newNameInvalid: "Enter a name of 1 to 64 letters, digits, dots, dashes, underscores and inner spaces.",
   recordClass: "Record class",
   classHint: "It decides how long the recordings are kept.",
   setClass: "Change a device’s class",
-  setClassText: "It counts for what the device stores from now on. A custodian can move earlier recordings.",
+  setClassText: "The class applies to what the device stores from now on. A custodian can move earlier recordings.",
   deviceToClassify: "Device",
   setClassNow: "Change the class",
   silence: {
-    title: "Say how long a device may be off",
+    title: "Set how long a device may be off",
     text: "The people on duty are told when a device is silent for longer.",
     length: "It may be silent for",
     choices: {
@@ -87,16 +87,16 @@ export const devices = {
   codeDone: "I have it",
   revoke: "Revoke a lost device",
   revokeText:
-    "It can no longer register or upload. What it registered before it was lost stays verified; what it registered later does not. This cannot be undone, nor the time changed.",
+    "It can no longer register or upload. What it registered before it was lost stays verified; what it registered later does not. You cannot undo this or change the time.",
   which: "Device",
   choose: "Choose one",
   lostAt: "Lost since",
   lostAtHint: (zone: string): string =>
-    `When it may have been lost (${zone}). If empty: now, and all that it registered stays verified.`,
+    `When it may have been lost (${zone}). If you leave this empty, the current time is used, and everything that it registered stays verified.`,
   lostAtInvalid: "Enter a time that is not in the future.",
   lostAtUnchangeable: "Its key is already revoked, and the revocation time cannot be changed. Leave this empty.",
   reason: "Reason",
-  reasonHint: "Whoever verifies its recordings can read it: no personal names.",
+  reasonHint: "Anyone who verifies its recordings can read the reason. Do not enter personal names.",
   revokeNow: "Revoke",
   revoked: (count: number): string => `Revoked (${count})`,
   revokedOn: "revoked on",

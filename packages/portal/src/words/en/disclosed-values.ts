@@ -6,7 +6,7 @@ export const words = {
     none: "no value",
   },
   credential: {
-    heading: (record: string, version: number): string => `Shown of record ${record}, version ${version}`,
+    heading: (record: string, version: number): string => `Details from record ${record}, version ${version}`,
     hidden: (count: number): string => (count === 1 ? "One part is hidden." : `${count} parts are hidden.`),
     anybody: "Nothing shows that the person who presents it is its holder.",
     holder: "Its holder signed this presentation. It may be a copy of an earlier one.",

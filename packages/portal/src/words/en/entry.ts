@@ -8,7 +8,7 @@ export const words = {
   checking: "Checking the registration",
   missing: {
     title: "There is no such registration",
-    text: "This office has no registration with that number. Check that the address was copied completely.",
+    text: "This agency has no registration with that number. Check that the link was copied completely.",
   },
   failed: "The check could not be started. Reload the page and try again.",
   unreadable: "The file could not be read. It may have been moved or changed meanwhile. Choose it again.",
@@ -16,13 +16,13 @@ export const words = {
   choose: "choose from this device",
   compareHint: "It is compared with this registration and stays on your device.",
   scan: {
-    title: "A database’s scan is registered",
+    title: "A database scan is registered",
     sentence: "A guard registered the state of a database here. Its rows stay with the agency.",
     verify: "Verify the proof of a row",
   },
   inForce: {
-    title: "On record, and not withdrawn",
-    sentence: "Compare the signer, number and date below with your paper.",
+    title: "On record, and not revoked or replaced",
+    sentence: "Compare the signer, number and date below with your document.",
   },
   compareAnother: "Compare another file: drop it here, or",
   hashing: (name: string): string => `Reading ${name}`,
@@ -32,17 +32,17 @@ export const words = {
     revokes: "This registration revokes an earlier one.",
   },
   paper: {
-    heading: "Only have paper?",
-    text: "This page shows that a file was registered. It cannot show that your paper says the same, and a scan or photo of the paper never matches.",
+    heading: "Only have a paper copy?",
+    text: "This page shows that a file was registered. It cannot show that your paper copy says the same. A scan or photo never matches the file.",
     steps: [
-      "Check that the address of this page is the agency’s own.",
+      "Check that this page’s URL belongs to the agency.",
       "Compare the signer and the record number above with your certificate. If they differ, do not rely on it.",
-      "Ask the agency, or whoever gave you the paper, for the original file. Drop it here, and compare what it shows with the paper.",
+      "Ask the agency, or the person who gave you the document, for the original file. Drop it here, and compare the file with your paper copy.",
     ] as readonly string[],
   },
   amend: {
     heading: "Replace or revoke",
-    text: "This cannot be undone. The registration stays on record, and whoever verifies the file sees your reason.",
+    text: "This cannot be undone. The registration stays on record, and anyone who verifies the file sees your reason.",
     unreadableKeys: "This browser cannot read its signing keys. Allow this site to store data, and reload the page.",
     otherIssuer: (issuer: string): string =>
       `Only its signer, ${issuer}, can replace or revoke this registration. Use a browser whose key is enrolled under that name (see the “Certify a file” page), or the command attestry revoke with the signer’s key.`,
@@ -50,12 +50,12 @@ export const words = {
     replace: {
       choice: "Replace it with a new version",
       submit: "Replace",
-      question: (reason: string): string => `Replace this registration permanently? Everybody will read: ${reason}`,
+      question: (reason: string): string => `Replace this registration permanently? Everyone will read: ${reason}`,
     },
     revoke: {
       choice: "Revoke it",
       submit: "Revoke",
-      question: (reason: string): string => `Revoke this registration permanently? Everybody will read: ${reason}`,
+      question: (reason: string): string => `Revoke this registration permanently? Everyone will read: ${reason}`,
     },
     drop: "Drop the new version here, or",
     choose: "choose it",
@@ -65,20 +65,20 @@ export const words = {
     noFile: "Choose one file as the new version.",
     sameFile: "This is the file that is registered. Choose the new version.",
     reason: "Reason",
-    reasonHint: "Everybody can read it: no names or other personal data.",
+    reasonHint: "This is public. Do not enter names or other personal data.",
     noReason: "Enter the reason.",
     otherCopy: (index: number): string =>
       `Registration ${index} has the same file under another record number. It is not affected.`,
     errors: {
       MALFORMED_STATEMENT: "The reason has an invisible character. Type it instead of pasting it.",
       POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and reload the page.",
-      POLICY_ISSUER_REVOKED: "Refused: the enrollment of your key was withdrawn.",
+      POLICY_ISSUER_REVOKED: "Refused: your key was revoked.",
     },
   },
   chain: {
     heading: "Content of the proof",
     intro:
-      "The whole chain, from the file’s digital fingerprint to those who vouch for the log. Your browser has checked each link.",
+      "The whole proof, from the file’s digital fingerprint to the parties that vouch for the log. Your browser has checked each part.",
     none: "None so far.",
   },
   statement: {
@@ -90,7 +90,7 @@ export const words = {
     hash: "Digital fingerprint of the file (SHA-256)",
     mediaType: "Media type",
     issued: "Issued",
-    issuedNote: "by the issuer’s own clock: a claim",
+    issuedNote: "by the issuer’s own clock (not confirmed)",
     issuer: "Issuer",
     algorithm: "Signed with",
     relation: {
@@ -121,7 +121,7 @@ export const words = {
   },
   witnesses: {
     heading: "Cosignatures",
-    description: "Witnesses that saw the same log as everybody else.",
+    description: "Witnesses that saw the same log as everyone else.",
     validSignature: "Valid, under the key that this site names for this witness",
     unknown: "By a witness whose key this site does not name",
   },
@@ -129,7 +129,7 @@ export const words = {
     heading: "Anchors and time stamps",
     description: "Where the log’s state is stored by others, and since when.",
     facts: {
-      chainId: "Chain",
+      chainId: "Chain ID",
       contract: "Contract",
       channel: "Channel",
       chaincode: "Chaincode",
@@ -147,8 +147,8 @@ export const words = {
   later: {
     heading: "Later statements",
     description: "What the issuer has stated about this registration since.",
-    none: "The log has none that replaces or revokes this registration.",
-    unknown: "The system could not be asked.",
+    none: "The log has no statement that replaces or revokes this registration.",
+    unknown: "This could not be checked with the system.",
     kinds: { supersedes: "Replaced by registration", revokes: "Revoked by registration" },
     reason: "Reason",
   },

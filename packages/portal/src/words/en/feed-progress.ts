@@ -2,7 +2,7 @@
 export const progress = {
   phases: {
     reading: "The export is being read.",
-    taking: "The export’s records are being taken.",
+    taking: "The export’s records are being imported.",
     finishing: "The last step is running: corrections and alarms.",
   },
   read: (done: string): string => `Records read so far: ${done}.`,

@@ -9,10 +9,10 @@ export const words = {
   offers: offers as typeof offers,
   application: application as typeof application,
   intros: {
-    search: "Anybody can download a certified copy of a public record now, as a PDF. You need no account.",
+    search: "Anyone can download a certified copy of a public record now, as a PDF. You need no account.",
     download: "If the record is in your name, you can download it now, as a certified PDF. You need no account.",
-    order: "You can order it here if the office has linked the record to you. You need no account.",
-    office: "Only the office’s staff issue this document. It cannot be ordered on this site.",
+    order: "You can order it here if the agency has linked the record to you. You need no account.",
+    office: "Only the agency’s staff issue this document. It cannot be ordered on this site.",
   },
   search: {
     label: "Name or number on the record",
@@ -23,31 +23,31 @@ export const words = {
   online: "Get it online",
   steps: {
     download: [
-      "Show who you are with your passkey: unlock your phone or computer by finger, face or PIN.",
+      "Identify yourself with your passkey: unlock your phone or computer by finger, face or PIN.",
       "Choose the record, and download the PDF.",
     ] as string[],
     order: [
-      "Show who you are with your passkey: unlock your phone or computer by finger, face or PIN.",
+      "Identify yourself with your passkey: unlock your phone or computer by finger, face or PIN.",
       "Choose the record, and add a photo or scan of your ID.",
-      "Once the office has approved, come back to this page and download the PDF.",
+      "Once the agency has approved, come back to this page and download the PDF.",
     ] as string[],
   },
   start: "Start now",
   yours: "Your records",
   notLinked:
-    "No record of this kind is linked to your passkey. The office may still have it: older records, and those filed on paper, are not linked to anybody yet. See below for what to do.",
+    "No record of this kind is linked to your passkey. The agency may still have it: older records, and those filed on document, are not linked to anyone yet. See below for what to do.",
   otherwise: {
     unknown: {
       heading: "If this is your first time, or your record is not shown",
-      text: "Contact the office, or go there with a photo ID. Its staff can issue the document without a passkey. They also handle requests for other people’s records.",
+      text: "Contact the agency, or go there with a photo ID. Its staff can issue the document without a passkey. They also handle requests for other people’s records.",
     },
     search: {
       heading: "If you cannot find it",
-      text: "Older documents may not be online, and some are not public. Contact the office, and give the names on the document and its year.",
+      text: "Older documents may not be online, and some are not public. Contact the agency, and give the names on the document and its year.",
     },
     office: {
-      heading: "Ask the office",
-      text: "Contact the office, or go there with a photo ID. Give the names on the record, and its number or year.",
+      heading: "Ask the agency",
+      text: "Contact the agency, or go there with a photo ID. Give the names on the record, and its number or year.",
     },
   },
   nextTime: "To get it online next time, bring your phone, and ask them to link the record to your passkey.",
@@ -55,11 +55,11 @@ export const words = {
   fees: {
     heading: "Fee",
     free: "A download from this site is free.",
-    howToPay: "This site takes no payments. Ask the office how to pay.",
-    unknown: "This site takes no payments. Ask the office whether it charges a fee.",
+    howToPay: "This site takes no payments. Ask the agency how to pay.",
+    unknown: "This site takes no payments. Ask the agency whether it charges a fee.",
   },
   errors: {
-    NOT_FOUND: "This office keeps no such records. Go back, and choose from the list.",
+    NOT_FOUND: "This agency keeps no such records. Go back, and choose from the list.",
     USAGE: "Your device did not use a passkey. If you have none yet, see below for what to do.",
   },
 };

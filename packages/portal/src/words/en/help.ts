@@ -40,17 +40,17 @@ export const words: HelpWords = {
     help: {
       title: "Help",
       intro:
-        "Here you can check that a document is genuine, and look up what this office has registered. You need no account.",
+        "Here you can check that a document is genuine, and look up what this agency has registered. You need no account.",
       sections: {
         getCopy: {
           heading: "Get a certificate or copy",
-          text: "Choose the document that you need. Its page says who can get it, and what to do if the office does not know you yet. Documents are issued in English, and you can add a Spanish translation.",
+          text: "Choose the document that you need. Its page says who can get it, and what to do if the agency does not know you yet. Documents are issued in English, and you can add a Spanish translation.",
           link: "Choose a certificate or copy",
         },
         check: {
           heading: "Check a document or recording",
           steps: [
-            "Save the file exactly as you got it. A scan, a photo or a messenger’s copy is a different file.",
+            "Save the file exactly as you got it. A scan, a photo or a copy from a messaging app is a different file.",
             "Drop it on the start page. If a file ending in .proof came with it, drop both together.",
             "Read the answer, and see whether the signer is the one you expected.",
           ],
@@ -59,16 +59,16 @@ export const words: HelpWords = {
         answers: {
           heading: "What the answers mean",
           points: [
-            "Verified: the file is exactly what was signed, and existed at the time shown. That does not say that its content is true.",
-            "Altered: the file differs from what its proof is for. Of a recording, you see which seconds differ.",
+            "Verified: the file is exactly what was signed, and existed at the time shown. This does not prove that its content is true.",
+            "Altered: the file does not match its proof. For a recording, you see which seconds differ.",
             "Not found: this exact file was not registered here. Ask the sender for the original and its proof.",
-            "Replaced or revoked: it was genuine, but no longer counts.",
-            "Cannot tell: something that the check needs is missing. This says nothing against the file.",
+            "Replaced or revoked: it was genuine, but is no longer in force.",
+            "Cannot tell: something that the check needs is missing. This does not mean that anything is wrong with the file.",
           ],
         },
         paper: {
-          heading: "If you have only paper",
-          text: "Scan the QR code on the certificate or extract. The page that opens shows whether that record exists and still counts. For an extract it also shows the names and other facts that the register signed. It cannot see your paper, so compare the two yourself.",
+          heading: "If you have only a paper copy",
+          text: "Scan the QR code on the certificate or extract. The page that opens shows whether that record exists and is still in force. For an extract it also shows the names and other facts that the register signed. The page cannot see your paper copy, so compare the two yourself.",
         },
         lookUp: {
           heading: "Look up a record",
@@ -81,14 +81,14 @@ export const words: HelpWords = {
             "Look up the record, and choose “Apply for a change”.",
             "Choose what should happen, such as a sale, and fill in the form.",
             "Approve it with your passkey, and send the application’s link to the others who must approve.",
-            "When everybody whom the rules name has approved, the change is registered. The link shows how far it is.",
+            "The change is registered when everyone required has approved. The link shows the progress.",
           ],
-          text: "If the record has no passkey of yours yet, the register’s office first checks who you are, and adds it.",
+          text: "If your passkey is not on the record yet, the agency first checks your identity and adds the passkey.",
           link: "Find your record",
         },
         passkeys: {
           heading: "Passkeys",
-          text: "A passkey is a key on your phone or computer, which you unlock as you unlock the device. It takes the place of your signature. If you lose it, tell the register’s office at once.",
+          text: "A passkey is a key on your phone or computer. You unlock it the same way that you unlock the device. It takes the place of your signature. If you lose it, tell the agency at once.",
           link: "Create a passkey, or see what awaits your approval",
         },
         staff: {
@@ -101,7 +101,8 @@ export const words: HelpWords = {
     },
     accessibility: {
       title: "Accessibility",
-      intro: "This site is built to meet WCAG 2.1 at level AA, and Section 508. It does not yet do so in every point.",
+      intro:
+        "This site is built to meet WCAG 2.1 at level AA, and Section 508. It does not yet meet every requirement.",
       sections: {
         works: {
           heading: "What you can expect",
@@ -123,12 +124,12 @@ export const words: HelpWords = {
         },
         tested: {
           heading: "How it was tested",
-          text: "Automated tests check the pages against these standards and operate them by keyboard. Such tests find only some barriers. Nobody has tested the site with a screen reader yet.",
+          text: "Automated tests check the pages against these standards and operate them by keyboard. Such tests find only some barriers. No one has tested the site with a screen reader yet.",
           link: "The conformance report",
         },
       },
       contactText: (agency) =>
-        `If something is in your way, or you need a record in another form, contact ${agency}. Say which page it was.`,
+        `If you run into a barrier, or need a record in another format, contact ${agency}. Say which page it was.`,
     },
     privacy: {
       title: "Privacy",
@@ -136,15 +137,15 @@ export const words: HelpWords = {
       sections: {
         files: {
           heading: "Your files",
-          text: "A file that you check is read in your browser, and is never sent. This site learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it, where it is encrypted.",
+          text: "A file that you check is read in your browser, and is never sent. This site learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it, and it is then encrypted.",
         },
         public: {
           heading: "What is public",
-          text: "Anybody can read the list of registrations. For each registered file it has the digital fingerprint, the signer, the time, and what the signer added, such as a record number or the reason for a revocation. Nothing can be removed from it.",
+          text: "Anyone can read the list of registrations. For each registered file it has the digital fingerprint, the signer, the time, and what the signer added, such as a record number or the reason for a revocation. Nothing can be removed from it.",
         },
         registers: {
           heading: "Registers",
-          text: "Names, addresses and prices are stored encrypted, and each register’s rules say who sees them. They can be erased on a lawful order. The steps of a record, the parties’ public keys, and the texts of objections and refusals are kept forever. An email address for alerts is stored encrypted, until you stop them.",
+          text: "Names, addresses and prices are stored encrypted, and each register’s rules say who sees them. They can be erased on a lawful order. A record’s changes, the parties’ public keys, and the texts of objections and refusals are kept forever. An email address for alerts is stored encrypted until you stop the alerts.",
           link: "What registers store, in detail",
         },
         visits: {
@@ -156,7 +157,7 @@ export const words: HelpWords = {
           points: [
             "Your language and currency, whether updates are paused, this site’s public keys, and a trust file if you install one.",
             "A copy of these pages, so that they work offline.",
-            "That your passkey has asked for alerts by email, but not the address.",
+            "That your passkey has asked for alerts by email, but not the email address.",
             "Which passkeys you used here. Their secret part stays on your device.",
             "Other people’s cards, if you chose to keep them.",
             "A key that hides your searches in the browser’s history, until you close the tab.",

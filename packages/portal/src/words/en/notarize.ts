@@ -3,7 +3,7 @@ import { words as share } from "./share.ts";
 export const words = {
   title: "Certify a file",
   intro:
-    "Sign files and register them, so that anybody can check them later. The files stay on this device, unless you also store them.",
+    "Sign files and register them, so that anyone can check them later. The files stay on this device, unless you also store them.",
   loading: "One moment…",
   signIn: "Certifying is for the agency’s staff. Checking a file needs no account.",
   storageUnavailable:
@@ -15,9 +15,9 @@ export const words = {
       claim: "That key is mine",
     },
     heading: "Have your key enrolled",
-    text: "This browser has created a signing key for you. It cannot be copied out of this browser. Your signatures count once an administrator has enrolled it.",
+    text: "This browser has created a signing key for you. It cannot be copied out of this browser. Your signatures are accepted once an administrator has enrolled it.",
     sendToAdministrator: (code: string): string =>
-      `Let an administrator scan this, or send them the address. Their page must show ${code}.`,
+      `Have an administrator scan this code, or send them the link. Their page must show ${code}.`,
     share: share as typeof share,
     copy: "Copy for the administrator",
     details: "Details of the key",
@@ -25,16 +25,16 @@ export const words = {
     command: "Command",
     name: "Name in your statements",
     nameHint:
-      "Everybody sees it, for good: your name, or your office’s, such as https://deeds.example.gov. If empty, the key itself is the name.",
+      "This name is permanently public. Enter your own name or your agency’s, such as https://deeds.example.gov. If you leave it empty, the key itself is the name.",
     enroll: "Enroll this key",
-    checkAgain: "Look again",
+    checkAgain: "Check again",
     waiting: "Not enrolled yet.",
     errors: {
       POLICY_AUTHORITY:
-        "Only the system itself signs as the agency, and this looks like its name. Enter the name of a person or an office.",
+        "Only the system itself signs as the agency, and this looks like the agency’s name. Enter the name of a person or a department.",
       CONFLICT_EXISTS: "This key was enrolled in the meantime. Reload this page.",
     },
-    revoked: "The enrollment of this key was withdrawn. It can no longer register.",
+    revoked: "This key was revoked. It can no longer register files.",
     reason: "Reason",
   },
   files: {
@@ -42,7 +42,7 @@ export const words = {
     issuer: "You sign as",
     record: "Record number",
     recordChoices: { none: "None", one: "The same for all:", name: "Each file’s own name, without its extension" },
-    recordHint: "Everybody can read it: no names or other personal data.",
+    recordHint: "This is public. Do not enter names or other personal data.",
     drop: "Drop files or folders here, as many as you like, or",
     choose: "choose from this device",
     hint: "Any kind and size. The files themselves are not sent.",
@@ -64,7 +64,7 @@ export const words = {
     },
     blockers: {
       away: "The system cannot be reached. Signed files are kept here and sent as soon as it answers.",
-      keys: "The keys of this site are not the ones that this browser knows. Somebody may be impersonating it. Signed files are kept here. If your IT staff confirm the new keys, remove the saved ones on the Verify page, or install a trust file that names them there, and open this page again.",
+      keys: "The keys of this site are not the ones that this browser knows. Someone may be impersonating it. Signed files are kept here. If your IT staff confirm the new keys, remove the saved ones on the “Check a document” page, or install a trust file there that names the new keys. Then open this page again.",
     },
     noNumber: {
       text: "Nothing is registered yet: the record number is missing. Enter it, or choose None.",
@@ -76,8 +76,8 @@ export const words = {
         count === 1
           ? "One file is already registered. Register it a second time? That cannot be undone."
           : `${count} files are already registered. Register them a second time? That cannot be undone.`,
-      all: { earlier: "No, use what is registered", again: "Yes, register again" },
-      one: { earlier: "Use that", again: "Register again" },
+      all: { earlier: "No, use the existing registration", again: "Yes, register again" },
+      one: { earlier: "Use the existing one", again: "Register again" },
       alreadyRegistered: "Already registered:",
     },
     problems: (count: number): string =>
@@ -85,7 +85,7 @@ export const words = {
         ? "One file has a problem. It is first in the list."
         : `${count} files have problems. They are first in the list.`,
     junkSkipped: (names: readonly string[]): string =>
-      `Temporary files of the system or an office program were skipped: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
+      `Temporary files were skipped: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     proofsSkipped: (count: number): string =>
       `${count === 1 ? "One proof file was" : `${count} proof files were`} skipped: proofs are not certified.`,
     alreadyListed: (names: readonly string[]): string =>
@@ -108,7 +108,7 @@ export const words = {
       reading: "Reading the file",
       dropped: "Not registered yet: drop the file again.",
       unreadable: "The file could not be read. Drop it again.",
-      unsigned: "It could not be signed. Is the record number too long, or this device full?",
+      unsigned: "The file could not be signed. The record number may be too long, or this device may be out of space.",
       signed: "Signed, being registered",
       registered: "Registered",
       alreadyInLog: "Was already registered",
@@ -117,7 +117,7 @@ export const words = {
     refusals: {
       WITHDRAWN: "Its earlier registration was revoked or replaced. Nothing new was registered.",
       POLICY_ISSUER_UNKNOWN: "Refused: your key is not enrolled.",
-      POLICY_ISSUER_REVOKED: "Refused: the enrollment of your key was withdrawn.",
+      POLICY_ISSUER_REVOKED: "Refused: your key was revoked.",
       POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and drop the file again.",
     },
     refused: "Refused",
@@ -131,7 +131,7 @@ export const words = {
       reasons: {
         not_pdf: "it is not a PDF.",
         too_large: "it is larger than 500 MB.",
-        damaged: "it is damaged or cut short.",
+        damaged: "it is damaged or incomplete.",
         certified: "its signer has certified it against changes.",
         unreadable: "it was moved or changed since you dropped it.",
       },

@@ -2,4 +2,4 @@
 import { agency } from "../../agency.ts";
 
 /** At the start of a sentence. */
-export const office: string = agency?.name ?? "This office";
+export const office: string = agency?.name ?? "This agency";

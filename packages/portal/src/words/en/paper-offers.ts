@@ -8,6 +8,6 @@ export const words = {
   incomplete: "This list could not be loaded in full. Reload the page.",
   other: {
     heading: "If yours is not listed",
-    text: "Another office may keep it. This office can tell you which.",
+    text: "Another agency may keep it. This agency can tell you which.",
   },
 };

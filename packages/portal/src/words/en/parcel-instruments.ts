@@ -8,11 +8,11 @@ export const words = {
   void: "Void by the court order",
   review: "Under review",
   readLater: "Read the later documents",
-  unknown: "Whether it still holds could not be checked.",
+  unknown: "This page could not check whether it is still in force.",
   nothingFound: "A search of the index by this parcel’s number found no public document.",
   limits:
     "These documents are on record, which does not prove ownership or validity. This is not a title search. It leaves out documents that are withheld from the public, or indexed only under a name or another number.",
   incomplete: "The index could not be searched in full, so documents may be missing here. Try again later.",
-  lost: "The office lost some entries of this index, so a document may be missing here. Ask the office.",
-  closed: "This page leaves these documents out, since their index is not public. Ask the office for a search.",
+  lost: "The agency lost some entries of this index, so a document may be missing here. Ask the agency.",
+  closed: "This page leaves these documents out, since their index is not public. Ask the agency for a search.",
 };

@@ -2,45 +2,45 @@
 export const recording = {
   heading: "The recording from its beginning to its end",
   partHeading: "A part of a recording",
-  whole: (span: string): string => `${span}: all that was recorded is here, as it was signed.`,
+  whole: (span: string): string => `${span}: everything that was recorded is here, exactly as signed.`,
   wholeBytes: (span: string): string =>
-    `${span}: all that was signed is here. It was signed as bytes, so it may have been damaged or cut short before.`,
+    `${span}: everything that was signed is here. It was signed as a plain file, so it may have been damaged or incomplete before it was signed.`,
   part: (spans: string, name: string): string =>
     `This is ${spans} of the recording “${name}”. Nothing in it was changed.`,
   changed: "This is not the recording as it was signed. What is different:",
   noMatch:
     "No part of this file matches the signed recording: it was converted or changed throughout, or the proof belongs to another file.",
   recipe: {
-    heading: "What was hidden, as its maker signed",
+    heading: "What was hidden, according to the signer",
     throughout: "throughout",
     end: "the end",
     released: (when: string): string => `Only this part was released: ${when}.`,
     omitted: {
-      picture: (track: string): string => `Left out: all that one camera shows (track ${track}).`,
+      picture: (track: string): string => `Left out: all video from one camera (track ${track}).`,
       sound: (track: string): string => `Left out: a whole sound track (track ${track}).`,
       data: (track: string): string => `Left out: other data, such as subtitles or positions (track ${track}).`,
     },
     dropped: (seconds: string): string => `Left out: ${seconds} seconds of sound before the first picture.`,
     cut: (when: string): string => `Cut out: ${when}.`,
-    solid: (percent: string, when: string): string => `Covered in black, up to ${percent} % of the picture: ${when}.`,
-    blur: (percent: string, when: string): string => `Blurred, up to ${percent} % of the picture: ${when}.`,
+    solid: (percent: string, when: string): string => `Covered in black, up to ${percent}% of the picture: ${when}.`,
+    blur: (percent: string, when: string): string => `Blurred, up to ${percent}% of the picture: ${when}.`,
     muted: (when: string): string => `Muted: ${when}.`,
-    converted: "The whole recording was encoded anew. None of it is proven to be original.",
+    converted: "The whole recording was re-encoded. None of it is proven to be original.",
     reencoded: (track: string): string =>
-      `Track ${track} was encoded anew as a whole. None of it is proven to be original.`,
+      `Track ${track} was completely re-encoded. None of it is proven to be original.`,
     edits: {
       covered: (pages: string, count: number): string =>
         `Parts are blacked out on ${count === 1 ? "page" : "pages"} ${pages} of the original.`,
       removed: (pages: string, count: number): string =>
         `Left out: ${count === 1 ? "page" : "pages"} ${pages} of the original.`,
       elsewhere: (_pages: string, _count: number): string =>
-        "Its maker says it was redacted with another program. Nothing shows that it was made from that original, or what was changed.",
+        "The signer says it was redacted with another program. Nothing shows that it was made from that original, or what was changed.",
     },
     reason: "Reason:",
   },
   redacted: {
     heading: "What is original in this redacted recording",
-    meaning: "Somebody changed parts of a recording, and then signed the file as it is here.",
+    meaning: "Someone changed parts of a recording, and then signed the file as it is here.",
     original: (name: string, signer: string): string =>
       `Original, from the recording “${name}” as ${signer} signed it:`,
     changed: (signer: string): string => `Changed by ${signer}, who signed this file:`,
@@ -53,14 +53,14 @@ export const recording = {
   channel: (number: string, span: string): string => `${span} of channel ${number}`,
   tracks: { picture: "picture", sound: "sound", data: "data" },
   remuxed:
-    "All pictures and all sound that were recorded are here, as they were signed, in another container. A container can change how they are played, such as their colours or loudness, so prefer the signed file.",
+    "All pictures and all sound that were recorded are here, as they were signed, in another container. A container can change how they are played, such as their colors or loudness, so prefer the signed file.",
   playback: {
     turned: (channel: number): string => `The picture of channel ${channel} is turned or mirrored.`,
     stretched: (channel: number): string => `The picture of channel ${channel} is stretched.`,
     cropped: (channel: number): string => `The picture of channel ${channel} is cropped differently.`,
-    speed: (channel: number): string => `Channel ${channel} plays at another speed, over its whole length.`,
+    speed: (channel: number): string => `Channel ${channel} plays at a different speed throughout.`,
     length: (channel: number): string =>
-      `Channel ${channel} is given another length, so players may end it early or hold its last frame.`,
+      `Channel ${channel} has a different length, so players may end it early or hold its last frame.`,
     subtitles: (channel: number): string => `Subtitles were added, as channel ${channel}. They were not recorded.`,
     added: (channel: number): string => `A track or attachment was added, as channel ${channel}. It was not recorded.`,
     off: (channel: number): string => `Channel ${channel} is switched off, so players leave it out.`,
@@ -90,7 +90,7 @@ export const recording = {
   reasons: {
     silence: "No data: the camera or sensor was off or disconnected.",
     interrupted:
-      "The device did not record: its power was cut, or its program ended. It may have run for the first seconds: what it had not signed by then comes after this gap.",
+      "The device did not record: its power was cut, or its program stopped. It may have recorded the first few seconds of this gap. Anything that it had not yet signed appears after the gap.",
     "disk-full": "The device’s disk was full.",
   },
   sameName: {
@@ -109,7 +109,7 @@ export const recording = {
     table: "Positions",
     downsampled: (shown: string, all: string): string => `${shown} of ${all} positions:`,
     time: "Time, by the device’s clock",
-    name: "Of",
+    name: "Name",
     latitude: "Latitude",
     longitude: "Longitude",
   },

@@ -5,8 +5,8 @@ export const recoveryKeys = {
     "If a register’s officers lose their passkeys, its printed recovery key approves their successors. Without one, the server’s operator can replace them alone, after 30 days of public notice.",
   none: "It has no recovery key.",
   present: (label: string, names: string): string => `Its recovery key is sheet ${label}, signed by ${names}.`,
-  make: "Make a recovery key",
-  replace: "Make a new recovery key",
+  make: "Create a recovery key",
+  replace: "Create a new recovery key",
   sheet: {
     heading: (register: string, label: string): string => `Recovery key of ${register}: sheet ${label}`,
     advice: (site: string): string =>
@@ -18,7 +18,7 @@ export const recoveryKeys = {
   code: "Recovery key, from the printed sheet",
   codeWrong: "That is not the key on the sheet. Check each group.",
   proposed: (label: string, names: string): string =>
-    `${names} signed sheet ${label}. It counts once a second person has signed it, and a holder of each approving office. Sign only after you have seen that sheet go into the safe.`,
+    `${names} signed sheet ${label}. It takes effect once a second person has signed it, and each approving position has a signature. Sign only after you have seen that sheet go into the safe.`,
   second: (label: string): string => `Sign sheet ${label}`,
   use: "Use the recovery key",
   useIntro: "Approve only if you have asked these people in person, and they hold the new passkeys.",
@@ -32,7 +32,7 @@ export const recoveryKeys = {
   addressSaved: "Your address is saved.",
   errors: {
     POLICY_FORBIDDEN:
-      "This passkey cannot sign that. It must hold an office in this register, and must not have ended.",
+      "This passkey cannot sign that. It must hold a position in this register, and must not be revoked.",
     MALFORMED_REQUEST: "Enter an email address such as name@example.gov.",
   },
 };

@@ -8,21 +8,21 @@ export const words = {
   },
   texts: {
     announced: (names: string, time: string): string =>
-      `The operator of this website says that the officers’ passkeys are lost. Unless an officer objects, the operator can put new passkeys in office from ${time} on, under these names: ${names}.`,
+      `The operator of this website says that the officers’ passkeys are lost. Unless an officer objects, the operator can appoint new passkeys starting ${time}, under these names: ${names}.`,
     objected: (names: string, _time: string): string =>
-      `An officer has objected, so the new passkeys under these names do not come into office: ${names}.`,
+      `An officer has objected, so the new passkeys under these names will not be appointed: ${names}.`,
     unacknowledged: (names: string, time: string): string =>
-      `On ${time}, the operator of this website put new passkeys in office, under these names: ${names}. Nobody else has acknowledged that. Ask the office before you rely on a later change.`,
+      `On ${time}, the operator of this website appointed new passkeys under these names: ${names}. No one else has acknowledged that. Ask the agency before you rely on a later change.`,
     acknowledged: (names: string, time: string): string =>
-      `On ${time}, the operator of this website put new passkeys in office, under these names: ${names}. A second person has acknowledged that.`,
+      `On ${time}, the operator of this website appointed new passkeys under these names: ${names}. A second person has acknowledged that.`,
   },
   unreached: (names: string): string => `No email address was known for: ${names}.`,
   objection: {
-    link: "If you hold an office here, you can object",
+    link: "If you hold a position here, you can object",
     intro:
-      "If you hold an office and did not expect this, object. Use your old passkey, even if it no longer signs you in.",
+      "If you hold a position and did not expect this, object. Use your old passkey, even if it no longer signs you in.",
     button: "Object with my passkey",
-    errors: { POLICY_FORBIDDEN: "This passkey held no office in the register. Choose the one that you had before." },
+    errors: { POLICY_FORBIDDEN: "This passkey held no position in the register. Choose the one that you had before." },
   },
   acknowledgment: {
     link: "Former officers and long-serving staff can acknowledge it",
@@ -31,7 +31,7 @@ export const words = {
     button: "Acknowledge with my passkey",
     errors: {
       POLICY_FORBIDDEN:
-        "This passkey cannot acknowledge it. That takes a former officer’s passkey, or one of a long-serving member of staff who was never an administrator.",
+        "This passkey cannot acknowledge it. The passkey must belong to a former officer, or to a long-serving staff member who was never an administrator.",
     },
   },
 };

@@ -1,11 +1,11 @@
 /** English words of the editor of redactions. */
 
 export const redact = {
-  heading: "Make a redacted copy",
+  heading: "Create a redacted copy",
   instructions: {
     video:
-      "Drag over a face to draw a box. Then go to a later moment and move the box: between such moments it follows by itself. Play the recording to check it. The original does not change.",
-    audio: "Play the recording, and mark what is to be muted. The original does not change.",
+      "Drag over a face to draw a box. Then go to a later moment and move the box. The box moves automatically between those moments. Play the recording to check it. The original does not change.",
+    audio: "Play the recording, and mark the parts to mute. The original does not change.",
     image: "Drag over a face to draw a box. The original does not change.",
   },
   play: "Play",
@@ -18,7 +18,7 @@ export const redact = {
   box: (number: number): string => `Box ${number}`,
   mute: (number: number): string => `Muted range ${number}`,
   boxPosition: (left: string, top: string, width: string, height: string): string =>
-    `${left} % from the left, ${top} % from the top, ${width} % wide, ${height} % high`,
+    `${left}% from the left, ${top}% from the top, ${width}% wide, ${height}% high`,
   releasedRange: "Part to release",
   reason: "Reason",
   from: "From",
@@ -38,24 +38,26 @@ export const redact = {
     empty: "Nothing is covered, muted or cut yet.",
   },
   publicNotice:
-    "Your name, the boxes, the times and the reasons are signed, and are public for good. Put no personal data into a reason. The copy has only the picture and sound that play here: no position, captions or thumbnail.",
-  createCopy: "Make the redacted copy",
+    "Your name, the boxes, the times and the reasons are signed, and are permanently public. Do not enter personal data in a reason. The copy has only the picture and sound that play here: no position, captions or thumbnail.",
+  createCopy: "Create the redacted copy",
   discard: "Discard the boxes and ranges",
   waiting: "Waiting for other redactions…",
-  rendering: "Making the copy…",
+  rendering: "Creating the copy…",
   cancel: "Cancel",
   done: "The redacted copy is filed with its original",
-  reviewNote: "Check all of it before you hand it out. If something still shows, correct it above and make a new copy.",
+  reviewNote:
+    "Check all of it before you hand it out. If something still shows, correct it above and create a new copy.",
   open: "Open the copy’s page",
   closeResult: "Close the copy",
   mayClose: "You may close this page. The copy will be here when you come back.",
   unchanged: "Nothing was released, and your boxes and ranges are kept.",
-  interrupted: "The system stopped while it made the copy. Unless the copy is listed with its original, make it again.",
+  interrupted:
+    "The system stopped while creating the copy. If the copy is not listed with its original, create it again.",
   unplayable: "This browser cannot show the working copy. Reload the page, or try another browser.",
   workspace: "Editor",
   picture: "Working copy",
   workingCopy: "You are looking at a working copy. The redacted copy is made from the original, at its full size.",
-  converted: "This recording must be encoded anew as a whole, so no part of the copy can be proven to be original.",
+  converted: "This recording must be completely re-encoded, so no part of the copy can be proven to be original.",
   hasData: "Its subtitles and data tracks are left out.",
   dropEarlySound: (seconds: string): string =>
     `Leave out the first ${seconds} seconds, which have no picture. Then the unchanged seconds can be proven to be original.`,
@@ -90,7 +92,7 @@ export const redact = {
   saving: {
     saved: "Your draft is saved.",
     saving: "Saving…",
-    failed: "Your last changes are not saved yet. Keep this page open: it tries again.",
+    failed: "Your last changes are not saved yet. Keep this page open while it retries.",
     conflict: "You changed this draft in another window, so your changes here are not saved.",
   },
   paper: {
@@ -105,7 +107,7 @@ export const redact = {
     noReason: "Give a reason, in up to 512 ordinary characters.",
     empty: "Nothing is blacked out or removed yet.",
     publicNotice:
-      "Your name, the reasons and their page numbers are signed, and are public for good. Put no personal data into a reason. The copy has only gray pictures of the pages, and no text that can be searched or copied.",
+      "Your name, the reasons and their page numbers are signed, and are permanently public. Do not enter personal data in a reason. The copy has only gray pictures of the pages, and no text that can be searched or copied.",
     discard: "Discard all changes",
     unchanged: "Nothing was released, and your changes are kept.",
   },

@@ -18,9 +18,9 @@ export const words = {
   intro: "Record a scanned document, and hand back its stamped copy and its receipt.",
   names: names as typeof names,
   loading: "Loading…",
-  signIn: "The counter is for clerks. Searching the index and getting a certified copy need no account.",
+  signIn: "The recording desk is for clerks. Searching the index and getting a certified copy need no account.",
   forbidden: {
-    heading: "Your account does not open the counter",
+    heading: "Your account has no access to the recording desk",
     text: "Ask your administrator for the role of registrar in this register.",
   },
   links: {
@@ -62,7 +62,7 @@ export const words = {
     "The image is withheld. Before you release it, check on every page that black areas cover the address, the signature and:",
   release: "Release the image",
   released: "The public now gets the image, with the black areas.",
-  publicNames: "Like a protected name",
+  publicNames: "Similar to a protected name",
   mayBePublic: (name: string): string => `“${name}” may be public`,
   fee: (amount: string): string => `Fee: ${amount}`,
   noLines: "Enter at least one name or parcel.",
@@ -75,7 +75,7 @@ export const words = {
   openInIndex: (number: string): string => `Open ${number} in the index`,
   reject: "Reject a document",
   reason: "Reason",
-  reasonHint: "It explains the unused number to everybody, so name nobody.",
+  reasonHint: "The reason is public, to explain the unused number. Do not name anyone.",
   submitRejection: "Reject",
   wasRejected: "The document with this number was rejected. Nothing is recorded under it.",
   papers: {
@@ -84,8 +84,8 @@ export const words = {
     receipt: "Save the receipt",
     notice: "Save the notice",
   },
-  generatingPdf: "Making the PDF…",
-  noCopy: "There is no public image of this document. Ask the office for a copy.",
+  generatingPdf: "Creating the PDF…",
+  noCopy: "There is no public image of this document. Ask the agency for a copy.",
   withheld: "Withheld",
   indexCorrectedOn: "The index was corrected on",
   correctedOn: "Indexed in error, and corrected on",
@@ -96,7 +96,7 @@ export const words = {
   wrongReference: "Indexed in error. This reference does not count.",
   wrongReferences: "Wrong references, which stay visible",
   wrongLines: "Wrong lines, which stay visible",
-  correctionHint: "Enter only what is to be added or changed.",
+  correctionHint: "Enter only what you want to add or change.",
   correctionReason: "Why it is corrected",
   submitCorrection: "Save the correction",
   corrected: "The index is corrected.",
@@ -106,16 +106,17 @@ export const words = {
   stillPublic: (names: string): string =>
     `Protected, but not yet withheld from the public: ${names}. Unless that is intended, open “Shield a person, or black out parts”, check the name, and save.`,
   others: {
-    alsoHere: (texts: string): string => `This document still shows: ${texts}. Check above whatever names this person.`,
+    alsoHere: (texts: string): string =>
+      `This document still shows: ${texts}. Above, check every entry that names this person.`,
     title: "This person’s other documents",
-    hint: "Check the names that are this person’s. Uncheck a namesake, since the public could no longer find that document by name.",
+    hint: "Check the names that are this person’s. Uncheck other people with the same name, or the public will not find their documents by name.",
     otherName: "Another name or spelling of this person",
     search: "Search",
     searching: "Looking for other documents…",
     searched: (names: string): string => `Searched for: ${names}.`,
     none: "The index has no other document with such a name.",
     incomplete:
-      "This list may lack documents: the name is very common, or a record is damaged. If it still says so after you have saved, tell your administrator.",
+      "This list may be incomplete: the name is very common, or a record is damaged. If it still says so after you have saved, tell your administrator.",
     failed: "The other documents could not be listed, so saving shields only this one. Press Search to try again.",
     checkSame: "Check all with the same name",
     uncheckAll: "Uncheck all",
@@ -154,55 +155,55 @@ export const words = {
   },
   faults: {
     followed:
-      "This register follows your office’s own system, which gives out the numbers. Record the document there. To shield a name or make a copy, search for the document.",
-    no_counter: "This register has no counter. Its profile needs a stamp and fees.",
+      "This register follows your agency’s own system, which gives out the numbers. Record the document there. To shield a name or make a copy, search for the document.",
+    no_counter: "This register has no recording desk. Its profile needs a stamp and fees.",
     not_scan: "This is neither a PDF nor a TIFF. Scan the document to one of these.",
-    damaged: "The file is damaged or cut short. Scan the document again.",
+    damaged: "The file is damaged or incomplete. Scan the document again.",
     undrawable:
-      "The stored image cannot be drawn whole, so it is neither shown nor copied. The office keeps the file as it came. Ask the office to scan the document again.",
+      "The stored image cannot be displayed in full, so it cannot be shown or copied. The agency keeps the file as it was received. Ask the agency to scan the document again.",
     encrypted: "The file is locked with a password. Ask for a copy without one.",
     encoding: "This kind of TIFF cannot be read. Scan in black and white, gray or RGB color, or to PDF.",
     too_large:
-      "The file has over 500 pages, or a page of over 100 million dots, or takes over two minutes to read. Scan at 300 dpi, in black and white.",
+      "The file has over 500 pages, or a page of over 100 million pixels, or takes over two minutes to read. Scan at 300 dpi, in black and white.",
     kind: "Choose the kind of document.",
     name: "Each line needs a name or a number, without “|”.",
     reason: "Give a reason.",
     not_indexed: "A number that it refers to is not in the index. Correct it, or confirm that it is in an older book.",
     unrelated:
-      "Nothing is saved yet: a document that it refers to shares neither a party nor a parcel with it. Correct the number, or confirm it below.",
+      "Nothing is saved yet: a document that it refers to has no party or parcel in common with it. Correct the number, or confirm it below.",
     rejected: "It cannot refer to a rejected document, or to itself.",
     protected_name:
-      "Nothing is saved yet: this is like a name that another document protects. If it is the same person, shield it. If not, confirm below that it may be public.",
+      "Nothing is saved yet: this is similar to a name that another document protects. If it is the same person, shield it. If not, confirm below that it may be public.",
     other_details:
       "This was saved before, with other details. Your changes were not saved. Open it in the index, and correct or shield it there.",
     old_feed_rules:
-      "The rules do not allow shielding a removed document yet. Ask your administrator to save the feed’s set-up again, and have the new rules approved.",
+      "The rules do not allow shielding a removed document yet. Ask your administrator to save the nightly export’s settings again, and have the new rules approved.",
     uncovered: "Black out what is protected first.",
     unchanged: "Select a wrong line, or enter a new one.",
   },
   errors: {
-    CONFLICT_EXISTS: "Somebody has changed this meanwhile. Reload the page.",
-    POLICY_TOO_LARGE: "A scan has at most 48 MB. Scan at 300 dpi, in black and white.",
-    POLICY_ERASED: "The scan was erased on an order.",
-    UNAVAILABLE_SERVER: "No answer came. Try again: nothing is done twice.",
-    PUSHBACK: "The office is busy. Try again in a minute.",
+    CONFLICT_EXISTS: "Someone has changed this meanwhile. Reload the page.",
+    POLICY_TOO_LARGE: "A scan can be at most 48 MB. Scan at 300 dpi, in black and white.",
+    POLICY_ERASED: "The scan was erased by order.",
+    UNAVAILABLE_SERVER: "The system did not respond. It is safe to try again: nothing is done twice.",
+    PUSHBACK: "The system is busy. Try again in a minute.",
   },
   alerts: {
     title: "Alerts for your name",
     intro:
-      "Get an email when a document is recorded under your name or your parcel. It is free, and nobody learns that you asked.",
+      "Get an email when a document is recorded under your name or your parcel. It is free, and no one learns that you asked.",
     name: "Name or parcel number",
     nameHint:
       "Your full name. “Jane Alexandra Doe” also finds “DOE, JANE A”. A nickname or former name needs its own alert.",
     address: "Your email address",
-    addressHint: "It is stored encrypted, and used only for these alerts. Each has a link that stops them.",
+    addressHint: "It is stored encrypted, and used only for these alerts. Every alert has a link to unsubscribe.",
     submit: "Send me alerts",
     sent: "An email is on its way. Open the link in it to confirm your address.",
     errors: {
-      MALFORMED_REQUEST: "Enter a name, and an address like name@example.org.",
-      NOT_FOUND: "This office sends no alerts by email.",
+      MALFORMED_REQUEST: "Enter a name, and an email address like name@example.org.",
+      NOT_FOUND: "This agency sends no alerts by email.",
       POLICY_FORBIDDEN: "This register has no public index of names.",
-      POLICY_RATE: "An address can ask five times a day. Try again tomorrow.",
+      POLICY_RATE: "Each email address is limited to five requests a day. Try again tomorrow.",
     },
   },
   oldIndex: {
@@ -236,7 +237,7 @@ export const words = {
     numbers: {
       question: (table: string, column: string): string =>
         `${table}: has a spreadsheet changed the numbers in “${column}”?`,
-      answers: { restore: "Yes: restore them", keep: "No: they are written so" },
+      answers: { restore: "Yes: restore them", keep: "No: they are correct as written" },
     },
     books: {
       searching: (count: number): string => `Looking for cited pages in the index: ${count}`,
@@ -251,15 +252,16 @@ export const words = {
         "A spreadsheet has lost its ID’s last digits. It may belong to any document, so none is imported. Export the table again, with the column as text.",
       no_name: "It has no name or number. Its document is imported without it.",
       unknown_book:
-        "No document here or in the index has this book and page. Its own is imported without this reference.",
-      several_targets: "Several documents have this book and page. Its own is imported without this reference.",
-      no_party: "It has no party. It is imported, but no name finds it.",
-      no_target: "It names no earlier document. Its own is imported without this reference.",
+        "No document here or in the index has this book and page. The row’s document is imported without this reference.",
+      several_targets:
+        "Several documents have this book and page. The row’s document is imported without this reference.",
+      no_party: "It has no party. It is imported, but a search by name will not find it.",
+      no_target: "It names no earlier document. The row’s document is imported without this reference.",
     },
     submit: "Import",
     sending: "Importing. Keep this page open.",
     done: (imported: number, known: number, refused: number): string =>
-      `Imported: ${imported}. There already: ${known}. Refused: ${refused}.`,
+      `Imported: ${imported}. Already in the index: ${known}. Refused: ${refused}.`,
     exists: "The index has this number already, with other content.",
   },
 };

@@ -20,7 +20,7 @@ export const words = {
   },
   unknown: {
     heading: "There is no such extract",
-    text: "The register has no such version of this record. Check the address, or scan the code again.",
+    text: "The register has no such version of this record. Check the link, or scan the code again.",
   },
   certificate: {
     heading: (title: string | undefined, number: string): string => `${title ?? "Certificate"}, record ${number}`,
@@ -32,18 +32,18 @@ export const words = {
   registeredSince: "Registered since",
   doubts: {
     not_issued: {
-      heading: "Do not rely on this paper",
+      heading: "Do not rely on this document",
       text: "The register has issued nothing with the facts in this QR code. Scan it again. If you get this answer again, ask the agency.",
     },
     unknown: {
-      heading: "This paper could not be checked",
-      text: "This device could not confirm the facts in the QR code with the agency’s system. Try again later, or ask the agency before you rely on the paper.",
+      heading: "This document could not be checked",
+      text: "This device could not confirm the facts in the QR code with the agency’s system. Try again later, or ask the agency before you rely on the document.",
     },
   },
   facts: {
-    heading: "Compare with the paper",
+    heading: "Compare with your document",
     signedOn: "The register signed these facts on",
-    compare: "If the paper says anything else, do not rely on it.",
+    compare: "If the document says anything else, do not rely on it.",
     state: "State on that day",
     holders: "Owners",
     charges: "Mortgages, liens, restrictions and notices",
@@ -56,15 +56,15 @@ export const words = {
     /** The paper says why: the value is private, or is no longer kept. */
     notShown: "Not shown here",
     more: (left: number, all: number): string =>
-      `The paper must list ${all} here. The QR code has no room for ${left} of them: check the PDF file for the rest.`,
-    shortened: "A text that ends in “…” is longer on the paper. Check the PDF file for the rest.",
+      `The document should list ${all} here. The QR code has no room for ${left} of them: check the PDF file for the rest.`,
+    shortened: "A text that ends in “…” is longer on the document. Check the PDF file for the rest.",
     privacyNote: (host: string): string =>
-      `Make sure that ${host} is the agency’s address. These facts come from the QR code, and were not sent to it.`,
+      `Make sure that ${host} is the agency’s website. These facts come from the QR code, and were not sent to that website.`,
   },
   paper: {
     fileHeading: "Do you have the PDF file?",
-    heading: "Is the paper itself genuine?",
-    text: "This address holds no signed facts, so this page confirms no name on the paper. If you typed it, scan the QR code. Otherwise check the PDF file, or ask for a new one.",
+    heading: "Is the document itself genuine?",
+    text: "This link contains no signed facts, so this page cannot confirm any name on the document. If you typed the link, scan the QR code. Otherwise check the PDF file, or ask for a new one.",
     drop: "Drop the PDF file here or",
     choose: "choose it",
     hint: "It stays on your device.",
@@ -72,13 +72,13 @@ export const words = {
     unreadable: "The file could not be read.",
     genuine: `Genuine. ${office} issued this exact file on`,
     otherExtract: (number: string, version: number): string =>
-      `This is another extract: of record ${number}, version ${version}. It was issued on`,
+      `This is a different extract: record ${number}, version ${version}. It was issued on`,
     unknown: `${office} has issued no such file. Ask for the file as it was issued.`,
     unreachable: "The system cannot be reached.",
     record: "Current record",
     verify: "Check it with its proof file",
   },
   errors: {
-    NOT_FOUND: "There is no record with this number. Check the address, or scan the code again.",
+    NOT_FOUND: "There is no record with this number. Check the link, or scan the code again.",
   },
 };

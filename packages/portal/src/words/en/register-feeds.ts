@@ -10,22 +10,22 @@ type Waiting = (name: string, file: string) => string;
 export const words = {
   title: "Nightly exports",
   intro:
-    "Your office keeps its own system. Each night’s export from it is taken in here, and a change that nobody has marked raises an alarm.",
+    "Your agency keeps its own system. Its nightly export is imported here, and any change that is not marked as a correction raises an alarm.",
   loading: "One moment…",
-  signIn: "Nightly exports are for the office’s staff.",
+  signIn: "Nightly exports are for the agency’s staff.",
   forbidden: {
     heading: "Your account has no access to this page",
-    text: "An administrator sets a nightly export up. Registrars, custodians and auditors see its nights.",
+    text: "An administrator sets up a nightly export. Registrars, custodians and auditors see each night’s results.",
   },
   errors: {
     NOT_FOUND: "No nightly export is set up for this.",
     POLICY_FORBIDDEN: "Your account may not do this, or the nightly export is stopped or not approved.",
-    CONFLICT_EXISTS: "The settings have changed meanwhile. Load the page again, and read them.",
+    CONFLICT_EXISTS: "The settings have changed meanwhile. Reload the page, and review them.",
   },
   mapping: mappingWords as typeof mappingWords,
   refusal: refusalWords as typeof refusalWords,
   none: "No nightly export is set up.",
-  newRegisterOfDeeds: "Recorded deeds and liens (first make their register)",
+  newRegisterOfDeeds: "Recorded deeds and liens (first create their register)",
   setUpFor: "Set one up for",
   columns: { target: "For", state: "Status", lastNight: "Last export" },
   states: {
@@ -37,7 +37,7 @@ export const words = {
     overdue: "An export is missing",
     unreadable: "The last export cannot be read",
     alarms: (count: number): string => `Open alarms: ${count}`,
-    awaited: (count: number): string => `Accepted records that wait: ${count}`,
+    awaited: (count: number): string => `Accepted records waiting for an export: ${count}`,
   },
   heading: (title: string): string => `Nightly export: ${title}`,
   progress: progress as typeof progress,
@@ -50,17 +50,17 @@ export const words = {
     lapsed:
       "The new settings were not approved in time, or the rules have changed since. An administrator must save them again.",
     overdue: (time: string): string =>
-      `No export has arrived since ${time}. Check that the office’s system still writes it.`,
+      `No export has arrived since ${time}. Check that the agency’s system still writes it.`,
     awaited: (count: number): string =>
-      `Accepted records that wait for an export that has them: ${count}. If the next one will not have their rows and images, deliver the export that raised the alarm again. If their alarm was accepted by mistake, reject it under “Accepted earlier”.`,
-    differs: "The last export still has changes that were rejected. Put them right in the office’s own system.",
+      `Accepted records waiting for an export that contains them: ${count}. If the next export will not contain their rows and images, deliver the export that raised the alarm again. If their alarm was accepted by mistake, reject it under “Accepted earlier”.`,
+    differs: "The last export still has changes that were rejected. Correct them in the agency’s own system.",
     waiting: {
       no_folder: ((name) => `The folder “${name}” does not exist yet.`) as Waiting,
-      no_table: ((name, file) => `The export “${name}” waits for its table ${file}.`) as Waiting,
-      no_done_file: ((name, file) => `The export “${name}” waits for its last file, ${file}.`) as Waiting,
-      changing: ((name) => `The export “${name}” is taken once it has stopped changing.`) as Waiting,
+      no_table: ((name, file) => `The export “${name}” is waiting for its table ${file}.`) as Waiting,
+      no_done_file: ((name, file) => `The export “${name}” is waiting for its last file, ${file}.`) as Waiting,
+      changing: ((name) => `The export “${name}” is processed once it has stopped changing.`) as Waiting,
       failed: ((name) =>
-        `An error has cut off the export “${name}”. Ask your IT staff. One from another computer must be sent again.`) as Waiting,
+        `An error interrupted the export “${name}”. Ask your IT staff. If it came from another computer, it must be sent again.`) as Waiting,
     },
   },
   toApprovals: "See what awaits approval",
@@ -68,39 +68,39 @@ export const words = {
   settings: "Settings",
   howRead: "How the export is read",
   change: "Change the settings",
-  takeNow: "Take the exports now",
-  takeNowText: "Exports are taken by themselves. If you know that one is written completely, you need not wait.",
+  takeNow: "Process the exports now",
+  takeNowText: "Exports are processed automatically. If you know that an export is complete, you do not have to wait.",
   stop: "Stop this nightly export",
   stopNow: "Stop it",
-  stopText: "No more exports are taken, and these settings are forgotten. The records, nights and alarms stay.",
+  stopText: "No more exports are processed, and these settings are deleted. The records, nights and alarms stay.",
   delivery: {
     folder: (name: string): string =>
-      `Have the office’s system write each export into the folder “${name}”, or into a new folder within it. “${name}” lies in the folder for nightly exports, which your IT staff chose with the setting “feeds”.`,
+      `Have the agency’s system write each export into the folder “${name}”, or into a new folder within it. “${name}” is in the folder for nightly exports, which your IT staff chose with the setting “feeds”.`,
     command: "On the computer that writes the export, run this as the last step of the nightly job:",
     folderWord: "EXPORT-FOLDER",
   },
   approval: {
-    intro: "This lets the office’s own system enter and correct records, each night and unattended.",
-    signIn: "Before you approve, sign in as a registrar or an auditor to read how the export is taken.",
-    replaced: "These are not the settings that were saved last, so they would take nothing. Do not approve them.",
+    intro: "This lets the agency’s own system enter and correct records, each night and unattended.",
+    signIn: "Before you approve, sign in as a registrar or an auditor to read how the export is processed.",
+    replaced: "These are not the settings that were saved last, so they would import nothing. Do not approve them.",
     heading: "Awaiting approval",
     byCustodian: "A custodian who did not save these settings approves them.",
     approve: "Approve these settings",
   },
   summary: {
     counter:
-      "The counter closes, unless your system’s numbers prove to be unlike its own. Clerks can still shield names and make copies.",
-    adds: "Each new row becomes a record. Records that were made here are never changed.",
+      "The recording desk closes, unless your system’s numbers turn out to differ in format from the desk’s numbers. Clerks can still shield names and issue copies.",
+    adds: "Each new row becomes a record. Records that were created here are never changed.",
     corrections:
-      "A row that the export marks as a correction usually changes its record at once. It raises an alarm if, for example, it could hide or disclose the record, or changes a parent. Whoever can write the export can set that mark, and the record’s history shows the change.",
+      "A row that the export marks as a correction usually changes its record at once. It raises an alarm if, for example, it could hide or disclose the record, or changes a parent. Anyone who can write the export can set that mark. The record’s history shows the change.",
     noCorrections: "No column marks a correction, so every changed row raises an alarm.",
     alarms: "Any other change, and any changed image or file, waits until an officer accepts or rejects it.",
     scopes: {
       full: "Each export has every record, so a missing one raises an alarm.",
       changes: "Each export has only new and changed records, so a missing one is not noticed.",
     },
-    fileOptional: "A new record is taken even if its file is missing.",
-    fromFolder: (name: string): string => `Exports are taken from the folder “${name}”.`,
+    fileOptional: "A new record is imported even if its file is missing.",
+    fromFolder: (name: string): string => `Exports are read from the folder “${name}”.`,
     fromSender: "Exports are sent by another computer, which has its own access token.",
     table: (file: string): string => `The table ${file}`,
     quoted: (text: string): string => `“${text}”`,
@@ -112,26 +112,27 @@ export const words = {
   },
   night: {
     heading: "Nights",
-    none: "No export has been taken yet.",
+    none: "No export has been processed yet.",
     folder: (name: string): string => `Export “${name}”.`,
     outcomes: {
       added: "New",
       corrected: "Corrected",
       refused: "Refused",
-      alarming: "Alarming",
+      alarming: "Raised an alarm",
       unchanged: "Unchanged",
       rejected: "Rejected before",
       outdated: "Replaced by a later version",
     },
     states: {
-      running: "It is not finished yet. If it was interrupted, as by a full disk, it continues at the next attempt.",
-      older: "A later export was taken before it, so it has changed no record.",
-      unreadable: "Nothing of it was taken.",
+      running:
+        "It is not finished yet. If it was interrupted, for example by a full disk, it continues at the next attempt.",
+      older: "A later export was processed first, so this one changed no records.",
+      unreadable: "Nothing in it was imported.",
     },
     missingColumn: (file: string, column: string): string =>
       `The table ${file} has no column “${column}”. Correct the export, or the settings.`,
     linesLost: "This night’s lists are no longer kept.",
-    hidden: "Records that your role may not read are counted, and not listed.",
+    hidden: "Records that your role may not read are counted but not listed.",
   },
   alarm: {
     heading: "Alarms",
@@ -139,9 +140,9 @@ export const words = {
     open: (count: number): string =>
       `Open alarms: ${count}. A record stays unchanged until you decide its alarm. While it is under review, only staff get its image or a copy.`,
     kinds: {
-      changed: "Changed in the office’s system",
+      changed: "Changed in the agency’s system",
       file: "Another image or file",
-      vanished: "Gone from the office’s system",
+      vanished: "Gone from the agency’s system",
     },
     effects: {
       changed: "Accepting makes the export’s values a new version. Rejecting keeps the record as it is.",
@@ -149,36 +150,36 @@ export const words = {
       vanished:
         "Accepting notes that it was removed, and erases nothing. The public then sees at most its number. Rejecting keeps the record as it is.",
     },
-    many: (count: number): string => `Records concerned: ${count}.`,
+    many: (count: number): string => `Records affected: ${count}.`,
     groupEffects: {
       mixed:
-        "One decision cannot accept them all, and so many may mean a faulty export. Reject them all, or have an alarm raised for each.",
+        "They cannot all be accepted at once, and so many alarms may mean that the export is wrong. Reject them all, or have an alarm raised for each.",
       changed: "They all differ in the same way, and in nothing else. Accepting gives each a new version.",
-      file: "Only their files differ, as after an upgrade of the office’s system. Attestry cannot tell whether they show the same, so look at the sample. Accepting makes the new files the current ones, and the earlier files stay valid.",
+      file: "Only their files differ, as after an upgrade of the agency’s system. Attestry cannot tell whether the files show the same content, so look at the sample. Accepting makes the new files the current ones, and the earlier files stay valid.",
       withheld:
-        "Accepting withholds all their images from the public. If the export was only cut short, reject, and export again.",
+        "Accepting withholds all their images from the public. If the export was just incomplete, reject, and export again.",
       vanished:
-        "Accepting notes them all as removed, and their papers no longer hold. If the export was only cut short, reject, and export again.",
+        "Accepting notes them all as removed, and their documents are no longer in force. If the export was just incomplete, reject, and export again.",
     },
     sample: "A sample, chosen at random",
     acceptAll: (count: number): string => `Accept all ${count}`,
     decideEach: "Decide each on its own",
     remaining: (count: number): string => `Still waiting for an export that has them: ${count}.`,
-    manyRestored: "Later exports have what was missing. Whatever they still lack has an alarm of its own.",
+    manyRestored: "Later exports contain what was missing. Anything still missing has its own alarm.",
     manyUnderReview: (count: number): string =>
-      `Under review now: ${count}. Rejecting ends that, and the public gets their earlier images and values again.`,
+      `Under review now: ${count}. Rejecting ends the review, and the public gets their earlier images and values again.`,
     manyNotUnderReview: "This alarm puts them under review only once you accept it.",
     filesMissing: "Images or files are missing or empty",
-    restored: "A later export has what was missing, so this alarm keeps nothing under review.",
+    restored: "A later export has what was missing, so this alarm no longer puts any record under review.",
     rejectToClose: "Reject the alarm to close it.",
     imageAwaitsClerk:
-      "After you reject, the image stays withheld until a clerk releases it on the record’s page. First compare it with the office’s own system, which may have blacked out more.",
-    hidden: "Your role does not show which record it is.",
+      "After you reject, the image stays withheld until a clerk releases it on the record’s page. First compare it with the agency’s own system, which may have blacked out more.",
+    hidden: "Your role does not let you see which record it is.",
     part: "What differs",
     before: "On record",
     after: "In the export",
     wholeRecord: "The record",
-    compareFiles: "This page cannot show the new file. Look at it in the office’s own system before you decide.",
+    compareFiles: "This page cannot show the new file. Look at it in the agency’s own system before you decide.",
     imageWithheld:
       "The export no longer has this record’s image. Accepting withholds it from the public here too, and only staff can then check that file. Rejecting publishes it again.",
     imageGone: "Image withheld",
@@ -191,7 +192,7 @@ export const words = {
         "A parent has changed. After a correction, staff still see the earlier names. An adoption seals the original, so that only a court can open it. Neither can be undone.",
       unapproved:
         "A parent has changed. If this is an adoption, do not accept it yet, because the original would not be sealed. First an administrator saves this export’s settings again, and the officers approve them.",
-      reasonHint: "Other staff can read the reason, so do not name anybody or mention an adoption.",
+      reasonHint: "Other staff can read the reason, so do not name anyone or mention an adoption.",
       accept: "Accept as an adoption",
       acceptCorrection: "Accept as a correction",
     },
@@ -205,17 +206,16 @@ export const words = {
       "It cannot be accepted yet: the approved rules do not remove a record in this state. Leave the alarm open. An administrator saves the settings again under “Change the settings”, and the officers approve them.",
     obstacles: {
       signed:
-        "It cannot be accepted: somebody has signed a change of this record here. Change it with the register’s own forms.",
+        "It cannot be accepted: someone has signed a change of this record here. Change it with the register’s own forms.",
       erased:
         "It cannot be accepted: parts of this record were erased or shielded. Change it with the register’s own forms.",
       pending: "It cannot be accepted until the pending application on this record is decided.",
-      rules: "It cannot be accepted: the register’s rules do not allow this change. Correct the office’s own system.",
+      rules: "It cannot be accepted: the register’s rules do not allow this change. Correct the agency’s own system.",
       outdated: "It cannot be accepted: a later export has changed this record.",
       lost: "It cannot be accepted: its details are lost. Reject it, or wait for the next export.",
     },
     errors: {
-      CONFLICT_EXISTS:
-        "Somebody has decided this meanwhile, or the record cannot take the change. Load the page again.",
+      CONFLICT_EXISTS: "Someone has decided this meanwhile, or the record cannot take the change. Reload the page.",
       POLICY_FORBIDDEN:
         "Only an officer who may see the whole record can decide this, and only while the nightly export is approved.",
       MALFORMED_REQUEST: "Write the reason in one line of plain text.",
@@ -224,23 +224,23 @@ export const words = {
   setUp: {
     heading: (title: string): string => `Set up the nightly export: ${title}`,
     intro:
-      "Show this page one night’s export. It guesses what the columns mean, and you check the result. You do this once.",
-    changeIntro: "These are the saved choices. Choose a night’s export to see what they make of it.",
+      "Choose one night’s export as a sample. This page guesses what the columns mean, and you check the result. You do this once.",
+    changeIntro: "These are the saved choices. Choose a night’s export to preview the result.",
     steps: {
       sample: "1. Choose a sample night",
       columns: "2. Check what the columns mean",
       night: "3. Describe the export",
       result: "4. Check the result",
-      delivery: "5. Say how it arrives",
+      delivery: "5. Choose how it arrives",
       publication: "6. Choose what the public gets",
     },
     drop: "Drop the export’s folder here or",
     pick: "choose its files",
-    dropHint: "The sample stays on this computer. Of the images, only the names are read.",
+    dropHint: "The sample stays on this computer. Only the file names of images are read.",
     pickFolder: "Or choose the whole folder",
     found: (tables: number, files: number): string => `Tables: ${tables}. Other files: ${files}.`,
     fileNames: (names: string): string => `They are named like ${names}.`,
-    noTables: "No table was found. A table is a text file or a workbook (.xlsx), and may lie in a ZIP file.",
+    noTables: "No table was found. A table is a text file or a workbook (.xlsx), and may be in a ZIP file.",
     unreadable: "The sample cannot be read. Choose it again.",
     firstTable: "This table has one row for each record.",
     otherTable: "This table adds to the records.",
@@ -251,7 +251,7 @@ export const words = {
     tabs: "Tabs separate the cells",
     separator: "Character between the cells",
     hasHeader: "The first line names the columns",
-    hasQuotes: "Cells may stand in quotation marks",
+    hasQuotes: "Cells may be in quotation marks",
     sheet: "Sheet",
     skipLines: "Lines to skip at the top",
     skipLinesHint: "Such as a count of the rows. Titles above the columns’ names are skipped anyway.",
@@ -266,7 +266,7 @@ export const words = {
     encoding: "Accented letters are written in",
     encodings: { "utf-8": "Unicode (UTF-8)", "windows-1252": "Windows (Western)" },
     doneFile: "File that is written last (optional)",
-    doneFileHint: "Without one, an export is taken once it has stopped changing.",
+    doneFileHint: "Without one, an export is processed once it has stopped changing.",
     noSample: "Choose a sample night to see its records.",
     result: (records: number, corrections: number, badRows: number): string =>
       `Records: ${records}. Marked as corrections: ${corrections}. Refused rows: ${badRows}.`,
@@ -277,7 +277,7 @@ export const words = {
     ways: { folder: "In a folder on this server", sender: "From another computer" },
     noFolder:
       "This server has no folder for nightly exports. Your IT staff can name one with the setting “feeds”. Or send it from another computer.",
-    newToken: "Make a new access token for that computer",
+    newToken: "Create a new access token for that computer",
     overdue: "Warn if nothing arrives for",
     overdueHint: "Choose 84 hours if weekends have no export.",
     hours: (count: number): string => `${count} hours`,

@@ -27,13 +27,13 @@ export const history = {
   },
   review: {
     heading: "Under review",
-    text: "The office is checking a change to this record. Until it decides, the public gets no image or copy. Ask the office before you rely on it.",
+    text: "The agency is checking a change to this record. Until it decides, the public gets no image or copy. Ask the agency before you rely on it.",
   },
   linkedFrom: "Records that refer to this one",
   linksIncomplete: "The register is still being indexed, so records that refer to this one may be missing.",
   dayBook: {
     title: "Daily report",
-    intro: (zone: string): string => `Everything that was registered, in its order. Days are in ${zone}.`,
+    intro: (zone: string): string => `Everything that was registered, in order. Days are in ${zone}.`,
     show: "Show",
     countBy: "Count by",
     periods: { day: "Day", month: "Month", year: "Year" },
@@ -59,7 +59,7 @@ export const history = {
     errors: {
       POLICY_FORBIDDEN: "The daily report of this register is not public. Sign in as its registrar or auditor.",
       MALFORMED_REQUEST: "Choose a first day, and a last day that is not before it.",
-      NOT_FOUND: "This office keeps no such register.",
+      NOT_FOUND: "This agency keeps no such register.",
     },
   },
 };

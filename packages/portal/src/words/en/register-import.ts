@@ -21,7 +21,7 @@ const ask: Readonly<Record<MappingQuestion["code"], Say<string>>> = {
   names: (names) => `Who is meant by “${names}”?`,
   number: () => "Which column has the record’s number?",
   holder: () => "Which column names the owner?",
-  "further-holder": (column) => `Does ${column} name a further owner?`,
+  "further-holder": (column) => `Does ${column} name another owner?`,
   share: (column) => `Is ${column} an owner’s share?`,
   lender: (column) => `Does ${column} name a lender? Each loan needs a row of its own.`,
   role: (column) => `Does ${column} say that this person is not an owner? If so, remove the row from the table.`,
@@ -30,8 +30,8 @@ const ask: Readonly<Record<MappingQuestion["code"], Say<string>>> = {
   unit: (column) => `In which unit is ${column}?`,
   currency: (column) => `In which currency is ${column}? Others are listed under “Currency”.`,
   order: (column) => `Does the day or the month come first in ${column}?`,
-  mark: (column) => `Which mark stands before the decimals in ${column}?`,
-  date: (column) => `Some cells of ${column} are no whole date. Correct the table, or keep them as text?`,
+  mark: (column) => `Which mark comes before the decimals in ${column}?`,
+  date: (column) => `Some cells of ${column} are not complete dates. Correct the table, or keep them as text?`,
 };
 
 const answer: Readonly<Record<MappingAnswer["code"], Say<readonly string[]>>> = {
@@ -59,7 +59,7 @@ export const words = {
   signIn: "Importing records is for registrars.",
   forbidden: {
     heading: "Your account cannot import records",
-    text: "It requires the role registrar. Ask whoever manages access in your agency.",
+    text: "It requires the role registrar. Ask the person who manages access at your agency.",
   },
   terms: terms as typeof terms,
   files: "Files and their columns",
@@ -71,7 +71,7 @@ export const words = {
     hint: "A workbook (.xlsx), CSV, a zipped shapefile, GeoPackage or GeoJSON",
   },
   parcels: { label: "Drop a file of parcels here or", hint: "Only if the outlines are in a second file" },
-  columns: "Which column has what",
+  columns: "What each column contains",
   notChosen: "Choose…",
   mustChoose: "The file has several sheets or layers. Choose the one to import.",
   header: ({ rows, skipped }: Readonly<Record<"rows" | "skipped", readonly number[]>>): string =>
@@ -152,7 +152,7 @@ export const words = {
     `Row ${row}${others > 0 ? `, and ${others.toLocaleString("en")} more` : ""}`,
   questionTexts: ask as typeof ask,
   answerTexts: answer as typeof answer,
-  otherNames: { label: "Or write the owners", hint: "With “;” between them", submit: "Take these names" },
+  otherNames: { label: "Or write the owners", hint: "With “;” between them", submit: "Use these names" },
   previewAgain: "Preview again",
   reading: "Reading the files",
   checking: "Checking the records",
@@ -171,12 +171,12 @@ export const words = {
   warnings: {
     crossed: "its outline crosses itself",
     deceased: "an owner seems to have died, and is imported as written:",
-    "doubtful-name": "its names may not be one owner each, and are taken as the mapping says",
+    "doubtful-name": "its names may not be one owner each, and are imported as the mapping says",
     duplicate: "it has the same name and date of birth as",
     overlap: "its outline overlaps that of",
-    "no-outline": "it has no outline of an area, so it is on no map",
+    "no-outline": "it has no outline, so it does not appear on a map",
     "no-value": "it has no value for",
-    unowned: "no row of the table names this row of the parcels, so it is left out",
+    unowned: "no row of the table refers to this parcel row, so it is left out",
   },
   leftOut: (columns: string): string => `These columns are left out: ${columns}.`,
   saveList: "Save the whole list",

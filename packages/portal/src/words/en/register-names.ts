@@ -6,14 +6,14 @@ export const names = {
     spelling: "Similar: another spelling or ending",
     initials: "Similar: initials, a middle name or part of the name differ",
     words: "Contains your words",
-    beginning: "Begins like your words",
+    beginning: "Begins with your words",
   },
   rules: {
     heading: "How names are compared",
     items: [
-      "Capitals, accents, punctuation, spaces and the order of words do not count. Nor do endings such as LLC, Inc. and Jr.",
+      "Capitals, accents, punctuation, spaces and the order of words are ignored. So are endings such as LLC, Inc. and Jr.",
       "An initial stands for a first or middle name, and a middle name may be missing. Half of a double surname is enough.",
-      "The parts of a parcel number must be in order. Dashes and leading zeros do not count.",
+      "The parts of a parcel number must be in order. Dashes and leading zeros are ignored.",
       "Misspellings and nicknames are not found. Search for them too, and look at the names nearby in the alphabet.",
     ] as readonly string[],
   },

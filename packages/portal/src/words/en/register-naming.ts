@@ -4,7 +4,7 @@ import { words as share } from "./share.ts";
 export const words = {
   share: share as typeof share,
   person: "Person",
-  nobody: "Nobody chosen",
+  nobody: "No one chosen",
   you: "You",
   unnamed: (code: string): string => `Person ${code}`,
   hint: "Choose them by name. If they are not listed, invite them.",
@@ -12,45 +12,45 @@ export const words = {
   missing: "Choose a person, or invite them.",
   invite: "Invite by QR code or link",
   invitation:
-    "Let them scan this with their phone, or send them the address. Keep this page open: their name appears here.",
+    "Let them scan this with their phone, or send them the link. Keep this page open: their name appears here.",
   waiting: "Waiting for their answer…",
   paste: "Paste a card’s link or a key instead",
   code: "Link or key",
   codeInvalid: "This is neither a card’s link nor a key. Copy all of it.",
   invitationPage: {
-    title: "Somebody wants to name you in an application",
+    title: "Someone wants to name you in an application",
     intro:
       "They need your name and your passkey. This approves nothing: you read the application first, and sign it separately.",
-    brokenLink: "This address is incomplete. Scan the QR code again, or ask for a new invitation.",
+    brokenLink: "This link is incomplete. Scan the QR code again, or ask for a new invitation.",
     passkey: "Your passkey",
     name: "Your name",
-    nameHint: "Only whoever invited you can read it.",
+    nameHint: "Only the person who invited you can read it.",
     send: "Send my name",
     sent: (code: string): string =>
       `Sent. Their form now shows your name, and ${code}. If it does not, send them your card from “Your passkey”.`,
     next: "Your passkey, and what awaits you",
     errors: {
       CONFLICT_EXISTS:
-        "Somebody has answered this invitation already. Tell whoever invited you, and ask for a new one.",
+        "Someone has answered this invitation already. Tell the person who invited you, and ask for a new one.",
     },
   },
   card: {
     title: "Keep this person’s card",
-    brokenLink: "This address is incomplete. Ask for the card again.",
+    brokenLink: "This link is incomplete. Ask for the card again.",
     verifyWarning: (code: string): string =>
-      `Anybody can put any name on a card. Keep it only if it came from that person: “Your passkey” on their own device shows ${code}.`,
+      `Anyone can put any name on a card. Keep it only if it came from that person: “Your passkey” on their own device shows ${code}.`,
     name: "Name",
     save: "Keep it on this device",
-    notSaved: "This browser keeps nothing for this page. Paste the card’s link into the form instead.",
+    notSaved: "This browser cannot save the card. Paste the card’s link into the form instead.",
     saved: "Kept. Forms on this device now offer this person by name.",
     findRecord: "Find the record",
   },
   ownCard: {
     intro: (code: string): string =>
-      `Whoever names you in an application can invite you, or use your card. Their form then shows ${code}.`,
+      `Anyone who wants to name you in an application can invite you, or use your card. Their form then shows ${code}.`,
     show: "Show your card",
     name: "Name on the card",
-    nameHint: "Whoever gets the card can read it.",
+    nameHint: "Anyone who gets the card can read it.",
     copy: "Copy your card’s link",
     code: "Your whole code, for programs",
   },

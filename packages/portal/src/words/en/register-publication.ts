@@ -6,12 +6,12 @@ export const publication = {
   texts: {
     nothing: "Only those who may see a record can check its files.",
     proofs:
-      "Whoever has a file can check it, and learns its record’s number and whether it still holds. Nothing can be searched or downloaded.",
-    records: "Anybody can look the records up, and see the details that the register’s rules make public.",
-    images: "Anybody can search the names, see the images and download certified copies, free of charge.",
+      "Anyone with a file can check it, and see its record number and whether it is still in force. Nothing can be searched or downloaded.",
+    records: "Anyone can look the records up, and see the details that the register’s rules make public.",
+    images: "Anyone can search the names, see the images and download certified copies, free of charge.",
   },
   question: "What does the public get?",
-  hint: "This holds for the whole register, also for the records that it has already. With proofs only, the public’s alerts stop. You can change it later, but cannot take back what somebody has downloaded.",
+  hint: "This applies to the whole register, including existing records. With proofs only, alerts to the public stop. You can change it later, but cannot take back what someone has downloaded.",
   recommended: "(recommended)",
   needsChoice:
     "An administrator has yet to choose what the public gets, under “Change the settings”. We recommend proofs only.",

@@ -7,8 +7,8 @@ import { terms } from "./register-terms.ts";
 
 export const words = {
   title: "Registers",
-  intro: "See who holds what today, which applications are pending, and the full history. You need no account.",
-  proofsIntro: "This register is not published. You can check a file that you have. For anything else, ask the office.",
+  intro: "See who owns what today, which applications are pending, and the full history. You need no account.",
+  proofsIntro: "This register is not published. You can check a file that you have. For anything else, ask the agency.",
   terms: terms as typeof terms,
   history: history as typeof history,
   names: names as typeof names,
@@ -40,12 +40,12 @@ export const words = {
     incomplete: "The register is still being indexed, so records may be missing.",
     none: "No record was found. Check the number on the deed or on the extract.",
     unpublished:
-      "This register cannot be searched here. It may still have what you are looking for, so ask the office. If you have a file, choose “Check a document”.",
-    noNames: "Names are searched only for those who may see them, such as a registrar who has signed in.",
+      "This register cannot be searched here. It may still have what you are looking for, so ask the agency. If you have a file, choose “Check a document”.",
+    noNames: "Only people who may see names, such as a signed-in registrar, can search by name.",
     pending: "Pending applications",
-    noSuchRegister: "This office keeps no such register.",
-    noOfficials: "It takes no applications yet",
-    noRegisters: "This office keeps no registers.",
+    noSuchRegister: "This agency keeps no such register.",
+    noOfficials: "Not accepting applications yet",
+    noRegisters: "This agency keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),
     uncounted: "Some or all of its records are not public",
@@ -70,7 +70,7 @@ export const words = {
     holders: "Owners",
     charges: "Mortgages, liens, restrictions and notices",
     entries: "Entries",
-    askForExtract: "For a name that is not shown here, ask the office.",
+    askForExtract: "For a name that is not shown here, ask the agency.",
     getExtract: "Get a certified extract",
     noCharges: "No mortgage, restriction or notice is on this record.",
     parcel: "Parcel",
@@ -84,40 +84,40 @@ export const words = {
     awaitsYou: "Your approval is missing.",
     history: "History",
     continuesIn: "This record is closed. It continues in",
-    predecessors: "Out of",
+    predecessors: "Created from",
     successors: "Continued in",
     togetherWith: "Together with",
     application: (number: number): string => `Application ${number}`,
     lodged: "received",
     entry: (index: number): string => `Proof of registration ${index}`,
     documents: (count: number): string => (count === 1 ? "1 supporting document" : `${count} supporting documents`),
-    fingerprintText: "Anybody who has the document can compare its digital fingerprint:",
+    fingerprintText: "Anyone who has the document can compare its digital fingerprint:",
     inDoubt: "This may be out of date: the register’s ledger does not confirm it as the newest version.",
     decidedByLabel: "Who decides",
     decidedBy: (ledger?: RecordOnLedger): string => {
-      if (ledger === undefined) return "this office’s system alone, by the register’s rules.";
+      if (ledger === undefined) return "this agency’s system alone, by the register’s rules.";
       const { chainId, contract, state, block } = ledger;
       const onLedger = {
         "in force": `The contract has this version of the record${block === undefined ? "" : `, since block ${block}`}.`,
         absent: "The record is not on the ledger yet; it is added with its next change or extract.",
         ahead: "The contract has later changes of this record. What you see here is out of date.",
-        different: "The contract’s copy of this record differs. Ask the register before you rely on it.",
+        different: "The contract’s copy of this record differs. Ask the agency before you rely on it.",
         unreachable: "The ledger cannot be reached now.",
       }[state];
-      return `this office’s system, and the register’s contract on a ledger (chain ${chainId}, ${contract}). ${onLedger}`;
+      return `this agency’s system, and the register’s contract on a ledger (chain ID ${chainId}, ${contract}). ${onLedger}`;
     },
     apply: "Apply for a change",
     invite: (name: string): string => `Add the passkey of ${name}`,
     identifyOnce: (name: string): string => `Identify ${name} once, for all their titles and liens`,
     represented: (who: string, ground: string): string => `${who} acted for those without a passkey, on ${ground}.`,
-    storedDocuments: "The application, with the documents that the office has",
+    storedDocuments: "The application, with the documents that the agency has",
     inviteText:
-      "Check the person’s identity. Then let them scan this with their phone: they create a passkey there, and apply.",
+      "Check the person’s identity. Then have them scan this code with their phone, where they create a passkey and apply.",
   },
   follow: {
     heading: "Follow this record",
     feed: "With a feed reader",
-    text: "Give this address to a feed reader. It notifies you as soon as somebody applies for a change, while there is still time to object.",
+    text: "Add this URL to a feed reader. It notifies you as soon as someone applies for a change, while there is still time to object.",
   },
   extract: {
     issue: "Issue an extract",

@@ -9,7 +9,7 @@ export const words = {
   entries: entries as typeof entries,
   registers: registers as typeof registers,
   more: "More ways to search",
-  moreHint: "These look only among certified documents.",
+  moreHint: "These filters search only certified documents.",
   applyFilters: "Apply filters",
   results: "Certified documents",
   newestResults: "Newest certified documents",

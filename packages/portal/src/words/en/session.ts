@@ -11,13 +11,13 @@ export const words = {
   },
   ended: {
     heading: "Your session has ended",
-    text: "Sign in again to go on where you were. What you typed is kept, and hidden until then.",
+    text: "Sign in again to continue where you left off. What you typed is kept, and hidden until then.",
     operator: "Open a new sign-in link in another tab, and come back to this one. This command prints a link:",
-    somebodyElse: "If somebody else signs in, the unsent work is deleted.",
+    somebodyElse: "If someone else signs in, the unsent work is deleted.",
     leave: "Delete unsent work and sign out",
   },
   left: "This page is closing. If it stays, reload it.",
-  renewed: "You are signed in again. Close this tab, and go on in the one where you were working.",
+  renewed: "You are signed in again. Close this tab, and continue in the one where you were working.",
   unreadableAddress: "For privacy, this link does not bring back what was typed or scanned. Enter it again.",
   restored: {
     text: "What you typed on this page earlier was kept. Check it before you send it.",

@@ -5,10 +5,10 @@ import { words as work } from "./register-work.ts";
 
 export const words = {
   title: "For staff",
-  intro: "Citizens need no account: checking a file and looking up a record are open to everybody.",
+  intro: "Citizens need no account: checking a file and looking up a record are open to everyone.",
   loading: "One moment…",
   signIn:
-    "Use the passkey that you made with your invitation. If you have lost it, ask an administrator for a new link.",
+    "Use the passkey that you created with your invitation. If you have lost it, ask an administrator for a new link.",
   applications: applications as typeof applications,
   work: work as typeof work,
   recovery: recoveryKeys as typeof recoveryKeys,
@@ -27,8 +27,8 @@ export const words = {
   oldest: "Oldest",
   openCases: "Open cases",
   feeds: "Nightly exports",
-  feedRefusals: (title: string): string => `${title}: rows that the nightly export has not taken`,
-  feedAlarms: (title: string): string => `${title}: alarms of the nightly export`,
+  feedRefusals: (title: string): string => `${title}: rows not imported from the nightly export`,
+  feedAlarms: (title: string): string => `${title}: nightly export alarms`,
   feedOfCases: "Cases",
   due: "Due for disposition",
   underADay: "Under a day",
@@ -47,10 +47,10 @@ export const words = {
   sealWithKey: "Certify a file with a key that is enrolled on this device",
   offices: (register: string, offices: string): string => `${register}: you approve as ${offices}.`,
   noRole:
-    "To certify files you need no role, only an enrolled key: that page helps you ask for it. For other work, an administrator can give you a role.",
+    "To certify files you need an enrolled key, but no role. You can request enrollment on the “Certify a file” page. For other work, an administrator can give you a role.",
   awaitingApproval: (register: string): string => `${register}: changes that await your approval`,
   pending: {
-    intro: "Those in office approve them with their passkeys. They need not sign in.",
+    intro: "The appointed officers approve these changes with their passkeys. They do not have to sign in.",
     approved: "Your approval was recorded.",
     none: "No change awaits approval.",
   },
@@ -69,7 +69,7 @@ export const words = {
     signIn: "Already have your passkey? Sign in",
     errors: {
       POLICY_SIGN_IN: "This link was used, has expired, or was replaced. Ask an administrator for a new one.",
-      POLICY_PASSKEY_ADDRESS: "Passkeys do not work at this address. Ask an administrator for a new link.",
+      POLICY_PASSKEY_ADDRESS: "Passkeys do not work at this URL. Ask an administrator for a new link.",
       USAGE: "Your device did not create or use a passkey, or you declined. Try again.",
       NOT_FOUND: "You used two different passkeys. Use the same one each time.",
       MALFORMED_REQUEST: "Enter your name: up to 64 characters, without colons or brackets.",

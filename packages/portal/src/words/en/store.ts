@@ -22,7 +22,7 @@ export const store = {
   clear: "Clear this list",
   errors: {
     USAGE_FILE: "The file cannot be read. Check its card or disk, and drop it again.",
-    VERIFY_DIGEST: "The file changed on its way. Drop it again.",
+    VERIFY_DIGEST: "The file changed during the upload. Drop it again.",
     POLICY_TOO_LARGE: "The file is too large.",
     POLICY_FORBIDDEN: "Your account may not do this.",
   },

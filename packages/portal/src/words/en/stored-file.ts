@@ -3,8 +3,9 @@ export const storedFile = {
   scan: "Scanned document",
   instrument: "Recorded as",
   paperOf: "Belongs to",
-  erasedByRegistrar: "This paper belongs to a register. A custodian who is also its registrar can erase it here.",
-  withheld: "Its register does not show you this paper. You can see what keeps it, and a custodian can end that.",
+  erasedByRegistrar: "This document belongs to a register. A custodian who is also its registrar can erase it here.",
+  withheld:
+    "The register’s rules do not let you see this document. You can see what prevents its erasure, and a custodian can lift that.",
   sourceTitle: "The original’s title:",
   documentOf: (number: string): string => `Document of ${number}`,
   applicationDocument: "Document of an application",

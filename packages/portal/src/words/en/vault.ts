@@ -12,7 +12,7 @@ export const words = {
   storedFile: storedFile as typeof storedFile,
   verdicts: verdicts as typeof verdicts,
   title: "Stored files",
-  intro: "The agency’s recordings and records, encrypted, with every use of them in the audit trail.",
+  intro: "The agency’s recordings and records, encrypted, with every use recorded in the audit trail.",
   loading: "One moment…",
   signIn: "Stored files are for the agency’s staff. Checking a file needs no account.",
   forbidden: {
@@ -61,7 +61,7 @@ export const words = {
     noMore: "There are no more.",
     pages: "Pages",
     newest: "Newest",
-    makePreview: "Make a preview (recorded as a viewing)",
+    makePreview: "Create a preview (recorded as a viewing)",
     previewPurpose: "making a preview",
     older: "Stored earlier",
     stored: "Stored",
@@ -89,8 +89,8 @@ export const words = {
   disposal: {
     heading: "Disposal",
     intro:
-      "A record is due when its retention period is over, and no hold or open case keeps it. It is erased seven days after a custodian approves.",
-    lists: "Steps of disposal",
+      "A record is due when its retention period is over, and it is not under a hold or in an open case. It is erased seven days after a custodian approves.",
+    lists: "Stages of disposal",
     due: { heading: "Due", noResultsText: "Nothing is due." },
     approved: { heading: "Approved", noResultsText: "Nothing is waiting to be erased." },
     erased: { heading: "Destroyed", noResultsText: "Nothing was erased." },
@@ -103,17 +103,19 @@ export const words = {
     held: "Held",
     retained: "Retention period",
     erased: "Erased",
-    paperText: "This paper belongs to a register, and is kept as long as its record. It never comes up for disposal.",
+    paperText:
+      "This document belongs to a register, and is kept as long as its record. It never comes up for disposal.",
     unrecordedText:
-      "This paper was stored for a register, but no record has it. It stays until a custodian who is also a registrar erases it.",
-    withheldPaperText: "No hold or case keeps this paper. It never comes up for disposal.",
+      "This document was stored for a register, but no record has it. It is kept until a custodian who is also a registrar erases it.",
+    withheldPaperText: "This document is not under a hold or in a case. It never comes up for disposal.",
     wholeText: "The content is stored, encrypted. There is no legal hold and no retention period.",
     inCase: "In an open case",
-    keptByRedactedCopy: "While a hold, an open case or a disclosure keeps a redacted copy, it keeps this original too.",
+    keptByRedactedCopy:
+      "This original cannot be erased while a redacted copy is under a hold, in an open case or in a disclosure.",
     inCaseText: "It cannot be erased while one of its cases is open.",
     approved: "Disposal approved",
     disposalAt: "It will be erased after",
-    approvedText: "Until then a custodian can take that back.",
+    approvedText: "Until then a custodian can cancel the approval.",
     heldText: "It cannot be erased while there is a legal hold.",
     heldBy: "Held by",
     retainedUntil: "It cannot be erased before",
@@ -121,7 +123,7 @@ export const words = {
     erasedAt: "The content can no longer be read: its key was destroyed on",
     erasedBy: (order: string): string => `By the order “${order}”.`,
     proofRemains:
-      "Its signed fingerprint and every action on it stay in the audit trail. Whoever has a copy can still prove that it is this record.",
+      "Its signed fingerprint and every action on it stay in the audit trail. Anyone with a copy can still prove that it is this record.",
     statementLink: (index: number): string => `Signed fingerprint, registration ${index}`,
     erasure: (index: number): string => `Its erasure, registration ${index}`,
   },
@@ -131,7 +133,7 @@ export const words = {
     name: "File name",
     length: "Length",
     modified: "File dated",
-    modifiedNote: "by the device that it came from: not proven",
+    modifiedNote: "by the device that it came from (not proven)",
     size: "Size",
     kind: "Kind",
     recordClass: "Record class",
@@ -140,7 +142,7 @@ export const words = {
     entry: (index: number): string => `Registration ${index}`,
     id: "Storage ID",
     duplicates: "The same content is stored more than once:",
-    parts: "These belong to it. Its holds, class, cases and erasure cover them too:",
+    parts: "These files belong to this record. Its holds, class, cases and erasure cover them too:",
     partOf: "It belongs to this recording:",
     source: "It was made from:",
     releases: "Made from it:",
@@ -156,7 +158,7 @@ export const words = {
     none: "There are no such cases.",
     older: "Earlier cases",
     newCase: "New case",
-    createCase: "Make the case",
+    createCase: "Create the case",
     caseTitle: (number: string): string => `Case ${number}`,
     unknown: "There is no such case, or your account may not see it.",
     open: "Open",
@@ -168,20 +170,20 @@ export const words = {
     exhibits: "Exhibits",
     empty: "The case has no exhibits.",
     addMore: "Find records to select and file in this case",
-    erased: "See what was erased of this case",
+    erased: "See what was erased from this case",
     remove: "Remove",
     removeFrom: (number: string): string => `Remove from case ${number}`,
   },
   elsewhere: {
     heading: "File a copy that was redacted elsewhere",
     introduction:
-      "Store the redacted file first, and put it in the case. It is then filed under a neutral name, on your word. Nothing checks what it hides, so remove its comments and hidden text beforehand. Unless both files are certified, the copy reads “Stored, not certified”.",
-    search: "Words of its name",
+      "Store the redacted file first, and put it in the case. It is then filed under a neutral name. The system does not check the redaction, so remove its comments and hidden text beforehand. Unless both files are certified, the copy reads “Stored, not certified”.",
+    search: "Words in its name",
     file: "The redacted file",
     choose: "Choose among the newest files",
     noFile: "Choose the redacted file.",
     reason: "Why it was redacted",
-    reasonHint: "The reason and your name are public for good. Put no personal data into it.",
+    reasonHint: "The reason and your name are permanently public. Do not enter personal data.",
     noReason: "Give a reason, in up to 512 ordinary characters.",
     purpose: "What the copy is for",
     submit: "File it as a redacted copy",
@@ -198,7 +200,7 @@ export const words = {
     show: "Show here",
     redact: "Redact",
     paperFaults: {
-      not_scan: "This file is no PDF or scan, so its pages cannot be shown. You can download it.",
+      not_scan: "This file is not a PDF or a scan, so its pages cannot be shown. You can download it.",
       damaged: "This file is damaged, so its pages cannot be shown. You can download it.",
       encrypted: "This file is locked with a password, so its pages cannot be shown. You can download it.",
       encoding: "The pages of this kind of scan cannot be shown. You can download it.",
@@ -217,7 +219,7 @@ export const words = {
       choose: "choose it",
       refused: "This is not a proof of a whole recording.",
       otherVersion:
-        "The proof under this record number is of another version of the recording. Comparing shows what is missing or was changed; it reads all of it.",
+        "The proof under this record number belongs to another version of the recording. Comparing reads the whole recording, and shows what is missing or was changed.",
       compare: "Compare",
       comparing: "Comparing the recording with what was signed…",
       untrusted:
@@ -234,8 +236,9 @@ export const words = {
       "The copy is incomplete. Nothing was saved. If it happens again, ask for an audit: the stored data may be damaged.",
     tooLarge: "This browser has no room for a copy of this size. Use the command",
     saveAgain: "Save it again",
-    noPicture: "This browser plays only its sound. If it has a picture, export it to watch it with another program.",
-    noSound: "This browser cannot play its sound. An export has the sound.",
+    noPicture:
+      "This browser can play only the sound. If the recording has video, export it to watch it with another program.",
+    noSound: "This browser cannot play the sound. An exported copy includes it.",
     playFailed: "This browser cannot play or show it. Export a copy, and open it with another program.",
   },
   clip: {
@@ -249,11 +252,12 @@ export const words = {
     wrongOrder: (end: string): string => `The clip must end after it starts. The recording ends at ${end}.`,
     export: "Export the clip (ZIP)",
     cutting: "Cutting the clip, and checking it against what was signed",
-    verified: (from: string, to: string): string => `The clip has ${from} to ${to}, as it was signed.`,
-    widened: "That differs from your choice: a clip begins at a key frame, and holds only whole signed parts.",
+    verified: (from: string, to: string): string => `The clip covers ${from} to ${to}, exactly as signed.`,
+    widened:
+      "That differs from your choice, because a clip begins at a key frame and contains only whole signed parts.",
     empty: "Nothing was recorded between these times. Nothing was exported.",
     unsafe:
-      "A clip of this recording could carry pictures from outside these times, so nothing was exported. Make a redacted copy of these times instead.",
+      "A clip of this recording could contain pictures from outside these times, so nothing was exported. Create a redacted copy of these times instead.",
     cancelled: "Canceled. Nothing was saved.",
   },
   report: {
@@ -261,19 +265,19 @@ export const words = {
     clipHash: "Digital fingerprint of the clip",
     source: "Cut from",
     clipNote:
-      "The certificate and the custody are those of the whole recording. The clip’s proof shows that it is a part of it.",
+      "The certificate and the custody record cover the whole recording. The clip’s proof shows that it is a part of it.",
     title: "Custody report",
     agency: "Agency",
     file: "File",
-    createdAt: "Report made",
+    createdAt: "Report created",
     evidenceNote:
-      "Nobody signed this report. The evidence is beside it: the file with its proof, and in the folder custody each action with its proof. To check them:",
+      "This report is not signed. The evidence comes with it: the file with its proof, and each action with its proof in the folder “custody”. To check them:",
   },
   custody: {
     heading: "Custody",
     intro: "Who did what, newest first. Your browser checks each action against the audit trail.",
     none: "There are no actions.",
-    withheld: (count: number): string => `Actions that are withheld, since they may concern another case: ${count}.`,
+    withheld: (count: number): string => `Actions withheld because they may concern another case: ${count}.`,
     checking: "Checking against the audit trail…",
     allMatch: (count: number): string =>
       count === 1 ? "The action below matches the audit trail." : `All ${count} actions below match the audit trail.`,
@@ -293,7 +297,7 @@ export const words = {
     entry: (index: number): string => `Registration ${index}`,
     actions: {
       stored: "Stored",
-      read: "Looked at",
+      read: "Viewed",
       exported: "Exported",
       held: "Hold placed",
       released: "Hold lifted",
@@ -319,8 +323,8 @@ export const words = {
       order: "It is repeated, or out of order.",
       edited: "It was edited: the audit trail has something else.",
       proof: "Its proof is not valid.",
-      another_entry: "Its proof is of another registration.",
-      another_signer: "Somebody other than the agency’s system signed its registration.",
+      another_entry: "Its proof belongs to another registration.",
+      another_signer: "Someone other than the agency’s system signed its registration.",
       another_statement: "Its registration is about something else.",
       open: "Its proof is incomplete, or this browser does not trust the agency’s keys.",
     },
@@ -338,12 +342,12 @@ export const words = {
     refused: (count: number, all: number): string => `Done for ${all - count} of ${all}. These were not changed:`,
     file: {
       title: "File in a case",
-      text: "A new number makes a new case.",
+      text: "A new number creates a new case.",
       submit: "File them",
     },
     unfile: {
       title: "Take out of a case",
-      text: "They stay stored, but that case no longer keeps them.",
+      text: "The files stay stored, but that case no longer protects them from erasure.",
       submit: "Take them out",
     },
     officer: {
@@ -353,12 +357,12 @@ export const words = {
     },
     approve: {
       title: "Approve disposal",
-      text: "In seven days the content is erased for good, with its proof and companion files, in your name. Until then you can take that back, and a hold or an open case stops it.",
+      text: "In seven days the content is erased permanently, with its proof and companion files, in your name. Until then you can cancel the approval. A hold or an open case also stops the erasure.",
       submit: "Approve",
     },
     takeBack: {
       title: "Take the approval back",
-      text: "The content is kept until somebody approves again.",
+      text: "The content is kept until someone approves again.",
       submit: "Take it back",
     },
     hold: {
@@ -366,7 +370,11 @@ export const words = {
       text: "The record cannot be erased until every hold on it is lifted.",
       submit: "Place the hold",
     },
-    release: { title: "Lift a legal hold", text: "Choose the order whose hold ends.", submit: "Lift the hold" },
+    release: {
+      title: "Lift a legal hold",
+      text: "Choose the order whose hold you want to lift.",
+      submit: "Lift the hold",
+    },
     reclassify: {
       title: "Change the record class",
       text: "The class sets the minimum retention period. The period never becomes shorter.",
@@ -393,14 +401,15 @@ export const words = {
       hold: "The hold is placed.",
       release: "The hold is lifted.",
       reclassify: "The record class is changed.",
-      erase: "It is erased. Have the system backed up now: until then a restore brings it back.",
+      erase:
+        "It is erased. Ask your IT staff to back up the system now. Until the next backup, a restore would bring it back.",
     },
     confirm: {
       parts: "Erased with it",
       paperReleases: "Its redacted copies are erased with it:",
       releases: "Its redacted copies are not erased with it. If the order covers them, erase each one too:",
       title: "Erase permanently?",
-      text: "Nobody can restore it: neither the agency nor its IT staff.",
+      text: "No one can restore it: neither the agency nor its IT staff.",
       orderRead: "I have read the order, and it names this record.",
       erase: "Erase permanently",
       cancel: "Keep it",
@@ -409,7 +418,7 @@ export const words = {
   errors: {
     POLICY_FORBIDDEN: "Your account may not do this.",
     POLICY_RETAINED:
-      "A hold, an open case or the retention period, of the record or of its redacted copy, prevents this. Nothing was done.",
+      "The record or its redacted copy is under a hold, in an open case or within its retention period. Nothing was done.",
     POLICY_ERASED: "The content was erased. Its fingerprint still proves what it was.",
     CONFLICT_EXISTS: "The content is stored more than once. Open the right one.",
     NOT_FOUND: "There is no such stored file.",

@@ -16,9 +16,9 @@ export const words = {
   remuxed: {
     title: "Ask for the original file",
     sentence:
-      "The same pictures and sound, in another file than the signed one. Only the container or its metadata differ.",
+      "The pictures and sound are the same, but this is not the signed file. Only the container or its metadata differ.",
   },
-  noPicture: "This is a redacted recording, and none of its pictures can be shown to be from the recording.",
+  noPicture: "This is a redacted recording, and none of its pictures can be proven to come from the original.",
   recordingAltered: {
     missing: (seconds: string): string =>
       seconds === "1" ? "Altered: 1 second is missing" : `Altered: ${seconds} seconds are missing`,
@@ -29,8 +29,8 @@ export const words = {
     differingParts: "The recording differs from what was signed. The parts that differ are shown below.",
   },
   row: {
-    verified: "The guard’s scan had this row.",
-    altered: "The guard’s scan did not have the row as this file shows it. Do not rely on it.",
+    verified: "The guard’s scan included this row.",
+    altered: "The row in this file does not match the guard’s scan. Do not rely on it.",
   },
   title: "Check a document",
   intro:
@@ -47,21 +47,21 @@ export const words = {
     heading: "What else would you like to do?",
     copy: {
       title: "Get a certificate or copy",
-      text: "Download or order a certified document from this office’s records.",
+      text: "Download or order a certified document from this agency’s records.",
       choose: "Choose a certificate or copy",
       mine: "My records",
     },
     lookUp: {
       title: "Look up a record",
-      text: "See who holds a property and its history, or when a document was registered.",
+      text: "See who owns a property and its history, or when a document was registered.",
       registers: "Land and other public records",
       textWithoutLand: "See when a document was registered, and by whom.",
-      otherRegisters: "This office’s registers",
+      otherRegisters: "This agency’s registers",
     },
     apply: {
       title: "Apply or approve",
       text: "Sell, buy or mortgage a property. You approve with your phone, without an account.",
-      textWithoutLand: "Apply to this office. You approve with your phone, without an account.",
+      textWithoutLand: "Apply to this agency. You approve with your phone, without an account.",
       howToApply: "How to apply",
       approve: "See what awaits your approval",
     },
@@ -79,7 +79,7 @@ export const words = {
     },
     independent: {
       title: "Independent",
-      text: "The proof is checked on your device, step by step. You need not take this site’s word for it.",
+      text: "The proof is checked on your device, step by step. You do not have to take this site’s word for it.",
     },
     offline: {
       title: "Without a network",
@@ -87,8 +87,8 @@ export const words = {
     },
   },
   link: {
-    title: "You followed the link of a certificate",
-    text: "The record that it names is shown below. Add the file that you were given, and it is compared with that record.",
+    title: "You followed a link from a certificate",
+    text: "The certificate’s record is shown below. Add the file that you were given to compare it with that record.",
   },
   hashing: (name: string): string => `Reading ${name}`,
   comparing: (name: string): string => `Comparing ${name} with what was signed`,
@@ -101,24 +101,26 @@ export const words = {
   container: {
     refusals: {
       ambiguous:
-        "Not opened: different programs could unpack different files from it. Ask for a new one, or unpack it and check and read only that folder.",
-      damaged: "The documents in it were not checked: it is damaged. Ask for it again.",
-      unsupported: "The documents in it were not checked: it is encrypted, or packed in another form. Unpack it first.",
-      limit: "The documents in it were not checked: it has too many, or is too large. Unpack it first.",
+        "The archive was not opened, because different programs could unpack different files from it. Ask for a new archive. Or unpack this one, and check and read only the unpacked folder.",
+      damaged: "The documents inside were not checked, because the file is damaged. Ask for it again.",
+      unsupported:
+        "The documents inside were not checked, because the file is encrypted or its format is not supported. Unpack it first.",
+      limit:
+        "The documents inside were not checked, because there are too many or the file is too large. Unpack it first.",
     },
   },
   compare: {
-    title: "Compare with the office’s record",
+    title: "Compare with the agency’s record",
     sentence:
-      "This copy is not verified. Its code names a record here, but anybody can copy a code. Open that record, and compare.",
+      "This copy is not verified. Its code names a record here, but anyone can copy a code. Open that record, and compare.",
   },
   copyOfEnded: "It seems to be a copy of a record that is no longer in force.",
   whyNotFound:
-    "The file may never have been registered here, or have been changed since, perhaps by a single letter. A scan, a photo or a messenger’s copy never matches: use its QR code or its number instead.",
+    "The file may never have been registered here, or it may have been changed since, perhaps by a single letter. A scan, a photo or a copy from a messaging app never matches. Use the document’s QR code or number instead.",
   attachments: {
     heading: "Files inside this file",
     doubtful: "An attachment was changed or is no longer in force:",
-    text: "Each was checked by itself. Their results say nothing of the file that carries them.",
+    text: "Each attachment was checked separately. These results say nothing about the file that contains them.",
     unopened: "The files inside it were not checked.",
   },
   proofInside: "inside the file",
@@ -131,7 +133,7 @@ export const words = {
   cutShort: {
     title: "Ask for the original file",
     sentence:
-      "This file was cut short, as after a download that broke off. Do not rely on it. Try downloading it again.",
+      "This file is incomplete, perhaps because a download was interrupted. Do not rely on it. Try downloading it again.",
   },
   added: {
     title: "Altered",
@@ -144,31 +146,31 @@ export const words = {
     behind:
       "This site may lack some registrations, so it cannot tell whether the record was replaced or revoked. Ask the agency.",
     unreachable:
-      "The system cannot be reached. The proof was checked anyway; only whether it was replaced or revoked recently is not known.",
+      "The system cannot be reached. The proof was checked, but it is not known whether the record was recently replaced or revoked.",
     another_log:
       "It was not registered at this site, so this site cannot tell whether the record was replaced or revoked.",
     other_keys:
-      "This site shows keys that you do not trust, so nothing more was asked. See what you trust, under Details.",
+      "This site shows keys that you do not trust, so this page asked it nothing more. The keys that you trust are under Details.",
     entry_lost:
       "The proof shows a registration that this site no longer has: its records were rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
     proof_keys_changed:
-      "The proof shows other keys for its agency than this browser saved at first contact. Somebody may be impersonating that agency. Ask the agency for the proof again.",
+      "The proof shows other keys for its agency than this browser saved at first contact. Someone may be impersonating that agency. Ask the agency for the proof again.",
     keys_changed:
-      "The keys of this site are not the ones that this browser saved at first contact. Somebody may be impersonating it. Ask its operator before you continue.",
+      "The keys of this site are not the ones that this browser saved at first contact. Someone may be impersonating it. Ask its operator before you continue.",
   },
   step: {
     notTheOrder: "Unchanged, but not the order itself.",
     registered: (record: string, day: string): string => `Registered on record ${record}, on ${day}.`,
-    ended: (day: string): string => `A later step, of ${day}, has ended its effect.`,
-    partly: (day: string): string => `A later step, of ${day}, has ended part of its effect.`,
+    ended: (day: string): string => `It is no longer in force, because of a later change on ${day}.`,
+    partly: (day: string): string => `Part of it is no longer in force, because of a later change on ${day}.`,
     ancillary: "This document is not the order itself. The answer above is about the order.",
-    fed: "It came from the office’s own system on that day.",
+    fed: "It came from the agency’s own system on that day.",
     open: "See the record and its history",
   },
   obstacles: {
-    indexing: "This site cannot tell yet whether its registers have this paper. Try again in a few minutes.",
+    indexing: "This site cannot tell yet whether its registers have this document. Try again in a few minutes.",
     step_unproven:
-      "The register knows this paper. The proof shows the whole step, so only its parties and the office get it.",
+      "This document is in the register. Its proof shows the whole change, so only the parties and the agency can get the proof.",
     behind:
       "This site has no record of this content, but its records may be out of date. That says nothing about the file. Ask the agency.",
     other_keys:
@@ -183,17 +185,17 @@ export const words = {
   },
   unchecked: {
     content: "The file itself was not read, so a proof inside it was not checked.",
-    registers: "The registers could not be asked whether they have recorded this file.",
+    registers: "The registers could not be searched for this file.",
     closed_records:
-      "Records that are closed to the public, in whole or in part, are not shown. If it was recorded, ask the office.",
+      "Records that are closed to the public, in whole or in part, are not shown. If this document was recorded, ask the agency.",
     source:
-      "This is a copy of a certified document. Whether that was revoked could not be asked: ask whoever issued it.",
+      "This is a copy of a certified document. This page could not check whether the original was revoked. Ask the agency that issued it.",
   },
   lesserClaims: {
     quoted: (name: string): string => `“${name}”`,
     entry: (signer: string): string => `${signer} also registered this file.`,
     withdrawnEntry: (signer: string): string =>
-      `${signer} also registered this file, and that registration is no longer in force. This does not undo the recording. If they wrote the document, ask them whether it still counts.`,
+      `${signer} also registered this file, and that registration is no longer in force. This does not undo the recording. If they wrote the document, ask them whether it is still in force.`,
     step: "A register has this file too.",
     reason: "Their reason:",
     unprovenStep: "This site says that a register has this file too.",
@@ -204,16 +206,16 @@ export const words = {
     found:
       "This server cannot prove that there is no earlier record of this content, which may be revoked. To be sure, add the file’s proof file.",
   },
-  issuerEndedSince: "The office that registered it has not accepted this signer since",
-  registeredBefore: "This record was registered before, and stays good.",
+  issuerEndedSince: "The agency that registered it has not accepted this signer since",
+  registeredBefore: "This record was registered before then, and remains valid.",
   otherSigners: (names: string): string =>
     `Others also registered the same content, and their records are valid; the verdict is about the first record. They are: ${names}`,
   withdrawn: (index: number, reason: string): string =>
-    `The same signer registered this content again, as registration ${index}, and revoked that: ${reason}. Ask whether this record is affected too.`,
+    `The same signer registered this content again, as registration ${index}, and revoked that registration: ${reason}. Ask whether this record is affected too.`,
   ownEntry: "Show the file’s own record",
   startOver: "Start over",
   trust: {
-    heading: "What this verdict rests on",
+    heading: "What this verdict is based on",
     idle: "What this page trusts",
     pinnedKeys: (origin: string): string =>
       `The keys of the log ${origin}, as this browser saved them at its first contact with this site on `,
@@ -230,7 +232,7 @@ export const words = {
     removePins: "Remove the saved keys",
     refused: "This trust file cannot be used.",
     tooNew:
-      "This trust file is of a newer version than this page knows. Reload this page. If that does not help, use the agency’s own verify page.",
+      "This trust file is too new for this page. Reload this page. If that does not help, use the agency’s own verify page.",
     unsaved:
       "The trust file is not installed: this browser could not save it. Allow this site to store data, and try again.",
     installed: "The trust file is installed, and applies from now on.",
@@ -239,13 +241,12 @@ export const words = {
   },
   problems: {
     many: "Please drop one file, or one file and its proof. For more, drop their folder or a ZIP archive.",
-    tooNewTrust:
-      "The installed trust file is of a newer version than this page knows. Reload this page, or remove the file, below.",
-    pins: "Nothing was verified, because keys that this browser saved are damaged. Install the agency’s trust file, or remove those keys, below.",
+    tooNewTrust: "The installed trust file is too new for this page. Reload this page, or remove the trust file below.",
+    pins: "Nothing was verified, because keys that this browser saved are damaged. Install the agency’s trust file, or remove those keys below.",
     largeFolder: "This page checks up to 1,000 documents. For more, use the program: attestry verify.",
     unreadable: "The file could not be read. It may have been moved or changed meanwhile. Choose it again.",
     failed: "The check could not be started. Reload the page and try again.",
-    trust: "The installed trust file can no longer be used. Remove it or install it again, below.",
-    link: "The link names no record. Check that it was copied completely.",
+    trust: "The installed trust file can no longer be used. Remove it or install it again below.",
+    link: "The link does not identify a record. Check that it was copied completely.",
   },
 };

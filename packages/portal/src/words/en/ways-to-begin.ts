@@ -3,7 +3,7 @@ export const words = {
   heading: "Three ways to begin",
   intro: "The easiest way is first. You can combine them.",
   follow: {
-    title: "Follow your present system",
+    title: "Follow your current system",
     text: "Staff work as before. Each night’s export gets proofs, and a swapped image raises an alarm.",
     action: "Set up a nightly export",
   },

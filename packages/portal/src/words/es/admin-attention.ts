@@ -20,19 +20,19 @@ export const attention: typeof en = {
     "register-ledger-stalled": ({ about }) =>
       `${about}: su cadena de bloques se ha detenido. Las solicitudes esperan, incluso las de un tribunal.`,
     "register-ledger-other-rules": ({ about }) =>
-      `${about}: su cadena de bloques tiene reglas o cargos distintos de los de su oficina.`,
+      `${about}: su cadena de bloques tiene reglas o cargos distintos de los de su agencia.`,
     "holidays-ending": ({ about, day }) => `${about}: su lista de días festivos termina el ${day}.`,
     "partner-waiting": ({ about }) => `${about} aún no ha confirmado la asociación.`,
     "partner-silent": ({ about }) =>
       `${about} no contesta, así que usted no puede responder por sus nuevos documentos.`,
     "partner-refuses": ({ about }) => `${about} ha visto otro historial de esta bitácora.`,
     "partner-successor": ({ about }) =>
-      `${about} inició una bitácora con otro nombre. Su oficina ya no responde por ella.`,
+      `${about} inició una bitácora con otro nombre. Su agencia ya no responde por ella.`,
     "partner-shorter": ({ about }) => `A la bitácora de ${about} le faltan entradas por las que usted respondió.`,
     "partner-rewritten": ({ about }) => `La bitácora de ${about} contradice aquello por lo que usted respondió.`,
     "partner-other-log": ({ about }) =>
-      `La dirección de ${about} muestra otra bitácora, sin entradas por las que su oficina respondió.`,
-    "partner-outdated": ({ about }) => `Su oficina tiene claves nuevas. Vuelva a asociarse con ${about}.`,
+      `La dirección de ${about} muestra otra bitácora, sin entradas por las que su agencia respondió.`,
+    "partner-outdated": ({ about }) => `Su agencia tiene claves nuevas. Vuelva a asociarse con ${about}.`,
     "partner-memory-lost": ({ about }) =>
       `Falta su constancia de aquello por lo que respondió, o es antigua: ${about}.`,
     "partner-ended": ({ about }) => `${about} terminó la asociación.`,
@@ -67,7 +67,7 @@ export const attention: typeof en = {
     "keys-replaced": () => "En la carpeta de datos queda una clave sustituida.",
     "folder-retired": () => "Este servidor se retiró y no acepta nada nuevo.",
     "settings-invalid": () => "La configuración tiene un error.",
-    "settings-seal": () => "El sello de la oficina no se puede imprimir en los documentos.",
+    "settings-seal": () => "El sello de la agencia no se puede imprimir en los documentos.",
     "disk-low": ({ about }) => `El disco de ${about} está casi lleno.`,
     "disk-full": ({ about }) => `El disco de ${about} está lleno.`,
     "disk-shared": () => "La carpeta de datos está en una unidad de red.",

@@ -6,7 +6,7 @@ export const words: typeof en = {
   title: "Solicitar",
   offers,
   intro: "No necesita cuenta. Usted aprueba con su teléfono o computadora, con su dedo, su cara o un PIN.",
-  none: "Esta oficina no recibe solicitudes en línea.",
+  none: "Esta agencia no recibe solicitudes en línea.",
   otherWays: "Otros trámites",
   changeLand: {
     label: "Vender, comprar o hipotecar una propiedad",

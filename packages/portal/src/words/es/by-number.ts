@@ -10,11 +10,11 @@ export const words: typeof en = {
   search,
   several: {
     heading: "Varios documentos tienen este número",
-    text: "Abra aquel cuyo firmante y fecha coincidan con su papel. Si tiene el archivo, al comprobarlo sabrá cuál es.",
+    text: "Abra aquel cuyo firmante y fecha coincidan con su documento. Si tiene el archivo, al comprobarlo sabrá cuál es.",
   },
   none: {
     heading: "Ningún documento certificado tiene este número",
-    text: "Revise que el número esté bien copiado. Si lo está, no confíe en el papel y consulte a la oficina.",
+    text: "Revise que el número esté bien copiado. Si lo está, no confíe en el documento y consulte a la agencia.",
   },
   similar: "Documentos con un número parecido",
   checkFile: "Comprobar el archivo",

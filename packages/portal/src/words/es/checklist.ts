@@ -2,7 +2,7 @@
 import type { checklist as en } from "../en/checklist.ts";
 
 export const checklist: typeof en = {
-  intro: "Lo que necesita una oficina antes de confiar en este servicio.",
+  intro: "Lo que necesita una agencia antes de confiar en este servicio.",
   progress: (done, all) => `Hecho: ${done} de ${all}`,
   after: (step) => `Tras el paso ${step}.`,
   allDone: "Todo está hecho.",
@@ -10,7 +10,7 @@ export const checklist: typeof en = {
   codes: {
     "not-checked": () => "No se pudo comprobar.",
     "name-set": ({ about }) => `Las páginas y los documentos nombran a ${about}.`,
-    "name-missing": () => "La oficina no ha dado su nombre.",
+    "name-missing": () => "La agencia no ha dado su nombre.",
     "zone-set": ({ about }) => `Las páginas y los documentos usan ${about}.`,
     "zone-missing": () => "Los documentos se fechan en UTC.",
     "https-on": ({ about }) => `La dirección pública es ${about}.`,
@@ -85,7 +85,7 @@ export const checklist: typeof en = {
     "restore-failed": ({ time }) => `La prueba del ${time} falló.`,
   },
   checks: {
-    name: { title: "El nombre de la oficina", why: "Sin él, quien comprueba sus documentos no sabe quién los emitió." },
+    name: { title: "El nombre de la agencia", why: "Sin él, quien comprueba sus documentos no sabe quién los emitió." },
     "time-zone": {
       title: "Zona horaria",
       why: "Sin ella, lo presentado por la tarde puede certificarse con la fecha del día siguiente.",
@@ -97,7 +97,7 @@ export const checklist: typeof en = {
     staff: { title: "Personal", why: "Si cada uno tiene su propio acceso, la bitácora muestra quién hizo qué." },
     admins: {
       title: "Segundo administrador",
-      why: "Si uno falta o pierde su llave de acceso, el otro mantiene la oficina en marcha.",
+      why: "Si uno falta o pierde su llave de acceso, el otro mantiene la agencia en marcha.",
     },
     "token-owners": {
       title: "Responsables de las claves de acceso",
@@ -145,7 +145,7 @@ export const checklist: typeof en = {
   },
   setting:
     "Faltan estos ajustes. Escríbalos, con sus propios valores, en settings.yaml, en la carpeta de datos del servicio, y reinícielo una sola vez:",
-  pair: "Asociarse con otra oficina",
+  pair: "Asociarse con otra agencia",
   manual: (title) => `En el manual (en inglés): ${title}`,
   invite: "Invitar a personas",
   reviewTokens: "Asumir o revocar claves de acceso",
@@ -161,12 +161,12 @@ export const checklist: typeof en = {
   },
   stamps: {
     offer:
-      "Es gratis. Solo sale de la oficina un hash: ningún documento, nombre ni número. El manual enlaza sus condiciones.",
+      "Es gratis. Solo sale de la agencia un hash: ningún documento, nombre ni número. El manual enlaza sus condiciones.",
     turnOn: "Activar los sellos de tiempo públicos",
     turnOff: "Desactivar los sellos de tiempo públicos",
   },
   trust: {
-    nobodyElse: "Con este archivo, ninguna otra organización confirma los documentos de la oficina.",
+    nobodyElse: "Con este archivo, ninguna otra organización confirma los documentos de la agencia.",
     runBy: (organization) => `El archivo confía en estos, a cargo de ${organization}:`,
     notOthers: "El archivo confía en estos, pero no los considera independientes:",
     sayWho: "Si alguno está a cargo de otra organización, indíquelo en settings.yaml y reinicie el servicio:",
@@ -187,7 +187,7 @@ export const checklist: typeof en = {
       "not-described": (name) => `Se omite ${name}.`,
     },
     download: "Descargar el archivo de confianza",
-    address: "El archivo vigente está siempre en esta dirección. Enlácela desde el sitio web de la oficina:",
+    address: "El archivo vigente está siempre en esta dirección. Enlácela desde el sitio web de la agencia:",
     replaceCopy: (address) => `Si aún hay una copia en ${address}, sustitúyala por ese enlace.`,
     fingerprint: "Su huella SHA-256:",
     announce: "Anuncie su huella SHA-256 donde este servidor no pueda cambiarla, como en un aviso público:",

@@ -4,7 +4,7 @@ import type { words as en } from "../en/closed.ts";
 export const words: typeof en = {
   behind: {
     heading: "Este sistema está cerrado, porque le faltan sus entradas más recientes.",
-    text: "Aún puede comprobar documentos. Las inscripciones, las búsquedas y el acceso están cerrados. Pregunte a la oficina.",
+    text: "Aún puede comprobar documentos. Las inscripciones, las búsquedas y el acceso están cerrados. Pregunte a la agencia.",
   },
   restored: {
     heading: "Este sistema se restauró de una copia de seguridad.",
@@ -12,11 +12,11 @@ export const words: typeof en = {
   },
   "acts-to-repeat": {
     heading: "Los registros están cerrados al público por ahora.",
-    text: "Este sistema se restauró de una copia de seguridad, y la oficina está repitiendo su trabajo más reciente.",
+    text: "Este sistema se restauró de una copia de seguridad, y la agencia está repitiendo su trabajo más reciente.",
   },
   rehearsal: {
     heading: "Esto es un simulacro.",
-    text: "Es una copia del sistema de la oficina, para practicar. Nada de lo que se haga aquí tiene efecto.",
+    text: "Es una copia del sistema de la agencia, para practicar. Nada de lo que se haga aquí tiene efecto.",
   },
   unknown: {
     heading: "El trabajo de aquí no se respalda, y no se envía correo.",

@@ -60,10 +60,10 @@ export const words: typeof en = {
   problem: {
     unreachable: "No se puede conectar con el sistema.",
     mismatch:
-      "Lo que el sistema tiene guardado sobre esto no concuerda con el historial de auditoría, así que no se muestra ni se tramita. Quien opera el sistema puede repararlo: pregunte a la oficina.",
+      "Lo que el sistema tiene guardado sobre esto no concuerda con el historial de auditoría, así que no se muestra ni se tramita. Quien opera el sistema puede repararlo: pregunte a la agencia.",
     storage:
-      "El sistema no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la oficina.",
-    closed: "Esto está cerrado por ahora. Inténtelo más tarde o pregunte a la oficina.",
+      "El sistema no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la agencia.",
+    closed: "Esto está cerrado por ahora. Inténtelo más tarde o pregunte a la agencia.",
     rate: "Hubo demasiadas solicitudes. Espere unos segundos.",
     signedOut: "Esto no se hizo, porque no tenía una sesión abierta. Si ya inició sesión, inténtelo de nuevo.",
     refused: "El sistema no pudo responder a esto.",

@@ -3,7 +3,7 @@ import type { confirmations as english } from "../en/confirmations.ts";
 
 export const confirmations: typeof english = {
   vouched: {
-    unnamedKeeper: "la oficina que lo registró",
+    unnamedKeeper: "la agencia que lo registró",
     keeperAlone: (keeper) => `Quién lo firmó, y cuándo, consta solo en los archivos de ${keeper}.`,
     sentence: (signer, time) => `${signer}, y ${time}.`,
     signer: (keeper) => ({
@@ -20,13 +20,13 @@ export const confirmations: typeof english = {
       nobody: "nadie confirma la hora",
     }),
   },
-  notAuthor: "Este veredicto no demuestra que la oficina redactara el documento, ni que sea cierto lo que dice.",
-  unknownCapacity: "Es un documento de la propia oficina, o su copia de uno ajeno. El archivo muestra cuál.",
+  notAuthor: "Este veredicto no demuestra que la agencia redactara el documento, ni que sea cierto lo que dice.",
+  unknownCapacity: "Es un documento de la propia agencia, o su copia de uno ajeno. El archivo muestra cuál.",
   history: (names) => `Con confirmación también de ${names}, desde el`,
-  historyMeaning: ": la fecha, y que la oficina lleva un único historial.",
+  historyMeaning: ": la fecha, y que la agencia lleva un único historial.",
   recordMeaning: ": que la cadena de bloques del registro tiene esta versión de la inscripción.",
   timeOnly: (names) => `El sello de tiempo de ${names} solo confirma una fecha: ya existía el`,
-  late: "Nadie ajeno a la oficina confirma la fecha anterior. El documento puede llevar una fecha falsa. También pudo registrarse tarde, o antes de que la oficina tuviera confirmación externa. Si la fecha importa, pida a la oficina otra evidencia.",
+  late: "Nadie ajeno a la agencia confirma la fecha anterior. El documento puede llevar una fecha falsa. También pudo registrarse tarde, o antes de que la agencia tuviera confirmación externa. Si la fecha importa, pida a la agencia otra evidencia.",
   lateQuorum:
     "Confirman la fecha anterior menos testigos de los que pide su archivo de confianza. Los demás pudieron unirse después, o la fecha puede ser falsa. Si la fecha importa, pregúnteles cuándo se unieron.",
   named: (keeper) => `Su navegador comprobó estas otras firmas. Sobre de quién son, solo tiene lo que dice ${keeper}:`,
@@ -37,8 +37,8 @@ export const confirmations: typeof english = {
     authority: "Sello de tiempo de",
   },
   meanings: {
-    witness: "Un testigo confirma una fecha, y que una oficina lleva un único historial.",
-    ledger: "Una cadena de bloques confirma una fecha, y que una oficina lleva un único historial.",
+    witness: "Un testigo confirma una fecha, y que una agencia lleva un único historial.",
+    ledger: "Una cadena de bloques confirma una fecha, y que una agencia lleva un único historial.",
     record: "Confirma que la cadena de bloques tiene esta versión de la inscripción.",
     authority: "Una autoridad solo confirma una fecha.",
   },

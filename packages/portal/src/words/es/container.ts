@@ -41,7 +41,7 @@ export const words: typeof en = {
   differences: { missing: "Falta:", added: "Agregado:", changed: "Cambiado:" },
   skippedHeading: "Sin comprobar",
   skipReasons: {
-    system_file: "Un archivo del sistema o de un programa de oficina",
+    system_file: "Un archivo del sistema o un archivo temporal",
     unused_proof: "Una prueba que no hizo falta",
     under_manifest: "Solo se comparó con la lista firmada",
     container_part: "Una parte del propio contenedor firmado",

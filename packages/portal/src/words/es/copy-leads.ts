@@ -9,9 +9,9 @@ export const words: typeof en = {
     openEntry: "Abrir la entrada",
   },
   foreign:
-    "Este archivo tiene un código que no lleva a un documento de este sitio, así que no se siguió. Si lo emitió otra oficina, busque usted mismo el sitio de esa oficina y compruébelo allí. El código dice:",
+    "Este archivo tiene un código que no lleva a un documento de este sitio, así que no se siguió. Si lo emitió otra agencia, busque usted mismo el sitio de esa agencia y compruébelo allí. El código dice:",
   noCode: "No se encontró ningún código QR en el archivo.",
   partial: "No se pudieron buscar códigos QR en todo el archivo.",
-  enterNumber: "Si el papel dice ser de esta oficina, escriba aquí su número.",
-  advice: "Escanee con su teléfono el código QR del papel, o escriba aquí su número.",
+  enterNumber: "Si el documento dice ser de esta agencia, escriba aquí su número.",
+  advice: "Escanee con su teléfono el código QR del documento, o escriba aquí su número.",
 };

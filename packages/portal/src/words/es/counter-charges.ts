@@ -18,9 +18,9 @@ export const words: typeof en = {
   access: {
     withholdImage: "No mostrar la imagen al público",
     notices: {
-      "image-withheld": "La imagen de este tipo de documento no está en línea. La oficina entrega copias.",
+      "image-withheld": "La imagen de este tipo de documento no está en línea. La agencia entrega copias.",
       entitled:
-        "Este tipo de documento es solo para personas con derecho. El público no ve sus nombres ni su imagen. Quien tenga derecho puede pedir una copia en la oficina.",
+        "Este tipo de documento es solo para personas con derecho. El público no ve sus nombres ni su imagen. Quien tenga derecho puede pedir una copia en la agencia.",
     },
   },
   voiding: {
@@ -48,7 +48,7 @@ export const words: typeof en = {
     heading: "Inscrito",
     limits: "La inscripción no prueba la propiedad ni la validez.",
     read: "Lea los documentos posteriores antes de confiar en él.",
-    incomplete: "Esta página no puede mostrar con certeza todo lo que remite a él. Pregunte en la oficina.",
+    incomplete: "Esta página no puede mostrar con certeza todo lo que remite a él. Pregunte en la agencia.",
   },
   releasing: {
     heading: "Cancelado",
@@ -58,11 +58,11 @@ export const words: typeof en = {
   versions: {
     rescan: "Escanear de nuevo",
     rescanHint:
-      "Escanee el documento completo, con todas sus páginas. La oficina conserva el escaneo anterior. Sus copias aparecerán como reemplazadas.",
+      "Escanee el documento completo, con todas sus páginas. La agencia conserva el escaneo anterior. Sus copias aparecerán como reemplazadas.",
     rescanReason: "Por qué se escanea de nuevo",
     submitRescan: "Usar este escaneo",
     rescanned: "El nuevo escaneo está en uso.",
-    rescannedOn: "La oficina volvió a escanear este documento el",
+    rescannedOn: "La agencia volvió a escanear este documento el",
     correctFee: "Corregir el precio",
     charged: (amount) => `Cobrado hasta ahora: ${amount}`,
     due: (amount) => `Falta por pagar: ${amount}`,

@@ -23,7 +23,7 @@ export const words: typeof en = {
     remove: "Quitar esta tabla",
     newHeading: "Otras cuotas desde un día posterior",
     firstDay: "Primer día",
-    firstDayHint: "La nueva tabla rige desde la medianoche de su oficina. Empieza como una copia.",
+    firstDayHint: "La nueva tabla rige desde la medianoche de su agencia. Empieza como una copia.",
     add: "Agregar una tabla",
   },
   fee: {

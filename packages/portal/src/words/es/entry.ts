@@ -9,7 +9,7 @@ export const words: typeof en = {
   checking: "Comprobando la entrada",
   missing: {
     title: "No existe esa entrada",
-    text: "Esta oficina no tiene ninguna entrada con ese número. Compruebe que la dirección se copió entera.",
+    text: "Esta agencia no tiene ninguna entrada con ese número. Compruebe que la dirección se copió entera.",
   },
   failed: "No se pudo iniciar la comprobación. Vuelva a cargar la página e inténtelo de nuevo.",
   unreadable: "No se pudo leer el archivo. Quizá se movió o cambió mientras tanto. Elíjalo de nuevo.",
@@ -22,8 +22,8 @@ export const words: typeof en = {
     verify: "Verificar la prueba de una fila",
   },
   inForce: {
-    title: "Consta, y no se ha retirado",
-    sentence: "Compare con su papel el firmante, el número y la fecha que siguen.",
+    title: "Consta, y no se ha revocado ni sustituido",
+    sentence: "Compare con su documento el firmante, el número y la fecha que siguen.",
   },
   compareAnother: "Comparar otro archivo: suéltelo aquí, o",
   hashing: (name) => `Leyendo ${name}`,
@@ -33,12 +33,12 @@ export const words: typeof en = {
     revokes: "Esta entrada revoca una anterior.",
   },
   paper: {
-    heading: "¿Solo tiene el papel?",
-    text: "Esta página muestra que se registró un archivo. No puede mostrar que su papel diga lo mismo, y un escaneo o una foto del papel nunca coinciden.",
+    heading: "¿Solo tiene una copia en papel?",
+    text: "Esta página muestra que se registró un archivo. No puede mostrar que su copia en papel diga lo mismo, y un escaneo o una foto nunca coinciden.",
     steps: [
       "Compruebe que la dirección de esta página es la de la agencia.",
       "Compare el firmante y el número del documento de arriba con su certificado. Si difieren, no confíe en él.",
-      "Pida el archivo original a la agencia o a quien le dio el papel. Suéltelo aquí y compare lo que muestra con el papel.",
+      "Pida el archivo original a la agencia o a quien le dio el documento. Suéltelo aquí y compare lo que muestra con su copia en papel.",
     ],
   },
   amend: {
@@ -73,7 +73,7 @@ export const words: typeof en = {
     errors: {
       MALFORMED_STATEMENT: "El motivo tiene un carácter invisible. Escríbalo en lugar de pegarlo.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y vuelva a cargar la página.",
-      POLICY_ISSUER_REVOKED: "Rechazado: la inscripción de su clave fue retirada.",
+      POLICY_ISSUER_REVOKED: "Rechazado: su clave fue revocada.",
     },
   },
   chain: {

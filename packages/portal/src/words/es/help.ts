@@ -4,7 +4,7 @@ import type { words as en } from "../en/help.ts";
 export const words: typeof en = {
   title: "Ayuda",
   contact: "Pregunte a una persona",
-  agency: "la oficina responsable de este sitio",
+  agency: "la agencia responsable de este sitio",
   updates: {
     heading: "Listas que se actualizan solas",
     text: "Las listas de solicitudes y las del personal se actualizan solas. Si las pausa, vuelva a cargar la página para ver las novedades.",
@@ -14,11 +14,11 @@ export const words: typeof en = {
     help: {
       title: "Ayuda",
       intro:
-        "Aquí puede comprobar que un documento es auténtico y consultar lo que esta oficina ha registrado. No necesita ninguna cuenta.",
+        "Aquí puede comprobar que un documento es auténtico y consultar lo que esta agencia ha registrado. No necesita ninguna cuenta.",
       sections: {
         getCopy: {
           heading: "Obtener un certificado o una copia",
-          text: "Elija el documento que necesita. Su página explica quién puede obtenerlo y qué hacer si la oficina aún no tiene sus datos. Los documentos se emiten en inglés, y usted puede agregar una traducción al español.",
+          text: "Elija el documento que necesita. Su página explica quién puede obtenerlo y qué hacer si la agencia aún no tiene sus datos. Los documentos se emiten en inglés, y usted puede agregar una traducción al español.",
           link: "Elegir un certificado o una copia",
         },
         check: {
@@ -41,8 +41,8 @@ export const words: typeof en = {
           ],
         },
         paper: {
-          heading: "Si solo tiene el papel",
-          text: "Escanee el código QR del certificado o del extracto. La página que se abre muestra si ese documento existe y sigue vigente. De un extracto muestra también los nombres y demás datos que firmó el registro. No puede ver su papel, así que compárelos usted.",
+          heading: "Si solo tiene una copia en papel",
+          text: "Escanee el código QR del certificado o del extracto. La página que se abre muestra si ese documento existe y sigue vigente. De un extracto muestra también los nombres y demás datos que firmó el registro. No puede ver su copia en papel, así que compárelos usted.",
         },
         lookUp: {
           heading: "Consultar una inscripción",
@@ -57,12 +57,12 @@ export const words: typeof en = {
             "Apruébelo con su llave de acceso y envíe el enlace de la solicitud a los demás que deban aprobarla.",
             "Cuando hayan aprobado todos los que exigen las reglas, el cambio queda inscrito. El enlace muestra cómo va.",
           ],
-          text: "Si la inscripción aún no tiene su llave de acceso, la oficina del registro comprueba primero su identidad y la agrega.",
+          text: "Si la inscripción aún no tiene su llave de acceso, la agencia comprueba primero su identidad y la agrega.",
           link: "Buscar su inscripción",
         },
         passkeys: {
           heading: "Llaves de acceso",
-          text: "Una llave de acceso es una clave en su teléfono o computadora, que se desbloquea igual que el dispositivo. Hace las veces de su firma. Si la pierde, avise enseguida a la oficina del registro.",
+          text: "Una llave de acceso es una clave en su teléfono o computadora, que se desbloquea igual que el dispositivo. Hace las veces de su firma. Si la pierde, avise enseguida a la agencia.",
           link: "Crear una llave de acceso o ver qué espera su aprobación",
         },
         staff: {
@@ -108,7 +108,7 @@ export const words: typeof en = {
     privacy: {
       title: "Privacidad",
       intro:
-        "Qué llega a saber este sitio de usted y de sus archivos. La oficina puede tener además su propio aviso de privacidad.",
+        "Qué llega a saber este sitio de usted y de sus archivos. La agencia puede tener además su propio aviso de privacidad.",
       sections: {
         files: {
           heading: "Sus archivos",
@@ -120,7 +120,7 @@ export const words: typeof en = {
         },
         registers: {
           heading: "Registros",
-          text: "Los nombres, las direcciones y los precios se guardan cifrados, y las reglas de cada registro dicen quién los ve. Se pueden borrar por orden legal. Los pasos de una inscripción, las claves públicas de las partes y los textos de objeciones y denegaciones se conservan para siempre. La dirección de correo para los avisos se guarda cifrada hasta que usted los cancele.",
+          text: "Los nombres, las direcciones y los precios se guardan cifrados, y las reglas de cada registro dicen quién los ve. Se pueden borrar por orden legal. Los cambios de una inscripción, las claves públicas de las partes y los textos de objeciones y denegaciones se conservan para siempre. La dirección de correo para los avisos se guarda cifrada hasta que usted los cancele.",
           link: "Qué guardan los registros, en detalle (en inglés)",
         },
         visits: {

@@ -28,16 +28,16 @@ export const words: typeof en = {
     command: "Orden",
     name: "Nombre que llevarán sus declaraciones",
     nameHint:
-      "Todos lo verán, para siempre: su nombre, o el de su oficina, como https://deeds.example.gov. Si queda vacío, la clave misma es el nombre.",
+      "Todos lo verán, para siempre: su nombre, o el de su agencia, como https://deeds.example.gov. Si queda vacío, la clave misma es el nombre.",
     enroll: "Inscribir esta clave",
     checkAgain: "Revisar de nuevo",
     waiting: "Todavía no está inscrita.",
     errors: {
       POLICY_AUTHORITY:
-        "Solo el sistema firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
+        "Solo el sistema firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o un departamento.",
       CONFLICT_EXISTS: "Esta clave se inscribió mientras tanto. Vuelva a cargar la página.",
     },
-    revoked: "La inscripción de esta clave fue retirada. Ya no puede registrar nada.",
+    revoked: "Esta clave fue revocada. Ya no puede registrar nada.",
     reason: "Motivo",
   },
   files: {
@@ -92,7 +92,7 @@ export const words: typeof en = {
         ? "Un archivo tiene un problema. Es el primero de la lista."
         : `${count} archivos tienen problemas. Son los primeros de la lista.`,
     junkSkipped: (names) =>
-      `Se omitieron archivos temporales del sistema o de un programa de oficina: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
+      `Se omitieron archivos temporales: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     proofsSkipped: (count) =>
       `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se certifican.`,
     alreadyListed: (names) =>
@@ -124,7 +124,7 @@ export const words: typeof en = {
     refusals: {
       WITHDRAWN: "Su entrada anterior fue revocada o reemplazada. No se registró nada nuevo.",
       POLICY_ISSUER_UNKNOWN: "Rechazado: su clave no está inscrita.",
-      POLICY_ISSUER_REVOKED: "Rechazado: la inscripción de su clave fue retirada.",
+      POLICY_ISSUER_REVOKED: "Rechazado: su clave fue revocada.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y suelte el archivo otra vez.",
     },
     refused: "Rechazado",

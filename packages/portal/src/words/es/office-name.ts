@@ -2,4 +2,4 @@
 import { agency } from "../../agency.ts";
 
 /** At the start of a sentence. */
-export const office: string = agency?.name ?? "Esta oficina";
+export const office: string = agency?.name ?? "Esta agencia";

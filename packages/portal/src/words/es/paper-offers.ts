@@ -10,6 +10,6 @@ export const words: typeof en = {
   incomplete: "No se pudo cargar toda la lista. Vuelva a cargar la página.",
   other: {
     heading: "Si su documento no está en la lista",
-    text: "Es posible que lo tenga otra oficina. Aquí le pueden decir cuál.",
+    text: "Es posible que lo tenga otra agencia. Aquí le pueden decir cuál.",
   },
 };

@@ -15,6 +15,6 @@ export const words: typeof en = {
   limits:
     "Estos documentos están inscritos, lo que no prueba la propiedad ni la validez. Esto no es un estudio de título. Omite los documentos reservados y los que figuran solo bajo un nombre u otro número.",
   incomplete: "No se pudo buscar en todo el índice, así que pueden faltar documentos. Inténtelo más tarde.",
-  lost: "La oficina perdió algunas entradas de este índice, así que puede faltar un documento. Pregunte en la oficina.",
-  closed: "Esta página omite estos documentos, porque su índice no es público. Pida una búsqueda en la oficina.",
+  lost: "La agencia perdió algunas entradas de este índice, así que puede faltar un documento. Pregunte en la agencia.",
+  closed: "Esta página omite estos documentos, porque su índice no es público. Pida una búsqueda en la agencia.",
 };

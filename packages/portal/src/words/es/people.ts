@@ -26,7 +26,7 @@ export const words: typeof en = {
     reader: "Para un detective o fiscal",
     creator: "Para quien escanea o sube archivos",
     auditor: "Para un auditor o inspector",
-    administrator: "Para el personal de informática o quien dirige la oficina",
+    administrator: "Para el personal de informática o quien dirige la agencia",
   },
   limitToRegister: (role) => `${role} solo en algunos registros`,
   caseNumber: "Solo un caso: su número",
@@ -53,7 +53,7 @@ export const words: typeof en = {
   readmit: {
     label: "Regresó",
     title: "¿Puede esta persona volver a iniciar sesión?",
-    text: "El inicio de sesión único le dará sus funciones al entrar. Lo que terminó cuando se fue sigue terminado.",
+    text: "El inicio de sesión único le dará sus funciones al entrar. Lo que se revocó cuando se fue sigue revocado.",
   },
   officeStates: {
     held: "en el cargo",
@@ -76,9 +76,9 @@ export const words: typeof en = {
     label: "Se fue",
     title: "¿Se fue esta persona?",
     text: "Sus sesiones, funciones, claves de firma e invitaciones sin usar terminan de inmediato, y se propone su cese en cada cargo.",
-    keys: "Se retiran estas claves; lo que firmaron antes sigue siendo válido:",
+    keys: "Se revocan estas claves; lo que firmaron antes sigue siendo válido:",
     issuers:
-      "Una clave que no lleva su nombre ni se pidió desde su página “Certificar un archivo” sigue vigente. Si tiene alguna, retírela en Firmantes.",
+      "Una clave que no lleva su nombre ni se pidió desde su página “Certificar un archivo” sigue vigente. Si tiene alguna, revóquela en Firmantes.",
   },
   theft: {
     question: "¿Pudieron haber robado la llave perdida?",
@@ -93,7 +93,7 @@ export const words: typeof en = {
   },
   givenOut: {
     choose:
-      "Esta persona entregó lo siguiente. Conserve lo que usan las cámaras y los programas de la oficina: usted asume lo que necesite otro responsable. Lo que conserve sirve a quien tenga una copia.",
+      "Esta persona entregó lo siguiente. Conserve lo que usan las cámaras y los programas de la agencia: usted asume lo que necesite otro responsable. Lo que conserve sirve a quien tenga una copia.",
     keep: "Que siga funcionando",
     end: "Anular para siempre",
     hasNew: "No se cambió nada. Esta persona creó otra clave o enlace. Elija si se conserva, y confirme de nuevo.",

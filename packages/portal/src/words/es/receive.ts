@@ -8,7 +8,7 @@ export const words: typeof en = {
   loading: "Abriendo…",
   expired: "Su tiempo en esta página terminó. Confirme de nuevo quién es, y después reanude su descarga.",
   errors: {
-    NOT_FOUND: "Este enlace está incompleto, venció o fue retirado. Pida uno nuevo a quien se lo envió.",
+    NOT_FOUND: "Este enlace está incompleto, venció o fue revocado. Pida uno nuevo a quien se lo envió.",
     POLICY_SIGN_IN: "Ese código o llave de acceso no abre este enlace. Un código vale diez minutos.",
     POLICY_RATE: "Hubo demasiados intentos. Espere media hora y vuelva a intentarlo.",
     UNAVAILABLE_MISMATCH: "No se puede leer el paquete. Pida que se lo entreguen de nuevo.",

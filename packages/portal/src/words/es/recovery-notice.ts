@@ -14,7 +14,7 @@ export const words: typeof en = {
     objected: (names) =>
       `Un titular se opuso, así que las llaves nuevas con estos nombres no reciben los cargos: ${names}.`,
     unacknowledged: (names, time) =>
-      `El ${time}, el operador de este sitio web dio los cargos a llaves nuevas, con estos nombres: ${names}. Nadie más lo ha confirmado. Consulte a la oficina antes de confiar en un cambio posterior.`,
+      `El ${time}, el operador de este sitio web dio los cargos a llaves nuevas, con estos nombres: ${names}. Nadie más lo ha confirmado. Consulte a la agencia antes de confiar en un cambio posterior.`,
     acknowledged: (names, time) =>
       `El ${time}, el operador de este sitio web dio los cargos a llaves nuevas, con estos nombres: ${names}. Una segunda persona lo confirmó.`,
   },

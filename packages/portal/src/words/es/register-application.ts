@@ -37,7 +37,7 @@ export const words: typeof en = {
     heading: "Lo que dice la inscripción",
     declaration: "La declaración, con sus documentos",
     original: "El original sellado",
-    originalText: "Puede leerlo porque usted firmó su apertura. La oficina deja constancia de cada apertura.",
+    originalText: "Puede leerlo porque usted firmó su apertura. La agencia deja constancia de cada apertura.",
     noOriginal:
       "No hay nada que pueda leer. La inscripción no tiene un original sellado, o no sigue vigente ninguna apertura suya.",
   },
@@ -63,25 +63,25 @@ export const words: typeof en = {
     differentFile: "No, este es otro archivo. Pida el documento antes de aprobar.",
     fingerprints: "Huella digital",
     busy: "Un momento…",
-    stored: "La oficina recibió lo que usted envió.",
+    stored: "La agencia recibió lo que usted envió.",
     sendAgain: (names) => `Enviar de nuevo: ${names}`,
     unsent:
       "Sus documentos se envían cuando usted apruebe la solicitud y esta figure en la lista. No cierre esta pestaña.",
     notAttached:
-      "La oficina no recibirá su documento, así que no podrá certificar una copia. Para enviarlo, elíjalo abajo antes de aprobar.",
+      "La agencia no recibirá su documento, así que no podrá certificar una copia. Para enviarlo, elíjalo abajo antes de aprobar.",
     onlyHashes: (count) =>
       count === 1
         ? "De un documento, esta solicitud solo tiene la huella digital."
         : `De ${count} documentos, esta solicitud solo tiene las huellas digitales.`,
     read: "Leer",
-    withheld: "Un documento que solo pueden leer quien lo envió y la oficina",
+    withheld: "Un documento que solo pueden leer quien lo envió y la agencia",
     erased: "Un documento borrado por orden legal",
     signed: "firmado con la solicitud",
     addedLater: "agregado después",
     add: "Agregar un documento",
     drop: "Suelte aquí el documento o",
-    dropHint: "Solo usted y la oficina pueden leerlo. Como máximo 20 MB.",
-    send: "Enviar una copia a la oficina",
+    dropHint: "Solo usted y la agencia pueden leerlo. Como máximo 20 MB.",
+    send: "Enviar una copia a la agencia",
     preview: "El documento",
     noPreview: "Este navegador no puede mostrar este archivo. Guárdelo para leerlo.",
     enlarge: "Ampliar",
@@ -90,12 +90,12 @@ export const words: typeof en = {
     close: "Cerrar",
     errors: {
       POLICY_TOO_LARGE:
-        "El documento no se guardó. Puede tener como máximo 20 MB, y la oficina solo acepta cierta cantidad. Pruebe con un archivo más pequeño, o llévelo a la oficina.",
+        "El documento no se guardó. Puede tener como máximo 20 MB, y la agencia solo acepta cierta cantidad. Pruebe con un archivo más pequeño, o llévelo a la agencia.",
       POLICY_FORBIDDEN: "Solo las partes y los registradores pueden agregar documentos.",
     },
   },
   requests: {
-    heading: "Lo que pidió la oficina",
+    heading: "Lo que pidió la agencia",
     textHidden: "Solo las partes y los registradores pueden leer el requerimiento.",
     unanswered: "todavía sin respuesta: agregue abajo un documento",
     answered: "respondido con un documento",
@@ -127,13 +127,13 @@ export const words: typeof en = {
     },
     done: { heading: "Usted lo aprobó", text: "No tiene que hacer nada más." },
     unsent: {
-      heading: "Usted lo aprobó, pero a la oficina le faltan sus documentos",
+      heading: "Usted lo aprobó, pero a la agencia le faltan sus documentos",
       text: "Envíelos de nuevo, más arriba.",
     },
-    asked: { heading: "La oficina necesita algo más", text: "Lea su petición y agregue el documento más arriba." },
+    asked: { heading: "La agencia necesita algo más", text: "Lea su petición y agregue el documento más arriba." },
     unchecked: {
       heading: "Usted lo aprobó",
-      text: "La oficina debe comprobar quién es usted. Si aún no lo ha hecho, acuda con su documento de identidad y este dispositivo.",
+      text: "La agencia debe comprobar quién es usted. Si aún no lo ha hecho, acuda con su documento de identidad y este dispositivo.",
     },
     barred: {
       heading: "Usted lo aprobó como solicitante. Hace falta otro funcionario",
@@ -196,14 +196,14 @@ export const words: typeof en = {
     confirmed:
       "Este registro también se lleva en una cadena de bloques. Esta página comprobó que la cadena recibirá exactamente este cambio.",
     unconfirmed:
-      "Este registro también se lleva en una cadena de bloques. Sus reglas no le muestran la inscripción completa, así que esta página no puede comprobar qué recibirá la cadena. Si suele ver estas inscripciones completas, pregunte a la oficina antes de aprobar.",
+      "Este registro también se lleva en una cadena de bloques. Sus reglas no le muestran la inscripción completa, así que esta página no puede comprobar qué recibirá la cadena. Si suele ver estas inscripciones completas, pregunte a la agencia antes de aprobar.",
     mismatch:
-      "Esta solicitud cambiaría la cadena de bloques de otra forma que la que indica, así que no puede aprobarla. Si la inscripción o las reglas cambiaron desde que se presentó, hay que presentarla de nuevo. Si no, avise a la oficina.",
+      "Esta solicitud cambiaría la cadena de bloques de otra forma que la que indica, así que no puede aprobarla. Si la inscripción o las reglas cambiaron desde que se presentó, hay que presentarla de nuevo. Si no, avise a la agencia.",
   },
   signedData: {
     heading: "Qué se firma exactamente",
-    text: "Su llave de acceso firma esta huella. Esta página la calculó en su dispositivo a partir de los datos de abajo. Una llave de acceso no puede mostrar lo que firma, así que para eso usted confía en la página de esta oficina.",
-    officesWord: "La oficina aporta los textos de esta página, y los nombres y datos que ya están inscritos.",
+    text: "Su llave de acceso firma esta huella. Esta página la calculó en su dispositivo a partir de los datos de abajo. Una llave de acceso no puede mostrar lo que firma, así que para eso usted confía en la página de esta agencia.",
+    officesWord: "La agencia aporta los textos de esta página, y los nombres y datos que ya están inscritos.",
     signedTerms: (terms) => `Lo que usted firma dice ${terms}.`,
     signedTerm: (term, label) => `“${term}” por “${label}”`,
   },
@@ -212,9 +212,9 @@ export const words: typeof en = {
     missing: { NOT_FOUND: "No hay ninguna inscripción con este número, o no es pública." },
     closed: "No se puede solicitar nada: la inscripción está cerrada.",
     parties: "Para los interesados",
-    officials: "Para la oficina",
+    officials: "Para la agencia",
     number: "Número de la nueva inscripción",
-    numberHint: "Déjelo vacío y la oficina le asigna uno.",
+    numberHint: "Déjelo vacío y la agencia le asigna uno.",
     makePermanent: "Hacer permanente la orden, sin último día",
     removeValue: (label) => `Quitar “${label}” de la inscripción`,
     requiredNote: "Sin este dato no se puede inscribir.",
@@ -227,7 +227,7 @@ export const words: typeof en = {
       choice: "Elija una de las opciones.",
     },
     codeHintForRepresented: "Déjelo vacío si la persona no tiene llave de acceso, y dé su nombre.",
-    sendDocuments: "Enviar una copia a la oficina. No se publica.",
+    sendDocuments: "Enviar una copia a la agencia. No se publica.",
     holders: "Quién es titular",
     holder: (number) => `Titular ${number}`,
     addHolder: "Otro titular",
@@ -253,9 +253,9 @@ export const words: typeof en = {
     otherRecipient: (number) => `Destinatario ${number}`,
     addRecipient: "Otro destinatario",
     unstaffed: {
-      heading: "Esta oficina aún no puede resolver esta solicitud",
+      heading: "Esta agencia aún no puede resolver esta solicitud",
       text: (offices) =>
-        `No se ha nombrado a nadie para dar esta aprobación: ${offices}. Consulte a la oficina antes de llenar el formulario.`,
+        `No se ha nombrado a nadie para dar esta aprobación: ${offices}. Consulte a la agencia antes de llenar el formulario.`,
     },
     toYou: "Pasa a usted, con su llave de acceso.",
     naming,
@@ -366,12 +366,12 @@ export const words: typeof en = {
     partial: "El sistema sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
     showOther: "Ver con otra llave de acceso",
     hide: "Ocultar mis inscripciones",
-    none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que vendió no aparece. Si tiene una propiedad o una hipoteca a su favor, o necesita un certificado, vaya una vez a la oficina con un documento de identidad, y allí agregarán su llave.",
+    none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que vendió no aparece. Si tiene una propiedad o una hipoteca a su favor, o necesita un certificado, vaya una vez a la agencia con un documento de identidad, y allí agregarán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
     lostPasskey:
-      "¿Perdió el teléfono? Cree una llave de acceso nueva y acuda a la oficina del registro con este dispositivo y un documento de identidad.",
+      "¿Perdió el teléfono? Cree una llave de acceso nueva y acuda a la agencia con este dispositivo y un documento de identidad.",
     unnamed:
-      "Los nombres de esta inscripción no son públicos. Aparecerán aquí cuando la oficina apruebe su certificado.",
+      "Los nombres de esta inscripción no son públicos. Aparecerán aquí cuando la agencia apruebe su certificado.",
     getCopy: "Obtener un certificado o una copia",
     pendingApplications: "Sus solicitudes pendientes",
   },

@@ -8,7 +8,7 @@ export const words: typeof en = {
   counter,
   verdicts,
   heading: (number) => `Copia certificada de ${number}`,
-  thisOffice: "esta oficina",
+  thisOffice: "esta agencia",
   current: {
     heading: (agency) => `Inscrito por ${agency}`,
     text: "La inscripción no prueba la propiedad ni la validez. El código solo no prueba que sus páginas sean las inscritas.",
@@ -16,13 +16,13 @@ export const words: typeof en = {
   changed: "Su índice o sus partes ocultas cambiaron después de hacerse esta copia. Una copia nueva lo muestra.",
   unknown: {
     heading: (agency) => `No confirmado por ${agency}`,
-    text: "Ningún documento inscrito corresponde a este código. No confíe en el papel y consulte a la oficina.",
+    text: "Ningún documento inscrito corresponde a este código. No confíe en el documento y consulte a la agencia.",
   },
   closed: {
     heading: (agency) => `Consulte a ${agency}`,
     text: "Estos documentos no son públicos, así que esta página no puede confirmar ni negar la copia.",
   },
-  compare: "Compare con su papel",
-  comparePages: "Para mayor seguridad, compare cada página con la copia de la oficina.",
+  compare: "Compare con su documento",
+  comparePages: "Para mayor seguridad, compare cada página con la copia de la agencia.",
   openRecord: "Abrir la inscripción, con sus cancelaciones y otros documentos relacionados",
 };

@@ -79,7 +79,7 @@ export const words: typeof en = {
     notice: "Guardar el aviso",
   },
   generatingPdf: "Preparando el PDF…",
-  noCopy: "No hay imagen pública de este documento. Pida una copia a la oficina.",
+  noCopy: "No hay imagen pública de este documento. Pida una copia a la agencia.",
   withheld: "Reservado",
   indexCorrectedOn: "El índice se corrigió el",
   correctedOn: "Indexado por error y corregido el",
@@ -151,12 +151,12 @@ export const words: typeof en = {
   },
   faults: {
     followed:
-      "Este registro sigue al sistema de su oficina, que asigna los números. Inscriba allí el documento. Para proteger un nombre o hacer una copia, busque el documento.",
+      "Este registro sigue al sistema de su agencia, que asigna los números. Inscriba allí el documento. Para proteger un nombre o hacer una copia, busque el documento.",
     no_counter: "Este registro no tiene ventanilla. Su perfil necesita un sello y cuotas.",
     not_scan: "No es un PDF ni un TIFF. Escanee el documento en uno de estos formatos.",
     damaged: "El archivo está dañado o incompleto. Escanee el documento de nuevo.",
     undrawable:
-      "La imagen guardada no se puede reproducir completa, por lo que no se muestra ni se copia. La oficina conserva el archivo tal como llegó. Pida a la oficina que escanee el documento de nuevo.",
+      "La imagen guardada no se puede reproducir completa, por lo que no se muestra ni se copia. La agencia conserva el archivo tal como llegó. Pida a la agencia que escanee el documento de nuevo.",
     encrypted: "El archivo tiene contraseña. Pida una copia sin ella.",
     encoding: "Este tipo de TIFF no se puede leer. Escanee en blanco y negro, en gris, en color RGB o a PDF.",
     too_large:
@@ -182,7 +182,7 @@ export const words: typeof en = {
     POLICY_TOO_LARGE: "Un archivo tiene como máximo 48 MB. Escanee a 300 dpi, en blanco y negro.",
     POLICY_ERASED: "El archivo fue borrado por una orden.",
     UNAVAILABLE_SERVER: "No llegó respuesta. Inténtelo de nuevo: nada se hace dos veces.",
-    PUSHBACK: "La oficina está ocupada. Inténtelo en un minuto.",
+    PUSHBACK: "La agencia está ocupada. Inténtelo en un minuto.",
   },
   alerts: {
     title: "Avisos para su nombre",
@@ -197,7 +197,7 @@ export const words: typeof en = {
     sent: "Le enviamos un correo. Abra su enlace para confirmar su dirección.",
     errors: {
       MALFORMED_REQUEST: "Escriba un nombre y una dirección como nombre@example.org.",
-      NOT_FOUND: "Esta oficina no envía avisos por correo.",
+      NOT_FOUND: "Esta agencia no envía avisos por correo.",
       POLICY_FORBIDDEN: "Este registro no tiene índice público de nombres.",
       POLICY_RATE: "Una dirección puede pedirlo cinco veces al día. Inténtelo mañana.",
     },

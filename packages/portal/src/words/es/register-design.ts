@@ -7,7 +7,7 @@ const text = "Cada texto necesita su versión en inglés y admite 128 caracteres
 
 export const words: typeof en = {
   title: "Los registros y sus formularios",
-  intro: "Cree un registro a partir de una plantilla, o cambie uno que lleve esta oficina.",
+  intro: "Cree un registro a partir de una plantilla, o cambie uno que lleve esta agencia.",
   manual: "Cómo crear un registro",
   backToAdmin: "Administración",
   loading: "Cargando…",
@@ -19,11 +19,11 @@ export const words: typeof en = {
   application,
   templates: "Un registro nuevo",
   startFrom: (title) => `Partir de “${title}”`,
-  existingRegisters: "Los registros de esta oficina",
+  existingRegisters: "Los registros de esta agencia",
   changeWords: (title) => `Cambiar “${title}”`,
   making: {
     heading: "Un registro nuevo",
-    intro: "La plantilla dice qué pasos hay y quién los aprueba. Adapte sus campos y sus textos.",
+    intro: "La plantilla dice qué tipos de trámite hay y quién los aprueba. Adapte sus campos y sus textos.",
     permanenceNote:
       "Un registro no se puede eliminar. Después podrá cambiar sus textos y agregar campos y opciones, pero no quitarlos.",
     submit: "Crear el registro",
@@ -108,7 +108,7 @@ export const words: typeof en = {
     copy: "Frase de una copia certificada",
   },
   groups: {
-    steps: "Pasos",
+    steps: "Tipos de trámite",
     states: "Estados",
     offices: "Cargos",
     entries: "Anotaciones",
@@ -125,8 +125,8 @@ export const words: typeof en = {
     fields: "Sobre los campos",
   },
   texts: {
-    parties: "Sobre los pasos para el público",
-    officials: "Sobre los pasos para la oficina",
+    parties: "Sobre los tipos de trámite para el público",
+    officials: "Sobre los tipos de trámite para la agencia",
     documents: "Sobre un documento obligatorio",
     "optional-documents": "Sobre un documento opcional",
   },
@@ -139,7 +139,7 @@ export const words: typeof en = {
     submit: "Ver el formulario y el certificado",
     heading: "Esto es lo que verá la gente",
     form: "El formulario",
-    step: "Paso",
+    step: "Tipo de trámite",
     stamp: "El sello y las cuotas",
     oldVerifiersWarning:
       "Las versiones de Attestry anteriores a la 0.3 no conocen estas reglas y dan por no válidos los extractos de este registro. Este sitio los verifica; quien use una de ellas debe actualizarla.",
@@ -150,7 +150,7 @@ export const words: typeof en = {
     register: () => "El nombre corto admite minúsculas, cifras y guiones, 64 en total.",
     numbers: () => "El texto antes de cada número es demasiado largo.",
     fields: (name) => `Revise el campo “${name}”. Una lista necesita una opción. ${text}`,
-    steps: (name) => `Revise los textos del paso “${name}”. ${text}`,
+    steps: (name) => `Revise los textos del tipo de trámite “${name}”. ${text}`,
     states: (name) => `Revise el nombre del estado “${name}”. ${text}`,
     offices: (name) => `Revise el nombre del cargo “${name}”. ${text}`,
     entries: (name) => `Revise el nombre de la anotación “${name}”. ${text}`,

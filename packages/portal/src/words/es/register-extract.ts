@@ -32,18 +32,18 @@ export const words: typeof en = {
   registeredSince: "Inscrito desde entonces",
   doubts: {
     not_issued: {
-      heading: "No confíe en este papel",
+      heading: "No confíe en este documento",
       text: "El registro no ha expedido ningún documento con los datos de este código QR. Vuelva a escanearlo. Si recibe la misma respuesta, pregunte a la agencia.",
     },
     unknown: {
-      heading: "No se pudo comprobar este papel",
-      text: "Este dispositivo no pudo confirmar con el sistema los datos del código QR. Inténtelo más tarde, o pregunte a la agencia antes de confiar en el papel.",
+      heading: "No se pudo comprobar este documento",
+      text: "Este dispositivo no pudo confirmar con el sistema los datos del código QR. Inténtelo más tarde, o pregunte a la agencia antes de confiar en el documento.",
     },
   },
   facts: {
-    heading: "Compare con el papel",
+    heading: "Compare con el documento",
     signedOn: "El registro firmó estos datos el",
-    compare: "Si el papel dice otra cosa, no confíe en él.",
+    compare: "Si el documento dice otra cosa, no confíe en él.",
     state: "Estado ese día",
     holders: "Titulares",
     charges: "Hipotecas, gravámenes, restricciones y anotaciones",
@@ -54,15 +54,15 @@ export const words: typeof en = {
     wholeShare: "En su totalidad",
     notShown: "No se muestra aquí",
     more: (left, all) =>
-      `El papel debe indicar aquí ${all}. En el código QR no hay espacio para ${left}: compruebe el resto con el archivo PDF.`,
-    shortened: "Un texto que termina en “…” es más largo en el papel. Compruebe el resto con el archivo PDF.",
+      `El documento debe indicar aquí ${all}. En el código QR no hay espacio para ${left}: compruebe el resto con el archivo PDF.`,
+    shortened: "Un texto que termina en “…” es más largo en el documento. Compruebe el resto con el archivo PDF.",
     privacyNote: (host) =>
       `Asegúrese de que ${host} es la dirección de la agencia. Estos datos proceden del código QR y no se le enviaron.`,
   },
   paper: {
     fileHeading: "¿Tiene el archivo PDF?",
-    heading: "¿Es auténtico el papel?",
-    text: "Esta dirección no contiene datos firmados, así que esta página no confirma ningún nombre del papel. Si la escribió a mano, escanee el código QR. Si no, compruebe el archivo PDF o pida un extracto nuevo.",
+    heading: "¿Es auténtico el documento?",
+    text: "Esta dirección no contiene datos firmados, así que esta página no confirma ningún nombre del documento. Si la escribió a mano, escanee el código QR. Si no, compruebe el archivo PDF o pida un extracto nuevo.",
     drop: "Suelte aquí el archivo PDF o",
     choose: "elíjalo",
     hint: "No sale de su dispositivo.",

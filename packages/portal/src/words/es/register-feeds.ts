@@ -9,9 +9,9 @@ import { refusalWords } from "./register-refusals.ts";
 export const words: typeof en = {
   title: "Exportaciones nocturnas",
   intro:
-    "Su oficina conserva su propio sistema. Aquí se recibe su exportación de cada noche, y un cambio que nadie haya marcado genera una alarma.",
+    "Su agencia conserva su propio sistema. Aquí se recibe su exportación de cada noche, y un cambio que nadie haya marcado genera una alarma.",
   loading: "Un momento…",
-  signIn: "Las exportaciones nocturnas son para el personal de la oficina.",
+  signIn: "Las exportaciones nocturnas son para el personal de la agencia.",
   forbidden: {
     heading: "Su cuenta no tiene acceso a esta página",
     text: "Un administrador configura la exportación nocturna. Los registradores, custodios y auditores ven sus noches.",
@@ -49,10 +49,10 @@ export const words: typeof en = {
     lapsed:
       "La nueva configuración no se aprobó a tiempo, o las reglas cambiaron. Un administrador debe guardarla de nuevo.",
     overdue: (time) =>
-      `No llega ninguna exportación desde el ${time}. Compruebe que el sistema de la oficina aún la genera.`,
+      `No llega ninguna exportación desde el ${time}. Compruebe que el sistema de la agencia aún la genera.`,
     awaited: (count) =>
       `Inscripciones aceptadas que esperan una exportación que las traiga: ${count}. Si la siguiente no traerá sus filas e imágenes, entregue de nuevo la que generó la alarma. Si su alarma se aceptó por error, rechácela en “Aceptadas antes”.`,
-    differs: "La última exportación aún tiene cambios que se rechazaron. Corríjalos en el sistema de la oficina.",
+    differs: "La última exportación aún tiene cambios que se rechazaron. Corríjalos en el sistema de la agencia.",
     waiting: {
       no_folder: (name) => `La carpeta “${name}” aún no existe.`,
       no_table: (name, file) => `La exportación “${name}” espera su tabla ${file}.`,
@@ -75,12 +75,12 @@ export const words: typeof en = {
     "No se recibirán más exportaciones y se olvidará esta configuración. Las inscripciones, noches y alarmas se conservan.",
   delivery: {
     folder: (name) =>
-      `Haga que el sistema de la oficina escriba cada exportación en la carpeta “${name}”, o en una carpeta nueva dentro de ella. “${name}” está en la carpeta de exportaciones nocturnas que su personal de informática eligió con el ajuste “feeds”.`,
+      `Haga que el sistema de la agencia escriba cada exportación en la carpeta “${name}”, o en una carpeta nueva dentro de ella. “${name}” está en la carpeta de exportaciones nocturnas que su personal de informática eligió con el ajuste “feeds”.`,
     command: "En la computadora que genera la exportación, ejecute esto como último paso de la tarea nocturna:",
     folderWord: "CARPETA",
   },
   approval: {
-    intro: "Esto permite que el sistema de la oficina agregue y corrija inscripciones cada noche, sin supervisión.",
+    intro: "Esto permite que el sistema de la agencia agregue y corrija inscripciones cada noche, sin supervisión.",
     signIn: "Antes de aprobar, inicie sesión como registrador o auditor para leer cómo se recibe la exportación.",
     replaced: "Esta no es la última configuración guardada, así que no recibiría nada. No la apruebe.",
     heading: "Pendiente de aprobación",
@@ -141,9 +141,9 @@ export const words: typeof en = {
     open: (count) =>
       `Alarmas abiertas: ${count}. Una inscripción no cambia hasta que decida su alarma. Mientras está en revisión, solo el personal obtiene su imagen o una copia.`,
     kinds: {
-      changed: "Cambió en el sistema de la oficina",
+      changed: "Cambió en el sistema de la agencia",
       file: "Otra imagen u otro archivo",
-      vanished: "Ya no está en el sistema de la oficina",
+      vanished: "Ya no está en el sistema de la agencia",
     },
     effects: {
       changed:
@@ -157,7 +157,7 @@ export const words: typeof en = {
       mixed:
         "No se pueden aceptar con una sola decisión, y tantas pueden indicar una exportación defectuosa. Rechácelas todas o genere una alarma por cada una.",
       changed: "Todas difieren de la misma manera, y en nada más. Si acepta, cada una recibe una versión nueva.",
-      file: "Solo difieren sus archivos, como tras una actualización del sistema de la oficina. Attestry no puede saber si muestran lo mismo, así que revise la muestra. Si acepta, los archivos nuevos pasan a ser los vigentes y los anteriores siguen siendo válidos.",
+      file: "Solo difieren sus archivos, como tras una actualización del sistema de la agencia. Attestry no puede saber si muestran lo mismo, así que revise la muestra. Si acepta, los archivos nuevos pasan a ser los vigentes y los anteriores siguen siendo válidos.",
       withheld:
         "Si acepta, todas sus imágenes se reservan del público. Si la exportación solo quedó incompleta, rechace y exporte de nuevo.",
       vanished:
@@ -175,13 +175,13 @@ export const words: typeof en = {
     restored: "Una exportación posterior trae lo que faltaba, así que esta alarma no mantiene nada en revisión.",
     rejectToClose: "Rechace la alarma para cerrarla.",
     imageAwaitsClerk:
-      "Si rechaza, la imagen queda reservada hasta que un funcionario la publique en la página del documento. Antes compárela con el sistema de la oficina, que puede haber tachado más.",
+      "Si rechaza, la imagen queda reservada hasta que un funcionario la publique en la página del documento. Antes compárela con el sistema de la agencia, que puede haber tachado más.",
     hidden: "Su rol no permite ver de qué inscripción se trata.",
     part: "Qué difiere",
     before: "Lo inscrito",
     after: "En la exportación",
     wholeRecord: "La inscripción",
-    compareFiles: "Esta página no puede mostrar el archivo nuevo. Véalo en el sistema de la oficina antes de decidir.",
+    compareFiles: "Esta página no puede mostrar el archivo nuevo. Véalo en el sistema de la agencia antes de decidir.",
     imageWithheld:
       "La exportación ya no trae la imagen de esta inscripción. Si acepta, aquí también se reserva, y solo el personal podrá comprobar ese archivo. Si rechaza, se vuelve a publicar.",
     imageGone: "Imagen reservada",
@@ -213,7 +213,7 @@ export const words: typeof en = {
       erased:
         "No se puede aceptar: partes de esta inscripción se borraron o se protegieron. Cámbiela con los formularios del registro.",
       pending: "No se puede aceptar hasta que se decida la solicitud pendiente sobre esta inscripción.",
-      rules: "No se puede aceptar: las reglas del registro no permiten este cambio. Corrija el sistema de la oficina.",
+      rules: "No se puede aceptar: las reglas del registro no permiten este cambio. Corrija el sistema de la agencia.",
       outdated: "No se puede aceptar: una exportación posterior cambió esta inscripción.",
       lost: "No se puede aceptar: se perdieron sus detalles. Rechácela o espere la próxima exportación.",
     },

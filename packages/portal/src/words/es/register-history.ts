@@ -29,7 +29,7 @@ export const history: typeof en = {
   },
   review: {
     heading: "En revisión",
-    text: "La oficina está comprobando un cambio en esta inscripción. Hasta que decida, el público no recibe imagen ni copia. Consulte a la oficina antes de basarse en ella.",
+    text: "La agencia está comprobando un cambio en esta inscripción. Hasta que decida, el público no recibe imagen ni copia. Consulte a la agencia antes de basarse en ella.",
   },
   linkedFrom: "Inscripciones que remiten a esta",
   linksIncomplete: "El registro aún se está indexando, así que pueden faltar inscripciones que remiten a esta.",
@@ -62,7 +62,7 @@ export const history: typeof en = {
       POLICY_FORBIDDEN:
         "El informe diario de este registro no es público. Inicie sesión como su registrador o auditor.",
       MALFORMED_REQUEST: "Elija un primer día, y un último día que no sea anterior.",
-      NOT_FOUND: "Esta oficina no lleva ese registro.",
+      NOT_FOUND: "Esta agencia no lleva ese registro.",
     },
   },
 };

@@ -90,12 +90,12 @@ export const mappingWords: typeof en = {
     unread: "No se pudo leer toda la tabla, así que no se propone nada para textos como NULL.",
   },
   tableFaults: {
-    xml: "Esto es XML, que no se lee. Haga que el sistema de la oficina exporte CSV, texto de ancho fijo o un libro (.xlsx).",
+    xml: "Esto es XML, que no se lee. Haga que el sistema de la agencia exporte CSV, texto de ancho fijo o un libro (.xlsx).",
     other_kind:
-      "Esto no es una tabla que se pueda leer. Haga que el sistema de la oficina exporte CSV, texto de ancho fijo o un libro (.xlsx).",
+      "Esto no es una tabla que se pueda leer. Haga que el sistema de la agencia exporte CSV, texto de ancho fijo o un libro (.xlsx).",
     sheet: "No se encuentra la hoja del libro, o hay varias posibles. Elija la hoja en la configuración.",
     too_large:
-      "El libro o el archivo comprimido es demasiado grande. Haga que el sistema de la oficina exporte la tabla como texto.",
+      "El libro o el archivo comprimido es demasiado grande. Haga que el sistema de la agencia exporte la tabla como texto.",
     damaged: "El archivo está dañado, está vacío o tiene contraseña. Expórtelo de nuevo.",
   },
   unanswered: "Falta elegir:",

@@ -9,7 +9,7 @@ export const refusalWords: typeof en = {
   failedState: "La última exportación se interrumpió",
   waitingState: "Hay una exportación incompleta",
   open: (count) =>
-    `Filas y archivos que no se recibieron: ${count}. Sus inscripciones faltan aquí, o no se vigilan. Corríjalos en el sistema de la oficina y vuelva a exportarlos, o cambie la configuración.`,
+    `Filas y archivos que no se recibieron: ${count}. Sus inscripciones faltan aquí, o no se vigilan. Corríjalos en el sistema de la agencia y vuelva a exportarlos, o cambie la configuración.`,
   none: "No queda nada pendiente.",
   dismissed: "Se descartó.",
   origin: (name) => `Exportación “${name}”, pendiente desde`,
@@ -23,7 +23,7 @@ export const refusalWords: typeof en = {
     export_merged:
       "Varias tablas tienen los mismos registros, así que podría no notarse que falta uno. Pida que saquen de la carpeta las exportaciones anteriores.",
     export_lost:
-      "La oficina se restauró desde una copia de seguridad y puede haber perdido las exportaciones posteriores a esa copia. Pida que las entreguen de nuevo, empezando por la más antigua. Después, descarte este aviso.",
+      "La agencia se restauró desde una copia de seguridad y puede haber perdido las exportaciones posteriores a esa copia. Pida que las entreguen de nuevo, empezando por la más antigua. Después, descarte este aviso.",
     folder_unreadable: "Esta carpeta no se puede leer. Consulte a su personal técnico.",
     archive_damaged: "Este archivo comprimido se ignora, porque está dañado o no se puede abrir.",
     archive_ambiguous: "Este archivo comprimido se ignora, porque sus nombres se repiten o apuntan fuera de él.",

@@ -41,7 +41,7 @@ export const ruleWords: RuleWords = {
     counterStops: "La ventanilla ya no podrá inscribir, corregir ni proteger nombres.",
     sealingEnds: "Ya no se ocultará ninguna inscripción reservada.",
     setAside: "Apartado, y no se muestra hasta que los funcionarios lo aprueben:",
-    feed: "Datos del sistema propio de la oficina",
+    feed: "Datos del sistema propio de la agencia",
     feedActs:
       "Con estos trámites, el sistema crea y cambia inscripciones por sí solo. No los firma ningún titular ni funcionario.",
     feedSteps: "los trámites que vienen del sistema propio",

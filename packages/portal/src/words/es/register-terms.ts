@@ -45,7 +45,7 @@ export const terms: typeof en = {
     name: "Nombre en el registro",
     hidden: "no se le muestra",
     hiddenText: "con un nombre o texto que no se le muestra",
-    unchecked: "según la oficina",
+    unchecked: "según la agencia",
     joint: (group) => `en común, en el grupo ${group}`,
     carriedOver: "Hipotecas y otros derechos que se trasladan",
     noEntries: "ninguno",
@@ -113,7 +113,7 @@ export const terms: typeof en = {
   amount: (amount) => `${amount} centavos`,
   rank: (rank) => `prioridad ${rank}`,
   until: "hasta el",
-  states: { undisclosed: "No se muestra", expired: "Vencida", removed: "Retirado del sistema de la oficina" },
+  states: { undisclosed: "No se muestra", expired: "Vencida", removed: "Retirado del sistema de la agencia" },
   steps: { change: "Cambio", "take-over": "Traslado de un registro anterior" },
   stepDescriptions: {},
   entries: {},
@@ -175,16 +175,16 @@ export const terms: typeof en = {
   next: {
     approvals: (people) => `Falta que apruebe: ${people}.`,
     firstApproval: (people) => `Cuenta cuando la apruebe una de estas personas: ${people}.`,
-    mustEndEntry: (steps) => `Antes, la oficina debe resolver una anotación de la inscripción, con ${steps}.`,
+    mustEndEntry: (steps) => `Antes, la agencia debe resolver una anotación de la inscripción, con ${steps}.`,
     members: (count, names) =>
       `Las reglas y los cargos del registro esperan la aprobación de ${count} más de estas agencias, que comparten su cadena de bloques: ${names}.`,
     cannotApprove: (people) =>
       `No puede aprobar sin llave de acceso: ${people}. Primero hay que retirar la solicitud; después un registrador puede agregar la llave.`,
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
-    moreRequested: "La oficina pidió algo más a las partes.",
-    answered: "Ya se respondió a la petición de la oficina.",
-    officesTurn: "Ahora le toca a la oficina.",
+    moreRequested: "La agencia pidió algo más a las partes.",
+    answered: "Ya se respondió a la petición de la agencia.",
+    officesTurn: "Ahora le toca a la agencia.",
     ledger:
       "Todos lo aprobaron y nadie tiene que hacer nada. El sistema lo está enviando a la cadena de bloques del registro.",
   },
@@ -216,7 +216,7 @@ export const terms: typeof en = {
       doneText: "Cada aviso trae un enlace para cancelarlos.",
       errors: {
         NOT_FOUND: "Este enlace está incompleto o venció. Pida los avisos de nuevo.",
-        POLICY_FORBIDDEN: "Este registro ya no envía estos avisos. Pregunte en la oficina.",
+        POLICY_FORBIDDEN: "Este registro ya no envía estos avisos. Pregunte en la agencia.",
         POLICY_TOO_LARGE: "Hay demasiadas suscripciones. Inténtelo de nuevo en una hora.",
       },
     },
@@ -231,7 +231,7 @@ export const terms: typeof en = {
   documents: {
     extract: "Obtener un extracto (PDF)",
     certificate: (title = "certificado") => `Obtener: ${title} (PDF)`,
-    ready: "La oficina aprobó un certificado.",
+    ready: "La agencia aprobó un certificado.",
     busy: "Expidiendo…",
     done: "Está en sus descargas. El archivo contiene su propia prueba; entréguelo sin cambios.",
     saveAgain: "Guardarlo de nuevo",
@@ -243,17 +243,17 @@ export const terms: typeof en = {
       open: "Abrir la billetera en este dispositivo",
     },
     errors: {
-      UNAVAILABLE_KEYS: "La oficina todavía no lo ha configurado. Avise a la oficina.",
-      POLICY_FORBIDDEN: "Este documento no se expide a su llave de acceso. Consulte a la oficina.",
+      UNAVAILABLE_KEYS: "La agencia todavía no lo ha configurado. Avise a la agencia.",
+      POLICY_FORBIDDEN: "Este documento no se expide a su llave de acceso. Consulte a la agencia.",
       USAGE: "Su dispositivo no usó ninguna llave de acceso, o usted no quiso.",
       UNAVAILABLE_FONT:
-        "No se expidió nada: el sistema no tiene una fuente para uno de los nombres. Avise a la oficina.",
+        "No se expidió nada: el sistema no tiene una fuente para uno de los nombres. Avise a la agencia.",
       PUSHBACK: "El sistema tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
     },
   },
   declared: {
-    heading: "A la espera de que la oficina continúe",
-    text: "Nadie ha solicitado aún el siguiente paso de estas inscripciones.",
+    heading: "A la espera de que la agencia continúe",
+    text: "Nadie ha solicitado aún el siguiente cambio de estas inscripciones.",
     incomplete: "El sistema aún está leyendo este registro, así que pueden faltar inscripciones.",
   },
   warnings: {

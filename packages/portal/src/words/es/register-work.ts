@@ -59,7 +59,7 @@ export const words: typeof en = {
       newSteps: "El registro recibe los trámites y las comprobaciones que tienen los registros más recientes.",
       consequences:
         "Se conservan sus inscripciones, sus funcionarios y sus propios cambios en las reglas. Las solicitudes que estén pendientes cuando cambien las reglas deben presentarse de nuevo.",
-      kept: (names) => `Su oficina cambió lo siguiente, así que se conserva su versión: ${names}.`,
+      kept: (names) => `Su agencia cambió lo siguiente, así que se conserva su versión: ${names}.`,
       contradicts:
         "Sus propios cambios en las reglas no encajan con las nuevas. Pida a su administrador que los combine en el archivo de reglas.",
       propose: "Proponer las reglas nuevas",

@@ -9,7 +9,7 @@ export const words: typeof en = {
   title: "Registros",
   intro: "Vea qué consta hoy, qué se ha solicitado y cómo se llegó a ello. No necesita ninguna cuenta.",
   proofsIntro:
-    "Este registro no se publica. Puede verificar un archivo que tenga. Para todo lo demás, pregunte en la oficina.",
+    "Este registro no se publica. Puede verificar un archivo que tenga. Para todo lo demás, pregunte en la agencia.",
   terms,
   history,
   names,
@@ -41,12 +41,12 @@ export const words: typeof en = {
     incomplete: "El registro todavía se está indexando; pueden faltar inscripciones.",
     none: "No se encontró ninguna inscripción. Revise el número en la escritura o en el extracto.",
     unpublished:
-      "Aquí no se puede buscar en este registro. Aun así puede tener lo que usted busca; pregunte en la oficina. Si tiene el archivo de un documento, puede verificarlo aquí.",
+      "Aquí no se puede buscar en este registro. Aun así puede tener lo que usted busca; pregunte en la agencia. Si tiene el archivo de un documento, puede verificarlo aquí.",
     noNames: "Los nombres solo se buscan para quien puede verlos, como un registrador que ha iniciado sesión.",
     pending: "Solicitudes pendientes",
-    noSuchRegister: "Esta oficina no lleva ese registro.",
+    noSuchRegister: "Esta agencia no lleva ese registro.",
     noOfficials: "Aún no admite solicitudes",
-    noRegisters: "Esta oficina no lleva registros.",
+    noRegisters: "Esta agencia no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),
     uncounted: "Algunas de sus inscripciones, o todas, no son públicas",
@@ -71,7 +71,7 @@ export const words: typeof en = {
     holders: "Titulares",
     charges: "Hipotecas, gravámenes, restricciones y anotaciones",
     entries: "Anotaciones",
-    askForExtract: "Si un nombre no aparece aquí, consulte a la oficina.",
+    askForExtract: "Si un nombre no aparece aquí, consulte a la agencia.",
     getExtract: "Obtener un extracto certificado",
     noCharges: "En esta inscripción no consta ninguna hipoteca, restricción ni anotación.",
     parcel: "Parcela",
@@ -96,7 +96,7 @@ export const words: typeof en = {
     inDoubt: "Puede estar desactualizada: la cadena de bloques del registro no confirma que sea la última versión.",
     decidedByLabel: "Quién decide",
     decidedBy: (ledger) => {
-      if (ledger === undefined) return "solo el sistema de esta oficina, según las reglas del registro.";
+      if (ledger === undefined) return "solo el sistema de esta agencia, según las reglas del registro.";
       const { chainId, contract, state, block } = ledger;
       const onLedger = {
         "in force": `El contrato tiene esta versión de la inscripción${block === undefined ? "" : `, desde el bloque ${block}`}.`,
@@ -105,13 +105,13 @@ export const words: typeof en = {
         different: "El contrato tiene esta inscripción de otra forma. Pregunte al registro antes de confiar en ella.",
         unreachable: "Ahora no se puede acceder a la cadena de bloques.",
       }[state];
-      return `el sistema de esta oficina y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${onLedger}`;
+      return `el sistema de esta agencia y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${onLedger}`;
     },
     apply: "Solicitar un cambio",
     invite: (name) => `Agregar la llave de acceso de ${name}`,
     identifyOnce: (name) => `Identificar a ${name} una sola vez, para todos sus títulos y gravámenes`,
     represented: (who, ground) => `${who} actuó por quienes no tienen llave de acceso, con ${ground}.`,
-    storedDocuments: "La solicitud, con los documentos que tiene la oficina",
+    storedDocuments: "La solicitud, con los documentos que tiene la agencia",
     inviteText:
       "Compruebe quién está ante usted. Después, que escanee esto con su teléfono: allí crea su llave de acceso y hace la solicitud.",
   },

@@ -15,14 +15,14 @@ export const restore: typeof en = {
     unknown:
       "La copia de seguridad del servidor anterior no es accesible o está llena, así que este no puede saberlo. Hasta que usted responda, no hace copias ni envía nada. Si solo está practicando, déjelo así.",
     rehearsal:
-      "Esto es un simulacro, así que se supone que la oficina real sigue funcionando. Este sistema no toca la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos ni el correo de la oficina. Pida que lo detengan y lo borren al terminar.",
+      "Esto es un simulacro, así que se supone que la agencia real sigue funcionando. Este sistema no toca la copia de seguridad, los archivos guardados, las agencias asociadas, los libros compartidos ni el correo de la agencia. Pida que lo detengan y lo borren al terminar.",
     replaced:
-      "Un servidor restaurado se hizo cargo de la copia de seguridad, así que el trabajo de aquí no se respalda. Si ese es ahora el de la oficina, pida que detengan este. Si no, pida que detengan el otro, y dígalo aquí.",
-    emergency: "No es para practicar: se perdió el servidor de la oficina real",
+      "Un servidor restaurado se hizo cargo de la copia de seguridad, así que el trabajo de aquí no se respalda. Si ese es ahora el de la agencia, pida que detengan este. Si no, pida que detengan el otro, y dígalo aquí.",
+    emergency: "No es para practicar: se perdió el servidor de la agencia real",
     label: "El otro servidor ya no funciona",
-    title: "¿Será este el único servidor de la oficina?",
+    title: "¿Será este el único servidor de la agencia?",
     confirmText:
-      "Se hace cargo de la copia de seguridad, los archivos guardados, las oficinas asociadas, los libros compartidos y el correo. Todo lo que se ingresó aquí cuenta, incluidas las pruebas. Lo que se ingresó solo en el otro servidor falta aquí.",
+      "Se hace cargo de la copia de seguridad, los archivos guardados, las agencias asociadas, los libros compartidos y el correo. Todo lo que se ingresó aquí cuenta, incluidas las pruebas. Lo que se ingresó solo en el otro servidor falta aquí.",
   },
   decision: {
     heading: "¿Falta algo?",
@@ -32,7 +32,7 @@ export const restore: typeof en = {
       return count === 1 ? "Falta al menos 1 entrada." : `Faltan al menos ${count} entradas.`;
     },
     copyHas: (count) => `Entradas en esta copia: ${count}.`,
-    kinds: { witness: "El testigo", partner: "La oficina asociada", ledger: "La cadena de bloques" },
+    kinds: { witness: "El testigo", partner: "La agencia asociada", ledger: "La cadena de bloques" },
     seen: (count) => `ha visto ${count}.`,
     noAnswer: "no respondió, lo que no demuestra nada.",
     whileClosed:
@@ -59,7 +59,7 @@ export const restore: typeof en = {
   publish: {
     heading: "Qué hay que publicar",
     trustFile:
-      "Publique el nuevo archivo de confianza donde esté el anterior, y envíelo a las oficinas y bancos que guardan una copia.",
+      "Publique el nuevo archivo de confianza donde esté el anterior, y envíelo a las agencias y bancos que guardan una copia.",
     trustFileLink: "Está en la lista de tareas.",
     notice: "Ponga un aviso en su sitio web, por ejemplo:",
     noticeText: (time) =>
@@ -67,8 +67,8 @@ export const restore: typeof en = {
     witnesses:
       "Si tiene testigos o una cadena de bloques compartida, pida a quienes los operan que acepten el nuevo nombre de la bitácora. Está en la página de estado.",
     links: "Los enlaces enviados para entregar pruebas ya no funcionan. Pida a los custodios que envíen otros.",
-    partners: "Tras la última confirmación, llame a estas oficinas y vuelva a asociarse con cada una:",
-    partnersLink: "Oficinas asociadas",
+    partners: "Tras la última confirmación, llame a estas agencias y vuelva a asociarse con cada una:",
+    partnersLink: "Agencias asociadas",
   },
   repeated: {
     label: "Todo se hizo de nuevo",
@@ -77,7 +77,7 @@ export const restore: typeof en = {
   },
   access: {
     heading: "1. Quién puede volver a entrar",
-    text: "Nada de lo siguiente funciona todavía. Termine lo que se terminó después de la copia y lo que no reconozca.",
+    text: "Nada de lo siguiente funciona todavía. Revoque lo que se revocó después de la copia y lo que no reconozca.",
     people: "Si alguien se fue, cambió de funciones o perdió su llave de acceso, repita ese cambio en Personas.",
     none: "No hay.",
     since: "desde el",
@@ -98,21 +98,21 @@ export const restore: typeof en = {
     },
     issuer: {
       heading: "Firmantes",
-      label: "Retirar",
-      title: "¿Retirar esta clave?",
+      label: "Revocar",
+      title: "¿Revocar esta clave?",
       text: "Ya no puede registrar nada. Lo que firmó antes sigue siendo válido.",
     },
     link: {
       heading: "Enlaces abiertos a pruebas",
-      label: "Retirar",
-      title: "¿Retirar esta entrega?",
+      label: "Revocar",
+      title: "¿Revocar esta entrega?",
       text: "Su enlace no volverá a funcionar.",
     },
   },
   acts: {
     heading: "2. Qué hay que hacer de nuevo",
     text: "Los registros siguen cerrados al público hasta que confirme esto. Tras el paso 1, su personal puede entrar y repetir:",
-    textWhileOpen: "La oficina está abierta. Pida al personal que repita lo que se perdió, y luego confírmelo:",
+    textWhileOpen: "La agencia está abierta. Pida al personal que repita lo que se perdió, y luego confírmelo:",
     kinds: [
       "Documentos perdidos: la ventanilla los vuelve a inscribir a partir de sus copias selladas",
       "Exportaciones nocturnas: entregue de nuevo las perdidas, empezando por la más antigua, y espere a que se reciban",

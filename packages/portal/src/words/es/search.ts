@@ -47,7 +47,7 @@ export const words: typeof en = {
   none: "No se encontró nada.",
   firstStep: {
     heading: "Todavía no hay ningún documento certificado",
-    text: "Aquí aparece cada documento que certifica la oficina, con su firmante y su fecha. El documento mismo no se publica.",
+    text: "Aquí aparece cada documento que certifica la agencia, con su firmante y su fecha. El documento mismo no se publica.",
     action: "Certificar el primer archivo (personal)",
   },
   noneYet: "Nada hasta ahora. Siga para buscar entre los documentos anteriores.",

@@ -17,8 +17,7 @@ export const words: typeof en = {
     cosigned: "Testigos al día",
     countOfTotal: (count: number, all: number) => `${count} de ${all}`,
     noWitness: "No hay",
-    anchored: "Entradas ancladas",
-    onlyOwnChain: "Solo por el sistema",
+    anchored: "Entradas con anclaje externo",
     waiting: "Entradas en espera",
   },
   firstStep: {

@@ -92,7 +92,7 @@ export const words: typeof en = {
     heading: "Eliminación",
     intro:
       "Un documento vence cuando termina su plazo de conservación y no lo guarda ninguna retención ni caso abierto. Se borra siete días después de que un custodio lo apruebe.",
-    lists: "Pasos de la eliminación",
+    lists: "Etapas de la eliminación",
     due: { heading: "Vencidos", noResultsText: "No hay nada vencido." },
     approved: { heading: "Aprobados", noResultsText: "Nada espera a ser borrado." },
     erased: { heading: "Destruidos", noResultsText: "No se ha borrado nada." },

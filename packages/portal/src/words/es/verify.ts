@@ -47,7 +47,7 @@ export const words: typeof en = {
     heading: "¿Qué más desea hacer?",
     copy: {
       title: "Obtener un certificado o una copia",
-      text: "Descargue o pida un documento certificado de esta oficina.",
+      text: "Descargue o pida un documento certificado de esta agencia.",
       choose: "Elegir un certificado o una copia",
       mine: "Mis inscripciones",
     },
@@ -56,7 +56,7 @@ export const words: typeof en = {
       text: "Vea de quién es una propiedad y su historial, o cuándo se registró un documento.",
       registers: "Propiedades y otras inscripciones",
       textWithoutLand: "Vea cuándo se registró un documento, y quién lo hizo.",
-      otherRegisters: "Los registros de esta oficina",
+      otherRegisters: "Los registros de esta agencia",
     },
     apply: {
       title: "Solicitar o aprobar",
@@ -67,7 +67,7 @@ export const words: typeof en = {
     },
     staff: {
       title: "Para el personal",
-      text: "Registre los documentos de la oficina, guarde grabaciones y resuelva solicitudes.",
+      text: "Registre los documentos de la agencia, guarde grabaciones y resuelva solicitudes.",
       signIn: "Iniciar sesión para trabajar",
       manual: "Leer el manual (en inglés)",
     },
@@ -108,7 +108,7 @@ export const words: typeof en = {
     },
   },
   compare: {
-    title: "Compare con el documento de la oficina",
+    title: "Compare con el documento de la agencia",
     sentence:
       "Esta copia no está verificada. Su código nombra un documento de aquí, pero cualquiera puede copiar un código. Abra ese documento y compare.",
   },
@@ -159,17 +159,17 @@ export const words: typeof en = {
   step: {
     notTheOrder: "Intacto, pero no es la orden.",
     registered: (record, day) => `Consta en la inscripción ${record} desde el ${day}.`,
-    ended: (day) => `Un paso posterior, del ${day}, puso fin a su efecto.`,
-    partly: (day) => `Un paso posterior, del ${day}, puso fin a una parte de su efecto.`,
+    ended: (day) => `Un cambio posterior, del ${day}, puso fin a su efecto.`,
+    partly: (day) => `Un cambio posterior, del ${day}, puso fin a una parte de su efecto.`,
     ancillary: "Este documento no es la orden misma. La respuesta de arriba trata de la orden.",
-    fed: "Llegó ese día del sistema propio de la oficina.",
+    fed: "Llegó ese día del sistema propio de la agencia.",
     open: "Ver la inscripción y su historial",
   },
   obstacles: {
     indexing:
       "El sistema aún no puede decir si sus registros tienen este documento. Vuelva a intentarlo en unos minutos.",
     step_unproven:
-      "El registro conoce este documento. La prueba muestra el paso entero, así que solo la reciben sus partes y la oficina.",
+      "El registro conoce este documento. La prueba muestra el cambio entero, así que solo la reciben sus partes y la agencia.",
     behind:
       "Este sitio no tiene ninguna entrada de este contenido, pero sus datos pueden estar desactualizados. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
     other_keys:
@@ -187,7 +187,7 @@ export const words: typeof en = {
     content: "No se leyó el propio archivo, así que no se comprobó ninguna prueba que contenga.",
     registers: "No se pudo preguntar a los registros si han inscrito este archivo.",
     closed_records:
-      "No se muestran las inscripciones cerradas al público, en todo o en parte. Si se inscribió, pregunte a la oficina.",
+      "No se muestran las inscripciones cerradas al público, en todo o en parte. Si se inscribió, pregunte a la agencia.",
     source:
       "Es una copia de un documento certificado. No se pudo preguntar si fue revocado: pregunte a quien lo expidió.",
   },
@@ -206,12 +206,12 @@ export const words: typeof en = {
     found:
       "Este servidor no puede probar que no haya una entrada anterior de este contenido, que podría estar revocada. Para asegurarse, agregue el archivo de prueba.",
   },
-  issuerEndedSince: "La oficina que lo registró no acepta a este firmante desde el",
+  issuerEndedSince: "La agencia que lo registró no acepta a este firmante desde el",
   registeredBefore: "Esta entrada es anterior y sigue vigente.",
   otherSigners: (names: string): string =>
     `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primera entrada. Son: ${names}`,
   withdrawn: (index: number, reason: string): string =>
-    `El mismo firmante registró este contenido otra vez, en la entrada ${index}, y la retiró: ${reason}. Pregunte si también se refería a esta entrada.`,
+    `El mismo firmante registró este contenido otra vez, en la entrada ${index}, y la revocó: ${reason}. Pregunte si también se refería a esta entrada.`,
   ownEntry: "Ver la entrada propia del archivo",
   startOver: "Empezar de nuevo",
   trust: {

@@ -18,6 +18,7 @@ import { type Office, pairOffices } from "../../../../../server/test-kit/pairing
 import { builtPortal, look, openBrowser, openPage } from "../../../../test-kit/browser.ts";
 
 const lateDate = /but the first outside time is/;
+const lateDateOnPage = /but was first independently confirmed on/;
 const updateCommand = /attestry trust update trust\.json --server \S+ --fingerprint ANNOUNCED/;
 
 test("a genuine old deed and a backdated one never get the same answer, whatever befalls two honest offices", async (t) => {
@@ -46,14 +47,14 @@ test("a genuine old deed and a backdated one never get the same answer, whatever
     const backdated = await record("backdated.txt", `Lot 7 to a friend, when ${event}`, 400);
     if (!expected.isSilent) await awaitCosigned(alder);
     await visitor.goto(`${alder.url}/entry/${backdated}`);
-    await visitor.locator(".verdict").getByText(lateDate).waitFor();
+    await visitor.locator(".verdict").getByText(lateDateOnPage).waitFor();
     await visitor.goto(`${alder.url}/entry/${genuine}`);
     await visitor
       .locator(".verdict")
       .getByText(/Birch County/)
       .first()
       .waitFor();
-    assert.doesNotMatch(await visitor.locator(".verdict").innerText(), lateDate, event);
+    assert.doesNotMatch(await visitor.locator(".verdict").innerText(), lateDateOnPage, event);
     await visitor.goto("about:blank");
 
     const old = await askBank("genuine.txt");
@@ -127,10 +128,10 @@ test("a genuine old deed and a backdated one never get the same answer, whatever
     await look(visitor, `outdated-trust-${language}`);
   }
   for (const typed of ["0".repeat(64), fingerprint]) {
-    await visitor.getByLabel("Fingerprint from the office's announcement").fill(typed);
+    await visitor.getByLabel("Fingerprint from the agency’s announcement").fill(typed);
     await visitor.getByRole("button", { name: "Replace my trust file" }).click();
     await visitor
-      .getByText(typed === fingerprint ? lateDate : /not this file's fingerprint/)
+      .getByText(typed === fingerprint ? lateDateOnPage : /not this file’s fingerprint/)
       .first()
       .waitFor();
   }

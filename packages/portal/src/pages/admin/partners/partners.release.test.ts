@@ -20,11 +20,11 @@ async function goLive(t: TestContext, office: Office): Promise<Page> {
   assert.ok(page);
   await openTask(page, "time-stamps");
   await page.getByRole("button", { name: "Turn on public time stamps" }).click();
-  await page.getByText("The notary asks Stamps Inc. for time stamps.").waitFor();
+  await page.getByText("The server asks Stamps Inc. for time stamps.").waitFor();
   await page.locator('[data-check="witnesses"]').getByText("After step 3.").waitFor();
-  await page.getByRole("link", { name: "Partner offices" }).click();
+  await page.getByRole("link", { name: "Partner agencies" }).click();
   await page.getByText("works only on its own computer").waitFor();
-  await page.getByText("Your office is not paired with any other.").waitFor();
+  await page.getByText("Your agency is not paired with any other.").waitFor();
   return page;
 }
 
@@ -47,15 +47,15 @@ test("a paired office that rebuilds its log misleads neither a visitor nor a ban
   const birch = await startOffice(t, "Birch County", { ...settings, data: birchData });
   const [alderPage, birchPage] = [await goLive(t, alder), await goLive(t, birch)];
 
-  await alderPage.getByText("Invite an office").click();
-  await alderPage.getByRole("button", { name: "Make an invitation" }).click();
+  await alderPage.getByText("Invite an agency").click();
+  await alderPage.getByRole("button", { name: "Create an invitation" }).click();
   const invitation = await alderPage.getByText(/^attestry-invitation:/).innerText();
   await look(alderPage, "partners-invitation");
   await birchPage.getByText("Accept an invitation").click();
   for (const text of [invitation.slice(0, -20), invitation]) {
     await birchPage.getByLabel("Invitation", { exact: true }).fill(text);
     await birchPage.getByRole("button", { name: "Accept the invitation" }).click();
-    await birchPage.getByText(text === invitation ? alder.url : "This is not a whole invitation").waitFor();
+    await birchPage.getByText(text === invitation ? alder.url : "This is not a complete invitation").waitFor();
   }
   const readCode = (page: Page): Promise<string> => page.getByText(/^\d{4} \d{4}$/).innerText();
   assert.equal(await readCode(alderPage), await readCode(birchPage));
@@ -91,14 +91,14 @@ test("a paired office that rebuilds its log misleads neither a visitor nor a ban
   await alder.batch(await Array.fromAsync({ length: 5 }, () => alder.issuer.statement()));
   const newcomer = await openPage(t, `${alder.url}/entry/${backdated}`);
   assert.ok(newcomer);
-  await newcomer.getByText(/^It is dated .*, but the first outside time is/).waitFor();
+  await newcomer.getByText(/^It is dated .*, but was first independently confirmed on/).waitFor();
   assert.doesNotMatch(await newcomer.locator(".verdict").innerText(), /confirmed by|Birch County/i);
   const forged = await askBank("Lot 7 to a friend");
   assert.equal(forged.code, 3, forged.output);
   assert.doesNotMatch(forged.output, /confirmed by Birch County/);
 
   assert.ok((await birch.findings()).includes("partner-rewritten"));
-  await waitUntil(() => JSON.stringify(mail.received).includes("a partner office has rewritten its log"));
+  await waitUntil(() => JSON.stringify(mail.received).includes("a partner agency has rewritten its log"));
   const [alarm] = (await birch.access.actions.list(undefined, 50)).filter(
     ({ action }) => action === "partner-log-rewritten",
   );

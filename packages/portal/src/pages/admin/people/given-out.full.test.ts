@@ -69,7 +69,7 @@ test("the dialogs end no token, and no needed officer's access, unless the admin
   await dialog.getByLabel("Their access must end now").check();
   await eva.access.addToken({ name: "Camera Eva", roles: ["creator"] });
   await dialog.getByRole("button", { name: "Has left" }).click();
-  await dialog.getByText("has made a new token or link").waitFor();
+  await dialog.getByText("has created a new token or link").waitFor();
   await choose(/Camera/, /^Keep/);
   await confirm("Has left");
   assert.equal((await eva.read()).state, "left");

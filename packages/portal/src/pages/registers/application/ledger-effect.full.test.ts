@@ -58,7 +58,7 @@ test("an application's page shows the step's effect on a ledger, and offers no a
     await page.reload();
     await page.getByText("Exactly what is signed").waitFor();
     assert.equal(await page.locator(".sign button").count(), 0);
-    assert.equal(await page.getByText("would change the ledger otherwise").count(), 1);
+    assert.equal(await page.getByText("does not match the change that it would make on the ledger").count(), 1);
     await look(page, "ledger-effect-mismatch");
 
     const overtaken = { ...tenth, step: encodeBase64Url(encodeStep(mixed)), reason: "VERSION" };
@@ -66,7 +66,7 @@ test("an application's page shows the step's effect on a ledger, and offers no a
     await page.reload();
     await page.getByText("The record has changed since this application was made.").waitFor();
     assert.equal(await page.locator(".sign button").count(), 0);
-    assert.equal(await page.getByText("would change the ledger otherwise").count(), 0);
+    assert.equal(await page.getByText("does not match the change that it would make on the ledger").count(), 0);
     await page.unroute(`**/v1${path}`);
   });
 

@@ -54,7 +54,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
   await t.test("a citizen asks for alerts under her name", async () => {
     await citizen.getByRole("link", { name: words.links["name-alerts"] }).waitFor();
     const listed = citizen.getByRole("listitem").filter({ hasText: "Recorded instruments" });
-    assert.doesNotMatch(await listed.innerText(), /takes no applications/);
+    assert.doesNotMatch(await listed.innerText(), /Not accepting applications/);
     await follow(citizen, words.links["name-alerts"]);
     await citizen.getByLabel(words.alerts.name).fill("Eva Birch");
     await citizen.getByLabel(words.alerts.address).fill("eva@example.org");

@@ -66,8 +66,8 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await sees(desk, "Attestry before version 0.3 does not know these rules");
   await look(desk, "register-specimen");
   await assert.rejects(anybody.rules("dog-licenses"), { code: "NOT_FOUND" }, "looking makes nothing");
-  await press(desk, "Make the register");
-  await heading(desk, "The register is made");
+  await press(desk, "Create the register");
+  await heading(desk, "The register was created");
   await appoint(desk, "Dog licenses", [["The licensing officer", "Ana Lee"]]);
 
   const phone = await openPhone(t, new URL("/", desk.url()).href);
@@ -87,7 +87,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await goTo(desk, "/admin/registers");
   await follow(desk, "Change “Dog licenses”");
   await write(await opened("Size"), "Label", "Size of the dog");
-  assert.ok(await panel("Size of the dog").getByLabel("Anybody can read it").isDisabled());
+  assert.ok(await panel("Size of the dog").getByLabel("Anyone can read it").isDisabled());
   await press(desk, "See the form and the certificate");
   await press(desk, "Save the changes");
   await heading(desk, "The changes are saved");
@@ -124,9 +124,9 @@ test("an administrator makes a register of dog licenses from a template, and lat
   assert.equal(await desk.getByRole("button", { name: /^Remove option/ }).count(), 1);
   await write(desk, "Label of a new field", "Breed");
   await press(desk, "Add the field");
-  await panel("Breed").getByLabel("Anybody can read it").check();
+  await panel("Breed").getByLabel("Anyone can read it").check();
   await press(desk, "See the form and the certificate");
-  await sees(desk, "New field “Breed”, which anybody can read");
+  await sees(desk, "New field “Breed”, which anyone can read");
   await look(desk, "register-change");
   await press(desk, "Propose the change");
   await heading(desk, "The change awaits approval");

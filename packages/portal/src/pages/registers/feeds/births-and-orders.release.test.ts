@@ -90,7 +90,7 @@ test("fed births and orders in the browser", async (t) => {
     await goTo(page, "/");
     const file = { name: "F2.tif", mimeType: "image/tiff", buffer: Buffer.from(tiffOf("F2")) };
     await page.locator("input[type=file]").first().setInputFiles(file);
-    await page.getByText("The office has removed its record.").first().waitFor();
+    await page.getByText("The agency has removed its record.").first().waitFor();
     await look(page, "fed-order-removed-file");
   });
 });

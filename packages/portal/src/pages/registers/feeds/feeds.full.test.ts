@@ -57,8 +57,8 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await follow(admin, "Recorded instruments");
     await dropPaths(admin.locator(".file-drop"), [sample]);
     await shows(admin, "They are named like images/1001.tif");
-    await shows(admin, "night-cfn.txt, row 2, Column 4: Nobody has said what its code means.");
-    await shows(admin, /^These columns are not taken: Column 3, .*Column 10\.$/);
+    await shows(admin, "night-cfn.txt, row 2, Column 4: Its code has no meaning assigned.");
+    await shows(admin, /^These columns are not imported: Column 3, .*Column 10\.$/);
     await admin.getByLabel("“FJ” means").selectOption("lien");
     await press(admin, "Choose the column that marks a correction");
     await admin.locator("select:focus").selectOption("11");
@@ -100,19 +100,19 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
   await t.test("two nights are taken", async () => {
     await follow(admin, "See the nights and alarms");
     writeExport(folderOf("night-1"), browardExport(first));
-    await press(admin, "Take the exports now");
+    await press(admin, "Process the exports now");
     await shows(admin, "New: 3 · Corrected: 0 · Refused: 0 · Alarming: 0");
     writeExport(folderOf("night-2"), browardExport(second));
-    await press(admin, "Take the exports now");
+    await press(admin, "Process the exports now");
     await shows(admin, "New: 1 · Corrected: 1 · Refused: 1 · Alarming: 2");
-    await shows(admin, "Your role does not show which record it is.");
+    await shows(admin, "Your role does not let you see which record it is.");
     assert.equal(await admin.getByRole("button", { name: "Accept" }).count(), 0);
   });
 
   await t.test("the recorder finds the alarms in the waiting work, and rejects the swap", async () => {
     await recorder.reload();
     await recorder
-      .getByRole("row", { name: /alarms of the nightly export 2 / })
+      .getByRole("row", { name: /nightly export alarms 2 / })
       .getByRole("link")
       .click();
     await shows(recorder, /1005: Its day cannot be read.*night-cfn\.txt, row 5, Column 2/);
@@ -145,16 +145,16 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     const page =
       (await openPage(t, `${server.url}/staff`, await sessionOf(server, "Di Ott", "registrar"))) ?? assert.fail();
     await page
-      .getByRole("row", { name: /has not taken 1/ })
+      .getByRole("row", { name: /not imported from the nightly export 1/ })
       .getByRole("link")
       .click();
-    const list = page.getByRole("region", { name: "Not taken" });
+    const list = page.getByRole("region", { name: "Not imported" });
     await shows(list, /1005: Its day cannot be read/);
     await list.getByText("Dismiss this one").click();
     await list.getByRole("textbox").fill("A test row");
     await look(page, "feed-refusals");
     await press(list, "Dismiss");
-    await shows(list, "That is dismissed. Nothing is left open.");
+    await shows(list, "That is dismissed. Nothing is left to resolve.");
   });
 
   await t.test("the public finds the record with its first image, and sees the correction", async () => {
@@ -185,7 +185,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
       .locator("input[type=file]")
       .first()
       .setInputFiles({ name: "1003.tif", mimeType: "image/tiff", buffer });
-    await shows(visitor, "It came from the office’s own system on");
+    await shows(visitor, "It came from the agency’s own system on");
     await look(visitor, "feed-verify");
   });
 
@@ -222,7 +222,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await goTo(visitor, "/");
     const file = { name: "1004.tif", mimeType: "image/tiff", buffer: Buffer.from(tiffOf("1004")) };
     await visitor.locator("input[type=file]").first().setInputFiles(file);
-    await shows(visitor, "It came from the office’s own system on");
+    await shows(visitor, "It came from the agency’s own system on");
     await look(visitor, "feed-proofs-verify");
   });
 
@@ -247,7 +247,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await press(custodian, "Approve these settings");
     await custodian.getByRole("region", { name: "Awaiting approval" }).waitFor({ state: "detached" });
     await admin.reload();
-    await press(admin, "Take the exports now");
+    await press(admin, "Process the exports now");
     await shows(admin, "New: 1 · Corrected: 0 · Refused: 0");
     await goTo(custodian, "/vault/cases");
     await shows(custodian, "26-004711");

@@ -46,7 +46,7 @@ test("a citizen starts from the errand", { skip: noScanner }, async (t) => {
     await sees(page, "Birth Certificate");
     await look(page, "errand-apply");
     await follow(page, "Certified copy: Register of court orders");
-    await sees(page, "Only the office’s staff issue this document");
+    await sees(page, "Only the agency’s staff issue this document");
   });
 
   await t.test("an owner's house page gives the extract, and anybody else's leads to the errand", async () => {
@@ -73,7 +73,7 @@ test("a citizen starts from the errand", { skip: noScanner }, async (t) => {
     await page.getByLabel("Name or number on the record").fill("Nobody");
     await press(page, "Find the record");
     await sees(page, "No record was found");
-    assert.doesNotMatch(await page.locator("main").innerText(), /Names are searched only/);
+    assert.doesNotMatch(await page.locator("main").innerText(), /can search by name/);
     await page.goBack();
     await page.getByLabel("Name or number on the record").fill("Lark");
     await look(page, "errand-deed");

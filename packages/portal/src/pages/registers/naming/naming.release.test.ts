@@ -20,7 +20,7 @@ test("a buyer answers an invitation, or sends a card, and is then picked by name
   const seller = await openOwnPhone(t, form, owner);
   await seller.getByRole("button", { name: "Invite by QR code or link" }).click();
   const invitation = await seller.locator(".hand-over__link").innerText();
-  assert.deepEqual(await offered(seller, "to"), ["Nobody chosen", "You"]);
+  assert.deepEqual(await offered(seller, "to"), ["No one chosen", "You"]);
   await look(seller, "naming-invite-phone");
 
   const buyer = await openPhone(t, invitation);
@@ -41,10 +41,10 @@ test("a buyer answers an invitation, or sends a card, and is then picked by name
 
   await buyer.reload();
   await buyer.getByRole("button", { name: "Send my name" }).click();
-  await buyer.getByText("Somebody has answered this invitation already.").waitFor();
+  await buyer.getByText("Someone has answered this invitation already.").waitFor();
   await seller.reload();
   await seller.locator("#to-person").waitFor();
-  assert.deepEqual(await offered(seller, "to"), ["Nobody chosen", "You"], "an invited person is not remembered");
+  assert.deepEqual(await offered(seller, "to"), ["No one chosen", "You"], "an invited person is not remembered");
 
   await buyer.goto(`${site}/registers/passkey`);
   await buyer.getByText("Show your card").click();
@@ -73,7 +73,7 @@ test("a buyer answers an invitation, or sends a card, and is then picked by name
 
   await buyer.goto(form);
   await buyer.locator("#to-person").waitFor();
-  assert.deepEqual(await offered(buyer, "to"), ["Nobody chosen", "You"], "a stranger is not shown the owner's name");
+  assert.deepEqual(await offered(buyer, "to"), ["No one chosen", "You"], "a stranger is not shown the owner's name");
   await seller.goto(`${site}/registers/passkey`);
   await seller.getByRole("button", { name: "Remove Cleo Okafor" }).last().click();
   await seller.getByText("bbbb bbbb").waitFor({ state: "detached" });

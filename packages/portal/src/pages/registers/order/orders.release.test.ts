@@ -119,7 +119,7 @@ test("protective orders, from their entry to their expiry or expungement", async
 
   const second = await enter("PO-2", secondLastDay);
   await page.getByText("Extract of the register’s entries").click();
-  await page.getByText("number public for good").waitFor();
+  await page.getByText("number permanently public").waitFor();
   await screenshot(page, "order-extract");
   await take("PO-2", "Record service", { "served-on": dayAfter(0) }, clerk);
   await take("PO-2", "Withdraw service entered in error", { "served-on": removedValue }, clerk, judge);
@@ -137,7 +137,7 @@ test("protective orders, from their entry to their expiry or expungement", async
   await phone.getByText("1 record").waitFor();
   await screenshot(phone, "order-search");
   await take("PO-2", "Expunge", {}, clerk, judge);
-  await scan(second.copy, "Not confirmed", "That does not show that there is no order.");
+  await scan(second.copy, "Not confirmed", "The order may still exist.");
   assert.doesNotMatch((await phone.locator("main").textContent()) ?? "", /Quenby|PO-2/);
 
   lateMs = 0;

@@ -67,7 +67,7 @@ test("a case's report is blacked out, and handed over with a note that was redac
   await page.mouse.up();
   await press("Next page");
   await press("Remove this page");
-  await press("Make the redacted copy");
+  await press("Create the redacted copy");
   await page.getByText("Give a reason").first().waitFor();
   await page.getByLabel("Reason for area 1, on page 1").fill("a victim’s name");
   await page.getByLabel("Reason for removing page 2").fill("medical records");
@@ -76,7 +76,7 @@ test("a case's report is blacked out, and handed over with a note that was redac
   await showPaper();
   await openEditor();
   assert.equal(await page.getByLabel("Reason for removing page 2").inputValue(), "medical records");
-  await press("Make the redacted copy");
+  await press("Create the redacted copy");
   await page.locator(".redact__result").getByText("Page 1 of 2").waitFor();
   await page.locator(".redact__result img").evaluate((image: HTMLImageElement) => image.decode());
   await look(page, "paper-editor");
@@ -115,7 +115,7 @@ test("a case's report is blacked out, and handed over with a note that was redac
   assert.deepEqual(await checkFolder(court, folder), ["whole"]);
   const verdicts = (await court.locator("[data-verdict]").allInnerTexts()).join("\n");
   assert.match(verdicts, /R\. Diaz.*report-7.*blacked out on page 1 .*a victim’s name.*page 2 .*medical records/s);
-  assert.match(verdicts, /002-redacted.*R\. Diaz.*note-8.*Its maker says.*a caller’s name/s);
+  assert.match(verdicts, /002-redacted.*R\. Diaz.*note-8.*The signer says.*a caller’s name/s);
   await look(court, "paper-verdicts");
 
   const [text = assert.fail()] = globSync(join(folder, "*/*redacted*.txt"));

@@ -74,7 +74,7 @@ test("a recording plays as a whole, over a gap, from the position clicked on its
   });
   await page.getByRole("button", { name: "Play here" }).click();
   await page.waitForFunction(() => (document.querySelector("video")?.currentTime ?? 0) > 0.2);
-  await page.getByText("0:00 to 1:40: all that was recorded is here, as it was signed.").waitFor();
+  await page.getByText("0:00 to 1:40: everything that was recorded is here, exactly as signed.").waitFor();
   await page.getByText("0:10 to 0:20. The device did not record").waitFor();
 
   const strip = page.getByRole("slider", { name: "Position in the recording" });
@@ -213,7 +213,7 @@ test("a recording that was changed before it was stored shows the changed second
   const [id] = await keep(server, taken, { name: "drone-2/flight.tlog", type: "application/octet-stream", content });
   const page = await enter(t, server, id);
   await page.getByRole("button", { name: "Show here" }).click();
-  await page.getByText("of another version of the recording").waitFor();
+  await page.getByText("belongs to another version of the recording").waitFor();
   await checkAccessibility(page);
   await page.getByRole("button", { name: "Compare" }).click();
   await page.getByText("Missing: 0:03 to 0:05.").waitFor();

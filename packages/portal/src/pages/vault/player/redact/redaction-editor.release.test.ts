@@ -58,7 +58,7 @@ test("a moving face is covered by pointer, and the verdict says whose word the r
   await openEditor(page);
   await page.getByRole("slider", { name: "Moment in the recording" }).fill("1.5");
   await page.getByRole("button", { name: "Mute from here" }).click();
-  await page.getByRole("button", { name: "Make the redacted copy" }).click();
+  await page.getByRole("button", { name: "Create the redacted copy" }).click();
   const mute = page.getByRole("group", { name: "Muted range 1" });
   await mute.getByText("Give a reason").waitFor();
   await mute.getByLabel("Reason").fill("<b>a name</b>");
@@ -160,7 +160,7 @@ test("the keys step, skip, set ends and undo; a held box follows the pointer; th
   const started = page.waitForResponse(
     (response) => response.request().method() === "POST" && response.url().endsWith("/redaction-job"),
   );
-  await page.getByRole("button", { name: "Make the redacted copy" }).click();
+  await page.getByRole("button", { name: "Create the redacted copy" }).click();
   await started;
   const address = page.url();
   await page.goto(server.url);
