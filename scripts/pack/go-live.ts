@@ -106,5 +106,5 @@ async function verify(citizen: Page, buffer: Buffer): Promise<void> {
 /** Neither their session nor their passkey lets them in. */
 async function checkHasLeft(person: Page): Promise<void> {
   await signInWithPasskey(person);
-  await person.getByText("not of anybody on the staff").waitFor();
+  await person.getByText("does not belong to a staff member").waitFor();
 }

@@ -120,7 +120,7 @@ test("the unit's notary backs up its changes, which the doctor and the metrics r
   assert.ok(await waitFor(hasIncrement, 120_000));
   assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_backup_seconds\S* \d{10}$/m);
   const { code, stdout } = await run(["doctor", "--data", data, "--server", url, "--strict"], { home });
-  assert.match(stdout, /^✓ keys .*^✓ backup .*^! witnesses [^\n]*\n +→ Pair with another office/ms);
+  assert.match(stdout, /^✓ keys .*^✓ backup .*^! witnesses [^\n]*\n +→ Pair with another agency/ms);
   assert.equal(code, 1);
 });
 

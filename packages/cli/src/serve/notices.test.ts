@@ -17,7 +17,7 @@ test("an operator tests the mail; after a failed audit the status says so, and a
   assert.equal((await ask("notices", "test")).code, 0);
   assert.match((await smtp.mail(1)).body, /Requested by administrator/);
   assert.match((await ask("notices", "test", "--to", "me+1@example.org")).stdout, /for me\+1@example\.org \(250\)/);
-  assert.match((await ask("notices", "test", "--to", "me")).stderr, /not a mail address/);
+  assert.match((await ask("notices", "test", "--to", "me")).stderr, /not an email address/);
   smtp.isDown = true;
   assert.equal((await ask("notices", "test")).code, 1);
 

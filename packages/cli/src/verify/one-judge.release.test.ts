@@ -148,7 +148,7 @@ testBoth(
       assert.equal(verdict, "verified");
       assert.match(
         words,
-        /has not accepted (its|this) signer since .*key lost with a laptop.* registered before, and stays good/s,
+        /has not accepted (its|this) signer since .*key lost with a laptop.* registered before(, and stays good| then, and remains valid)/s,
       );
     }
   },
@@ -165,7 +165,7 @@ testBoth("a file changed by one letter, without its proof, gets a warning that s
   assert.match(words, /do not rely on it yet/i);
   assert.match(words, /perhaps by a single letter/);
   assert.match(words, /Ask the agency for the proof/);
-  assert.match(words, /a scan, a photo or a messenger.s copy never matches/i);
+  assert.match(words, /a scan, a photo or a (messenger.s copy|copy from a messaging app) never matches/i);
 });
 
 testBoth("a verdict that rests on the notary alone names the log as vouching for signer and time", async (t, open) => {

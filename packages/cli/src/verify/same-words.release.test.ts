@@ -90,8 +90,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "lesser-entry",
       deed,
       {
-        en: /Disputed: it stays recorded, but another signer withdrew it.* by order/,
-        es: /En disputa: sigue inscrito, pero otro firmante lo retiró.* by order/,
+        en: /Disputed: recorded, but another signer revoked or replaced it.* by order/,
+        es: /En disputa: inscrito, pero otro firmante lo revocó o sustituyó.* by order/,
         command:
           /genuine, but DISPUTED.* did not issue the file.* also registered this file.*"by order"\. That does not undo/,
       },
@@ -131,7 +131,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "unchecked-source",
       { name: "permit.pdf", bytes },
       {
-        en: /copy of a certified document\. Whether that was revoked could not be asked/,
+        en: /copy of a certified document\. This page could not check whether the original was revoked/,
         es: /copia de un documento certificado\. No se pudo preguntar si fue revocado/,
         command: /copy of a sealed document, and whether that was revoked could not be asked/,
       },
@@ -162,7 +162,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "skipped-zip",
       { name: "papers.zip", bytes: zip },
       {
-        en: /Verified as a copy copy\.pdf .*Not checked A file of the system or of an office program: \.DS_Store/,
+        en: /Verified as a copy copy\.pdf .*Not checked A system file or temporary file: \.DS_Store/,
         es: /Verificado como copia copy\.pdf .*Sin comprobar Un archivo del sistema .*: \.DS_Store/,
         command: /papers\.zip\/\.DS_Store is skipped \(system_file\)/,
       },
@@ -183,7 +183,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "ambiguous-zip",
       { name: "two.zip", bytes: twoNames },
       {
-        en: /Not opened: different programs could unpack different files from it\. Ask for a new one/,
+        en: /not opened, because different programs could unpack different files from it\. Ask for a new archive/,
         es: /distintos programas podrían extraer archivos distintos/,
         command: /not opened\. .* Ask its sender for a new archive/,
       },
@@ -206,7 +206,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
         `too-new-${title}`,
         { name: "deed.txt", bytes: content, proof },
         {
-          en: /This page is too old for it\. .* Reload this page, or check it on its own agency’s site/,
+          en: /This proof is too new for this page\. .* Reload, or check it on the issuing agency’s site/,
           es: /Esta página es demasiado antigua\. .* Recargue la página/,
           command: /cannot tell yet\. .*Get a newer verifier/,
         },
