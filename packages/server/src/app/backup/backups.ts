@@ -194,7 +194,7 @@ export function createBackups({
     if (signal.aborted) return;
     if (job === "backup" && problem === undefined) await onSnapshot();
     // Every notary shows the problem, and its paths may be the same on all their machines.
-    const source = shared === undefined ? "" : `The notary on ${hostname()} reports: `;
+    const source = shared === undefined ? "" : `The server on ${hostname()} reports: `;
     await saveResult(job, problem && source + problem).finally(async () => {
       await shared?.refresh(); // the others learn the result before they see that the job has ended
       queuedJobs.delete(job);
@@ -214,7 +214,7 @@ export function createBackups({
     const line = `${place} had no earlier snapshot, although a backup was made at ${lastTime}. It has a new one now.`;
     logger.warn(line);
     await notices.send({
-      subject: "Attestry: the backup has begun anew",
+      subject: "Attestry: the backup has started over",
       line,
       advice:
         "If you have changed backupTo or its disk, all is well. Otherwise find out where the older snapshots went.",

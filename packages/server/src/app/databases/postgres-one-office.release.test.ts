@@ -206,7 +206,7 @@ test("a leader with a full disk leaves the backups to a notary that has room", w
 
   await t.test("a failure names the machine, and the setting for the temporary folder", async () => {
     const message = (await backUpNow()).failure?.message ?? "";
-    assert.ok(message.startsWith(`The notary on ${hostname()} reports: `), message);
+    assert.ok(message.startsWith(`The server on ${hostname()} reports: `), message);
     assert.match(message, /backupScratch/);
   });
 
