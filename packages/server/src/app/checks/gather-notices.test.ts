@@ -17,7 +17,7 @@ function listNotices(outages: readonly Outage[], minutes: number): string[] {
     plan = planNotices({ items, hosts: [], told: plan.told, streaks: plan.streaks, now: minute * 60 });
     for (const { subject, line } of plan.notices)
       lines.push(
-        `${minute} ${subject.slice(10)}: ${/concerns (\d+)/.exec(line)?.[1] ?? /device (\S+)/.exec(line)?.[1]}`,
+        `${minute} ${subject.slice(10)}: ${/affects (\d+)/.exec(line)?.[1] ?? /device (\S+)/.exec(line)?.[1]}`,
       );
   }
   return lines;
@@ -31,7 +31,7 @@ test("a hundred buses send one notice, and one when they are back; a camera that
   assert.deepEqual(listNotices([...buses, ["cam-7", 60, never]], 300), [
     "25 a device has stopped reporting: 100",
     "70 a device has stopped reporting: cam-7",
-    "205 a warning is over: 100",
+    "205 a warning is resolved: 100",
   ]);
 });
 
@@ -40,7 +40,7 @@ test("the backlog of a bus that is back is no news, unless it lasts", () => {
     ["bus", 0, 60],
     ["bus", 60, until, "device-failing"],
   ];
-  assert.deepEqual(listNotices(outagesUntil(100), 200).slice(1), ["110 a warning is over: bus"]);
+  assert.deepEqual(listNotices(outagesUntil(100), 200).slice(1), ["110 a warning is resolved: bus"]);
   assert.deepEqual(listNotices(outagesUntil(never), 200).slice(1), ["120 a device reports a problem: bus"]);
 });
 
@@ -62,7 +62,7 @@ test("a short outage is not told, a long one daily, and a second one again", () 
     [
       "10 a device has stopped reporting: cam",
       "1450 a device has stopped reporting: cam",
-      "1510 a warning is over: cam",
+      "1510 a warning is resolved: cam",
       "1610 a device has stopped reporting: cam",
     ],
   );

@@ -52,7 +52,7 @@ test("the dialogs end no token, and no needed officer's access, unless the admin
   await choose(/stolen/, /^Yes/);
   await choose(/Dock/, /^Keep/);
   assert.equal(await isAnswered(), false);
-  await choose(/Laptop/, /^End/);
+  await choose(/Laptop/, /^Revoke/);
   await look(page, "people-given-out");
   await confirm("Lost passkey");
   assert.deepEqual((await max.read()).tokens, ["Dock Max"]);
@@ -64,7 +64,7 @@ test("the dialogs end no token, and no needed officer's access, unless the admin
   await dialog.getByText("30 days of public notice").waitFor();
   await choose(/Dock/, /^Keep/);
   assert.equal(await isAnswered(), false);
-  await choose(/Laptop/, /^End/);
+  await choose(/Laptop/, /^Revoke/);
   assert.equal(await dialog.getByRole("button", { name: "Has left" }).isDisabled(), true);
   await dialog.getByLabel("Their access must end now").check();
   await eva.access.addToken({ name: "Camera Eva", roles: ["creator"] });

@@ -79,7 +79,7 @@ test("a moving face is covered by pointer, and the verdict says whose word the r
     .setInputFiles([second, `${second}.proof`]);
   await stranger.getByRole("heading", { name: "Verified: a redacted copy" }).waitFor();
   await stranger.getByText("“R. Diaz” claims to have only redacted “unit-12/cam.mp4”.").waitFor();
-  await stranger.getByText("Covered in black, up to 15 % of the picture: throughout. Reason: a minor").waitFor();
+  await stranger.getByText("Covered in black, up to 15% of the picture: throughout. Reason: a minor").waitFor();
   await stranger.getByText("Muted: 0:01.5 to 0:03.5. Reason: <b>a name</b>").waitFor();
   await screenshot(stranger, "verify-recipe");
 });
@@ -96,7 +96,7 @@ test("a face in a photo is covered by keyboard", { skip: withoutFfmpeg }, async 
   await page.locator("#box-0:focus").waitFor();
   for (const key of ["ArrowRight", "Shift+ArrowRight"])
     for (let count = 0; count < 3; count++) await page.keyboard.press(key);
-  await page.getByRole("button", { name: "Box 1: 43 % from the left, 35 % from the top, 23 % wide" }).waitFor();
+  await page.getByRole("button", { name: "Box 1: 43% from the left, 35% from the top, 23% wide" }).waitFor();
   await page.getByLabel("Reason").fill("a witness");
   assert.equal(showsFace(await save(await makeCopy(page))), false);
 });
