@@ -104,7 +104,7 @@ test("an entry shows its whole chain, verified in the browser, with its proof an
     "log.kent.example.gov",
     "county.example.gov/w1",
     "Valid, under the key that this site names",
-    "Chain 1337",
+    "Chain ID 1337",
     "Block 4711",
     "The log has no statement that replaces or revokes this registration.",
   ])

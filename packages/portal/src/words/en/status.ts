@@ -13,7 +13,7 @@ export const words = {
     entries: "Total registrations",
     cosigned: "Witnesses up to date",
     countOfTotal: (count: number, all: number): string => `${count} of ${all}`,
-    noWitness: "None set up",
+    noWitness: "None",
     anchored: "Registrations anchored externally",
     waiting: "Registrations waiting",
   },

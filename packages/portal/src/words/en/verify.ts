@@ -53,7 +53,7 @@ export const words = {
     },
     lookUp: {
       title: "Look up a record",
-      text: "See who owns a property and its history, or when a document was registered.",
+      text: "See a property’s owners and history, or when a document was registered.",
       registers: "Land and other public records",
       textWithoutLand: "See when a document was registered, and by whom.",
       otherRegisters: "This agency’s registers",

@@ -101,10 +101,10 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await follow(admin, "See the nights and alarms");
     writeExport(folderOf("night-1"), browardExport(first));
     await press(admin, "Process the exports now");
-    await shows(admin, "New: 3 · Corrected: 0 · Refused: 0 · Alarming: 0");
+    await shows(admin, "New: 3 · Corrected: 0 · Refused: 0 · Raised an alarm: 0");
     writeExport(folderOf("night-2"), browardExport(second));
     await press(admin, "Process the exports now");
-    await shows(admin, "New: 1 · Corrected: 1 · Refused: 1 · Alarming: 2");
+    await shows(admin, "New: 1 · Corrected: 1 · Refused: 1 · Raised an alarm: 2");
     await shows(admin, "Your role does not let you see which record it is.");
     assert.equal(await admin.getByRole("button", { name: "Accept" }).count(), 0);
   });
