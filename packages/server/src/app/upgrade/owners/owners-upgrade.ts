@@ -123,7 +123,8 @@ async function cancelDisposal({ vault, notices }: OwnersUpgradeDeps, { id }: Pap
   await notices.send({
     subject: "the disposal of a register's document was canceled",
     line: `The stored file ${id} belongs to a register, so its approved disposal was canceled.`,
-    advice: "A document is kept as long as its record. If a court orders it, erase it with attestry register erase --paper.",
+    advice:
+      "A document is kept as long as its record. If a court orders it, erase it with attestry register erase --paper.",
   });
   await vault.custody.liftHold(id, approval.order, actor);
   vault.logger.warn({ id }, "the approved disposal of a register's paper was canceled");
