@@ -142,6 +142,11 @@ function ItemRow({ words, item, decide, mayRead }: ItemRowProps): VNode {
             , <Time at={earlierEntry.registeredAt} isDateOnly />, {earlierEntry.issuer}
           </p>
         )}
+        {(earlierEntry?.status === "revoked" || earlierEntry?.status === "superseded") && (
+          <p>
+            <strong>{words.duplicates.withdrawn}</strong>
+          </p>
+        )}
         {item.state === "registered" && <UploadStatus words={words.vault} item={item} mayRead={mayRead} />}
         {item.state === "reading" && (
           <progress aria-label={`${words.states.reading}: ${name}`} max={1} value={item.fraction} />

@@ -74,9 +74,11 @@ function DecidingClaimNotes({ words, result }: VerdictNotesProps): VNode {
       {innerSeals.some((seal) => !isDamagedSeal(seal)) && <p>{words.seals.madeFrom}</p>}
       {innerSeals.some(isDamagedSeal) && <p class="verdict__caution">{words.seals.damaged}</p>}
       {others.length > 0 && <p>{words.otherSigners(others.join(", "))}</p>}
-      {withdrawn.map(({ entry, later }) => (
-        <p key={entry?.index}>{words.withdrawn(entry?.index ?? 0, later[0]?.reason ?? "")}</p>
-      ))}
+      {withdrawn.map(({ entry, later }) => {
+        const [index, reason] = [entry?.index ?? 0, later[0]?.reason ?? ""];
+        const isEarlier = index < (report?.entry?.index ?? 0);
+        return <p key={index}>{isEarlier ? words.withdrawnEarlier(reason) : words.withdrawn(index, reason)}</p>;
+      })}
       {ownEntry !== undefined && !isMirror && (
         <p>
           <a href={`/entry/${ownEntry}`}>{words.ownEntry}</a>

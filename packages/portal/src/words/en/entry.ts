@@ -73,6 +73,8 @@ export const words = {
       MALFORMED_STATEMENT: "The reason has an invisible character. Type it instead of pasting it.",
       POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and reload the page.",
       POLICY_ISSUER_REVOKED: "Refused: your key was revoked.",
+      POLICY_WITHDRAWN: "The new version was revoked or replaced earlier. To use it anyway, first certify it again.",
+      CONFLICT_EXISTS: "This registration has already been revoked or replaced. Reload the page.",
     },
   },
   chain: {

@@ -35,7 +35,7 @@ export const words = {
   start: "Start now",
   yours: "Your records",
   notLinked:
-    "No record of this kind is linked to your passkey. The agency may still have it: older records, and those filed on document, are not linked to anyone yet. See below for what to do.",
+    "No record of this kind is linked to your passkey. The agency may still have it: older records, and those filed on paper, are not linked to anyone yet. See below for what to do.",
   otherwise: {
     unknown: {
       heading: "If this is your first time, or your record is not shown",

@@ -79,6 +79,7 @@ export const words = {
       all: { earlier: "No, use the existing registration", again: "Yes, register again" },
       one: { earlier: "Use the existing one", again: "Register again" },
       alreadyRegistered: "Already registered:",
+      withdrawn: "This file was revoked or replaced. Registering it again puts it back in force.",
     },
     problems: (count: number): string =>
       count === 1

@@ -212,6 +212,8 @@ export const words = {
     `Others also registered the same content, and their records are valid; the verdict is about the first record. They are: ${names}`,
   withdrawn: (index: number, reason: string): string =>
     `The same signer registered this content again, as registration ${index}, and revoked that registration: ${reason}. Ask whether this record is affected too.`,
+  withdrawnEarlier: (reason: string): string =>
+    `The signer revoked or replaced this file earlier (${reason}), and then registered it again.`,
   ownEntry: "Show the file’s own record",
   startOver: "Start over",
   trust: {

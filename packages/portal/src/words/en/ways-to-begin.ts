@@ -1,7 +1,7 @@
 /** English words of the three ways to begin, on a new office's home page. */
 export const words = {
   heading: "Three ways to begin",
-  intro: "The easiest way is first. You can combine them.",
+  intro: "You can combine them.",
   follow: {
     title: "Follow your current system",
     text: "Staff work as before. Each night’s export gets proofs, and a swapped image raises an alarm.",

@@ -74,6 +74,9 @@ export const words: typeof en = {
       MALFORMED_STATEMENT: "El motivo tiene un carácter invisible. Escríbalo en lugar de pegarlo.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y vuelva a cargar la página.",
       POLICY_ISSUER_REVOKED: "Rechazado: su clave fue revocada.",
+      POLICY_WITHDRAWN:
+        "La nueva versión fue revocada o reemplazada antes. Para usarla, certifíquela primero otra vez.",
+      CONFLICT_EXISTS: "Esta entrada ya fue revocada o reemplazada. Vuelva a cargar la página.",
     },
   },
   chain: {

@@ -86,6 +86,7 @@ export const words: typeof en = {
       all: { earlier: "No, usar lo ya registrado", again: "Sí, registrar otra vez" },
       one: { earlier: "Usar ese", again: "Registrar otra vez" },
       alreadyRegistered: "Ya registrado:",
+      withdrawn: "Este archivo fue revocado o reemplazado. Si lo registra otra vez, vuelve a estar vigente.",
     },
     problems: (count) =>
       count === 1

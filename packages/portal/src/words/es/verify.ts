@@ -212,6 +212,8 @@ export const words: typeof en = {
     `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primera entrada. Son: ${names}`,
   withdrawn: (index: number, reason: string): string =>
     `El mismo firmante registró este contenido otra vez, en la entrada ${index}, y la revocó: ${reason}. Pregunte si también se refería a esta entrada.`,
+  withdrawnEarlier: (reason: string): string =>
+    `El firmante revocó o reemplazó este archivo antes (${reason}), y después lo registró otra vez.`,
   ownEntry: "Ver la entrada propia del archivo",
   startOver: "Empezar de nuevo",
   trust: {

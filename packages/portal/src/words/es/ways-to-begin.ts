@@ -3,7 +3,7 @@ import type { words as en } from "../en/ways-to-begin.ts";
 
 export const words: typeof en = {
   heading: "Tres maneras de empezar",
-  intro: "La más fácil es la primera. Puede combinarlas.",
+  intro: "Puede combinarlas.",
   follow: {
     title: "Siga su sistema actual",
     text: "El personal trabaja como antes. La exportación de cada noche recibe comprobantes, y una imagen cambiada activa una alarma.",
