@@ -151,7 +151,7 @@ async function applySingleFileOptions({ options, output }: Run, path: string, re
   if (options.revision !== undefined) saveRevision(path, report, options.revision, output);
 
   if (options.original === undefined || report.verdict !== "verified") return 0;
-  const { checkOriginal } = await import("./check-original.ts");
+  const { checkOriginal } = await import("../verify/check-original.ts");
   return checkOriginal(path, report.proof, options.original, output);
 }
 
