@@ -29,7 +29,7 @@ const flags = {
   "--save <file>":
     "write a proof file: of a file's oldest entry that is not revoked, otherwise of the newest entry found; an existing file is kept as FILE.1",
   ...serverFlag,
-  "--data <dir>": "the data folder whose notary is the default for --server",
+  "--data <dir>": "the data folder whose server is the default for --server",
   "--json": "print one JSON object with the entries",
 };
 
@@ -41,7 +41,7 @@ const maxEntriesOfFile = 10_000;
 export function configure(command: Command): void {
   command
     .description(
-      "Searches the notary's entries. Needs no account. The results are the notary's claims; to prove one, use verify.",
+      "Searches the server's entries. Needs no account. The results are the server's claims; to prove one, use verify.",
     )
     .argument("[what]", "a file, or a SHA-256 hash in hexadecimal");
   addOptions(command, flags);
@@ -51,7 +51,7 @@ export function configure(command: Command): void {
     "attestry find --issuer https://clerk.example.gov --from 2026-11-01 --to 2026-11-30":
       "an issuer's entries of one month",
   });
-  addExitCodesHelp(command, "0 found · 1 nothing found · 3 the notary cannot be reached");
+  addExitCodesHelp(command, "0 found · 1 nothing found · 3 the server cannot be reached");
   addNotesHelp(command, [
     "--save refuses a proof that the log's pinned keys have not signed, or that is of another file, issuer or record.",
     "--save cannot recover a recording's signed segments or an extract's history. Restore such a proof from a backup.",
@@ -77,7 +77,7 @@ async function find({ output }: CommandContext, options: Options, target: string
   output.printJson({ entries, more: hasMore });
   for (const entry of entries) printEntry(entry, output);
   if (hasMore) output.note(`There are more. Use a --limit above ${formatNumber(limit)} to see them.`);
-  if (entries.length === 0) output.line("The notary has no such entry.");
+  if (entries.length === 0) output.line("The server has no such entry.");
   if (entries.length === 0 && options.subject && !output.json)
     for (const number of await findSimilarNumbers(url, options.subject))
       output.line(`It has a similar record number: attestry find --subject ${sanitize(quotePath(number))}`);

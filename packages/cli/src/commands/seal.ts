@@ -58,7 +58,7 @@ const notes: readonly string[] = [
   "The proof in an encrypted PDF can be read without the password.",
   '"attestry proof refresh" replaces the proof inside, and so changes the file\'s hash.',
   "A PAdES signature validates offline until the time stamp authority's certificate expires: after 20 years for a " +
-    "notary's own.",
+    "server's own.",
   "Each signed file carries its certificates' status: an OCSP answer, or a revocation list of up to 8 MiB. The " +
     "status is cached for an hour.",
   "To validate a PDF from Word with pyHanko, turn off its strict parsing.",
@@ -72,7 +72,7 @@ export function configure(command: Command): void {
         "A PDF with a proof file beside it gets that proof, and is not registered again, unless you made that proof " +
         "at another server. In folders, only files named *.pdf are sealed.\n\n" +
         "With --pdf-certificate the copy also gets a PAdES signature, which PDF readers show. Such a copy, and one " +
-        "with a printed address, always gets its own entry, which ends when the original is revoked or replaced.",
+        "with a printed URL, always gets its own entry, which ends when the original is revoked or replaced.",
     )
     .argument("<path...>", "PDFs, folders, or quoted globs");
   addOptions(command, flags);
@@ -150,7 +150,7 @@ function reuseWithDefaultKey(
   async function readOwnThumbprint(): Promise<Uint8Array | undefined> {
     const connection = await connect().catch(fallbackIf(hasCode("USAGE_PASSPHRASE"), undefined));
     if (connection === undefined)
-      output.note("Your key is locked, so another notary's proofs count without a check of who signed them.");
+      output.note("Your key is locked, so another server's proofs count without a check of who signed them.");
     return connection && keyThumbprint(connection.identity.signer.publicKey);
   }
   let ownThumbprint: ReturnType<typeof readOwnThumbprint> | undefined;
@@ -200,7 +200,7 @@ function printResult(
     output.line(`${output.style("green", "✓")} ${sanitize(`${file} → ${out}`)} (entry ${index})`);
   else output.line(sanitize(`  ${file} is sealed already${out === file ? "" : `, as ${out}`}`));
   if (addressObstacle !== undefined)
-    output.line(`  The address was not printed: a changed page would ${obstacleEffects[addressObstacle]}.`);
+    output.line(`  The URL was not printed: a changed page would ${obstacleEffects[addressObstacle]}.`);
   if (otherContent !== undefined) output.note(`! ${sanitize(describeOtherContent(file, otherContent))}`);
 }
 

@@ -60,7 +60,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
   const signal = createInterruptSignal(context);
-  let target = { server, origin: "the notary" };
+  let target = { server, origin: "the server" };
   const connect = async (): Promise<IssuerConnection> => {
     const { notary, status } = await contactNotary(server, dataDir);
     await checkClock({ url: server });

@@ -37,7 +37,7 @@ test("the command sends exports, whose images verify, and shows and decides thei
   assert.equal(monday.stdout, "monday: 2 added.\n", monday.stderr);
   assert.equal(monday.code, 0);
   const verdict = await say("verify monday/images/102.tif");
-  assert.match(verdict.stdout, /came from the office's own system on \d{4}-\d\d-\d\d, for instruments 102/);
+  assert.match(verdict.stdout, /came from the agency's own system on \d{4}-\d\d-\d\d, for instruments 102/);
   assert.equal(verdict.code, 0);
 
   const tuesday = await say("feed send instruments tuesday --token-file sender.token");

@@ -93,7 +93,7 @@ test("only a person's answer or the option turns on public time stamps", async (
   const answering =
     (answer: string): Prompt =>
     async (question, usual) =>
-      (question.includes("only a hash leaves the office") && answer) || usual;
+      (question.includes("only a hash leaves the agency") && answer) || usual;
   const choose = async (prompt?: Prompt, options = {}, earlier = {}) =>
     (await completeAnswers(options, data, true, prompt, earlier))["publicTimeStamps"];
   assert.equal(await choose(), undefined);

@@ -69,7 +69,7 @@ export async function applyForStep(
 ): Promise<Application> {
   const [register, record, step] = target;
   checkString(record, "The record's number");
-  checkString(step, "The step's name");
+  checkString(step, "The change type");
   const key = requireKey(options);
   checkOptions(options, {
     ...readOptionKinds,

@@ -87,7 +87,7 @@ export async function registerDigest(
   const registration = await registerWithToken(digest, claims, options);
   const { statement } = parseProofFile(registration.proof);
   if (!equalBytes(statement.digest, digest))
-    throw new AttestryError("VERIFY_DIGEST", "The notary's proof is of other content.");
+    throw new AttestryError("VERIFY_DIGEST", "The server's proof is of other content.");
 
   const findOtherContent = createOtherContentFinder(chooseServer(options), statement.issuer, registration.index);
   const [otherContent] = await findOtherContent([{ subject, digest, original }]);
@@ -167,7 +167,7 @@ async function findEntryIndex({ digest, issuer, subject, entry }: Statement, opt
   const notary = createNotaryClient({ url: chooseServer(options) });
   const { entries } = await collectEntries(notary, { digest, issuer, subject }, maxLookedUp);
   const index = entries.find((found) => found.leafHash === encodeHex(leafHash(entry)))?.index;
-  if (index === undefined) throw new AttestryError("NOT_FOUND", "This notary does not have the proof's entry.");
+  if (index === undefined) throw new AttestryError("NOT_FOUND", "This server does not have the proof's entry.");
   return index;
 }
 
@@ -200,6 +200,6 @@ async function postWithToken(
   );
   const answer = tryParseJson(bytes, answerSchema);
   if (answer === undefined)
-    throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
+    throw new AttestryError("UNAVAILABLE_SERVER", "The answer is not from an Attestry server. Check the URL.");
   return { index: answer.entry, proof: decodeBase64(answer.proof) };
 }

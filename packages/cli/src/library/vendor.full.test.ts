@@ -110,21 +110,21 @@ test("a proof from a trial's notary does not count as registered at another one"
   await seal(path, { ...signers.key, server: trial.url });
 
   for (const options of Object.values(signers)) {
-    await assert.rejects(notarize(path, options), { code: "CONFLICT_EXISTS", message: /another notary/ });
+    await assert.rejects(notarize(path, options), { code: "CONFLICT_EXISTS", message: /another server/ });
     await assert.rejects(seal(path, options), { code: "CONFLICT_EXISTS" });
   }
-  assert.match((await run(["notarize", path, ...notaryArgs], { home })).stderr, /another notary/);
+  assert.match((await run(["notarize", path, ...notaryArgs], { home })).stderr, /another server/);
   const folder = join(home, "watched");
   mkdirSync(folder);
   writeFileSync(join(folder, "scan.txt"), "scan");
   const watchAt = ({ url }: { url: string }, ...args: string[]) =>
     run(["watch", folder, "--once", "--settle", "1", "--server", url, "--data", notary.data, ...args], { home });
   assert.equal((await watchAt(trial)).code, 0); // signs a second after the file's last change, as with most files
-  assert.match((await watchAt(notary)).stderr, /another notary/);
+  assert.match((await watchAt(notary)).stderr, /another server/);
   await run(["key", "new", "--data", join(home, "new")], { home, env: { ATTESTRY_PASSPHRASE: passphrase } });
   writeFileSync(join(home, "passphrase"), passphrase);
   const newKeyArgs = ["--key", join(home, "new", "keys", "issuer.pem"), "--passphrase-file", join(home, "passphrase")];
-  assert.match((await watchAt(notary, ...newKeyArgs)).stderr, /another notary.*--force to attestry notarize/);
+  assert.match((await watchAt(notary, ...newKeyArgs)).stderr, /another server.*--force to attestry notarize/);
   assert.deepEqual(await watchAt(trial).then(({ code, stdout }) => [code, stdout]), [
     0,
     "There is no file to notarize.\n",

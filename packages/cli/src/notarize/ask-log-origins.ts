@@ -12,7 +12,7 @@ export function askLogOriginsOnce(url: string, output: Output): () => Promise<re
     } catch (error) {
       if (!isAttestryError(error) || !error.facts.retry) throw error;
       output.note(
-        `${sanitize(url)} does not answer, so existing proofs count without a check of which notary made them.`,
+        `${sanitize(url)} does not answer, so existing proofs count without a check of which server made them.`,
       );
       return undefined;
     }

@@ -230,7 +230,7 @@ describe("notarize", () => {
     await once(elsewhere.listen(0, "127.0.0.1"), "listening");
     const { port } = elsewhere.address() as AddressInfo;
     const wrong = await run(["notarize", "a.pdf", "--server", `http://127.0.0.1:${port}`], at);
-    assert.match(wrong.stderr, /Check the notary's address\./);
+    assert.match(wrong.stderr, /Check the server's URL\./);
     elsewhere.close();
   });
 

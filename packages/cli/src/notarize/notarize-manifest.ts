@@ -189,7 +189,7 @@ function describeObstacle(report: ManifestReport | undefined, isSameIssuer: bool
     return differences.length > 10
       ? `${differences.slice(0, 10).join(", ")}, and ${differences.length - 10} more`
       : differences.join(", ");
-  return isSameIssuer ? undefined : "somebody else signed it, so yours would not supersede it";
+  return isSameIssuer ? undefined : "someone else signed it, so yours would not supersede it";
 }
 
 function manifestError({ path }: FoundFile, detail: string): AttestryError {

@@ -67,11 +67,11 @@ export function createOtherContentFinder(url: string, issuer: string, before: nu
 
 export function describeOtherContent(path: string, { status, subject, entries }: OtherContent): string {
   if (status === "unchecked")
-    return `The notary did not say whether the record number ${subject} has other content than ${path}. Look: attestry find --subject NUMBER`;
+    return `The server did not say whether the record number ${subject} has other content than ${path}. Look: attestry find --subject NUMBER`;
   const list = entries.map(({ index, issuer }) => `entry ${index} by ${issuer}`).join(", ");
   const advice =
     status === "same_issuer"
       ? "Both now verify. If one was swapped or is outdated, revoke it: attestry revoke FILE --reason WHY"
-      : "That may be another office's numbering.";
+      : "That may be another agency's numbering.";
   return `The record number ${subject} already has other content than ${path}: ${list}. ${advice}`;
 }

@@ -57,5 +57,5 @@ export async function createPdfAdditions(
 function parsePortalAddress(text: string): string {
   const url = URL.parse(text);
   if (url !== null && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname) return serverUrl(text);
-  throw new AttestryError("USAGE", "--print-address takes the portal's address, such as https://deeds.example.gov.");
+  throw new AttestryError("USAGE", "--print-address takes the portal's URL, such as https://deeds.example.gov.");
 }

@@ -97,7 +97,7 @@ function describeDifferences(proof: ProofFile, claims: RequestedClaims): string[
       ? [statement.contentType === undefined ? "no type" : `the type ${statement.contentType}`]
       : []),
     ...(differs(statement.issuer, issuer) ? [`the issuer ${statement.issuer}`] : []),
-    ...(otherLog === undefined ? [] : [`an entry at another notary (${otherLog})`]),
+    ...(otherLog === undefined ? [] : [`an entry at another server (${otherLog})`]),
   ];
 }
 

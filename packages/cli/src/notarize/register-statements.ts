@@ -71,7 +71,7 @@ function unwrap<Result extends object>([result]: readonly (Result | { readonly e
 export function explainRefusal(identity: Identity, error: AttestryError): AttestryError {
   if (!isNotEnrolled(error)) return error;
   const { code, message } = error;
-  const reason = code === "VERIFY_CERTIFICATE" ? message : "Your key is not enrolled at the notary.";
+  const reason = code === "VERIFY_CERTIFICATE" ? message : "Your key is not enrolled at the server.";
   return new AttestryError(code, `${reason} ${enrolmentHint(identity)}`);
 }
 

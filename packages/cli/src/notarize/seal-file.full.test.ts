@@ -213,5 +213,5 @@ test("without --key, seal reuses none of its key's proofs from another notary, b
   await trial.stop();
   const alone = await run(["seal", "received-later.pdf", ...asTrial], { home });
   assert.equal(alone.code, 0, alone.stderr);
-  assert.match(alone.stderr, /does not answer.*which notary/);
+  assert.match(alone.stderr, /does not answer.*which server/);
 });

@@ -110,7 +110,7 @@ async function copySealedPdf(
 ): Promise<SealResult> {
   const conflictError = (reason: string): AttestryError =>
     new AttestryError("CONFLICT_EXISTS", `${path} is sealed already, ${reason}. Seal its original.`);
-  if (options.additions?.areAppliedTo(original) === false) throw conflictError("without this signature or address");
+  if (options.additions?.areAppliedTo(original) === false) throw conflictError("without this signature or URL");
   if (
     !(await matchesOptions(proof, sha256(original), {
       ...options,

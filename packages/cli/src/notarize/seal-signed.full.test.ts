@@ -88,7 +88,7 @@ test("nothing is registered or written when a PDF cannot be signed", async () =>
     [silent.options, /names no address.*--pdf-crl/],
     [["--pdf-key", agency.keyFile], /needs both/],
     [["--pdf-certificate", "agency.p12", "--pdf-key", "agency.p12"], /openssl pkcs12/],
-    [["--print-address", "deed.pdf"], /portal's address/],
+    [["--print-address", "deed.pdf"], /portal's URL/],
   ] as const)
     assert.match((await online("seal", "lease.pdf", ...options)).values[0].error.message, message);
   assert.deepEqual([await treeSize(), existsSync(at("lease.sealed.pdf"))], [before, false]);

@@ -291,7 +291,7 @@ async function uploadFile(
     const digest = await reader.finish();
     if (!equalBytes(hash, digest)) {
       if (entry !== knownEntry)
-        throw new AttestryError("VERIFY_DIGEST", "The notary received other content than was sent.");
+        throw new AttestryError("VERIFY_DIGEST", "The server received other content than was sent.");
       const message = `${file.path} changed since its upload started. The upload is canceled; run the command again.`;
       throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
     }

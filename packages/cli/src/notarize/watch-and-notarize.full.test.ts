@@ -256,6 +256,6 @@ describe("watch", { concurrency: 4 }, () => {
       { home },
     );
     assert.equal(code, 2);
-    assert.match(stderr, /attestry: Your key is not enrolled at the notary\. .*attestry issuer add --key/);
+    assert.match(stderr, /attestry: Your key is not enrolled at the server\. .*attestry issuer add --key/);
   });
 });

@@ -328,7 +328,7 @@ test("after a power cut the next run proves what is on the disk, and says that i
   assert.equal(verdict, "verified");
   assert.ok(notBefore !== undefined, "the checkpoint that the start quotes is lost");
   assert.equal(segments.gaps[0].reason, "interrupted");
-  assert.match(summary, /Nothing was recorded at byte \d+ for up to [\d.]+ s \(the recorder did not run\)\.$/);
+  assert.match(summary, /Nothing was recorded at byte \d+ for up to [\d.]+ s \(the device was not recording\)\.$/);
 });
 
 test("invalid settings are reported before anything is recorded", async () => {

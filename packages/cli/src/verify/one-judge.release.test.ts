@@ -163,9 +163,12 @@ testBoth("a file changed by one letter, without its proof, gets a warning that s
   const { verdict, words } = await reader.verify(changed);
   assert.equal(verdict, "not_found");
   assert.match(words, /do not rely on it yet/i);
-  assert.match(words, /perhaps by a single letter/);
+  assert.match(words, /perhaps by a single letter|changed, however slightly/);
   assert.match(words, /Ask the agency for the proof/);
-  assert.match(words, /a scan, a photo or a (messenger.s copy|copy from a messaging app) never matches/i);
+  assert.match(
+    words,
+    /a scan, a photo or a copy from a messaging app never matches|scans, photos and messenger copies never match/i,
+  );
 });
 
 testBoth("a verdict that rests on the notary alone names the log as vouching for signer and time", async (t, open) => {

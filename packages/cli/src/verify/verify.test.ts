@@ -44,7 +44,7 @@ describe("verify", { concurrency: 2 }, () => {
     }
     const log = report.checks.find(({ name }: { name: string }) => name === "log");
     assert.match((await run(["verify", file, "--offline"], { home })).stdout, /: verified\. NOBODY VOUCHES FOR IT\.\n/);
-    assert.match(log.trust, /^nobody: .* the proof file itself$/);
+    assert.match(log.trust, /^no one: .* the proof file itself$/);
     await run(["verify", file, "--server", notary.url], { home });
     const again = await runJson(["verify", file, "--offline"], { home });
     const pinned = again.values[0].checks.find(({ name }: { name: string }) => name === "log");
@@ -83,7 +83,10 @@ describe("verify", { concurrency: 2 }, () => {
     const revoke = ["revoke", `${other.proof}.1`, "--reason", "wrong number", ...notaryArgs];
     const refused = await run(revoke, other);
     assert.equal(refused.code, 2);
-    assert.match(refused.stderr, /Nothing was revoked.*entry \d+ \(the same document, record 17\)\. Add --all .*--only/);
+    assert.match(
+      refused.stderr,
+      /Nothing was revoked.*entry \d+ \(the same document, record 17\)\. Add --all .*--only/,
+    );
     assert.equal((await run([...revoke, "--only"], other)).code, 0);
     const verdictOf = async (path: string): Promise<string> =>
       (await runJson(["verify", other.file, "--proof", path, ...notaryArgs], other)).values[0].verdict;
@@ -495,7 +498,7 @@ describe("verify", { concurrency: 2 }, () => {
         assert.deepEqual([code, error.code], [3, "UNAVAILABLE_SERVER"], args.join(" "));
         assert.match(
           error.message,
-          /^No notary answers at this address.* Check the address\.$| Check the (notary's address|server's URL)\.$/,
+          /^No Attestry server answers at this URL.* Check the URL\.$| Check the server's URL\.$/,
           args.join(" "),
         );
       }

@@ -20,7 +20,7 @@ export async function checkClock(options: HttpOptions): Promise<void> {
   const [localText, notaryText] = [localTimeMs, notaryTimeMs].map(
     (time) => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`,
   );
-  const message = `This computer's clock says ${localText}, and the notary's says ${notaryText}. Nothing was registered. Set the date, time and time zone, and try again. If they are right, tell the notary's operator.`;
+  const message = `This computer's clock says ${localText}, and the server's says ${notaryText}. Nothing was registered. Set the date, time and time zone, and try again. If they are right, tell the server's operator.`;
   throw new AttestryError("POLICY_CLAIMS", message, {
     data: { behind: Math.round((notaryTimeMs - localTimeMs) / 1000) },
   });

@@ -22,6 +22,6 @@ export async function withEarlierKeys(response: NotaryStatus & KeyHistory): Prom
     if (!isAttestryError(error)) throw error;
     cause = error;
   }
-  const message = "The notary's key changes do not lead to the keys that it shows. Somebody may be impersonating it.";
+  const message = "The server's key changes do not lead to the keys that it shows. Someone may be impersonating it.";
   throw new AttestryError("VERIFY_UNTRUSTED", message, { cause });
 }

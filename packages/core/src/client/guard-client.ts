@@ -50,6 +50,9 @@ export async function submitVouchers(options: HttpOptions, changes: readonly obj
     await createSend(options)({ path: "/v1/vouchers", method: "POST", body, contentType: "application/json" });
   } catch (cause) {
     if (!isAttestryError(cause) || !/^UNAVAILABLE_(SERVER|TIMEOUT)$/.test(cause.code)) throw cause;
-    throw new AttestryError(cause.code, cause.message.replace(/\bnotary\b/, "guard"), { data: cause.data, cause });
+    throw new AttestryError(cause.code, cause.message.replace(/\b(Attestry )?server\b/, "guard"), {
+      data: cause.data,
+      cause,
+    });
   }
 }

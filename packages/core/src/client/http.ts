@@ -109,7 +109,7 @@ function parseBaseUrl(url: string): URL {
   ) {
     throw new AttestryError(
       "USAGE",
-      "The notary's address must look like https://notary.example.gov, with no name or password in it.",
+      "The server's URL must look like https://notary.example.gov, with no name or password in it.",
     );
   }
   return base;
@@ -118,14 +118,14 @@ function parseBaseUrl(url: string): URL {
 /** @throws MALFORMED_REQUEST if it is longer than `maxBytes` */
 export function readBody(response: Response, maxBytes: number): Promise<Uint8Array> {
   const tooLongError = () =>
-    new AttestryError("MALFORMED_REQUEST", `The notary's answer is longer than ${maxBytes} bytes.`);
+    new AttestryError("MALFORMED_REQUEST", `The server's answer is longer than ${maxBytes} bytes.`);
   return readBodyUpTo(response, maxBytes, tooLongError);
 }
 
 async function unreachableError(base: URL, signal: AbortSignal, cause: unknown): Promise<AttestryError> {
   const data = { server: base.origin };
   if (signal.aborted)
-    return new AttestryError("UNAVAILABLE_TIMEOUT", `The notary at ${base.origin} did not answer in time.`, {
+    return new AttestryError("UNAVAILABLE_TIMEOUT", `The server at ${base.origin} did not answer in time.`, {
       data,
       cause,
     });
@@ -134,10 +134,10 @@ async function unreachableError(base: URL, signal: AbortSignal, cause: unknown):
   const tls = hasReason ? await import("./tls-error.ts") : undefined;
   const tlsErrorCode = tls?.findTlsErrorCode(cause);
   if (tlsErrorCode !== undefined) {
-    const message = `The notary at ${base.origin} ${tls?.describeTlsError(cause)}`;
+    const message = `The server at ${base.origin} ${tls?.describeTlsError(cause)}`;
     return new AttestryError("UNAVAILABLE_SERVER", message, { data: { ...data, certificate: tlsErrorCode }, cause });
   }
-  const message = `The notary at ${base.origin} cannot be reached. Is it running, and is this its address?`;
+  const message = `The server at ${base.origin} cannot be reached. Is it running, and is this its URL?`;
   return new AttestryError("UNAVAILABLE_SERVER", message, { data, cause });
 }
 
@@ -161,11 +161,11 @@ function toResponseError(response: Response, bytes: Uint8Array): AttestryError {
   if (headErrorCode !== undefined) return new AttestryError(headErrorCode, undefined, { data });
   if (status === 404) {
     const message =
-      "No notary answers at this address. It may be a mirror, which only verifies, or a proxy that does not forward this path. Check the address.";
+      "No Attestry server answers at this URL. It may be a mirror, which only verifies, or a proxy that does not forward this path. Check the URL.";
     return new AttestryError("UNAVAILABLE_SERVER", message, { data });
   }
   const code = status >= 500 || status === 429 ? "UNAVAILABLE_SERVER" : "MALFORMED_REQUEST";
-  return new AttestryError(code, `The notary answered with status ${status}.`, { data });
+  return new AttestryError(code, `The server answered with status ${status}.`, { data });
 }
 
 export function isErrorCode(value: unknown): value is ErrorCode {

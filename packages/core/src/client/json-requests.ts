@@ -46,10 +46,10 @@ export async function postJson<T>(send: Send, path: string, body: unknown, membe
 export function readJson<T>(bytes: Uint8Array, members: RequiredMembers): T {
   const value = tryParseJson(bytes, v.unknown());
   if (value === undefined)
-    throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not JSON. Check the notary's address.");
+    throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not JSON. Check the server's URL.");
   const entries = Array.isArray(members) ? Object.fromEntries(members.map((name) => [name, v.unknown()])) : members;
   if (v.is(v.object(entries as v.ObjectEntries), value)) return value as T;
-  throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
+  throw new AttestryError("UNAVAILABLE_SERVER", "The answer is not from an Attestry server. Check the URL.");
 }
 
 /**
@@ -59,6 +59,6 @@ export function readJson<T>(bytes: Uint8Array, members: RequiredMembers): T {
 export function checkAgreement(subject: string, agreements: Readonly<Record<string, boolean>>): void {
   const member = Object.keys(agreements).find((name) => !agreements[name]);
   if (member === undefined) return;
-  const message = `The notary's answer about ${subject} has the wrong ${member}, so it is refused. Check the notary's address, and tell its office.`;
+  const message = `The server's answer about ${subject} has the wrong ${member}, so it is refused. Check the server's URL, and tell its operator.`;
   throw new AttestryError("VERIFY_DIGEST", message, { data: { member } });
 }

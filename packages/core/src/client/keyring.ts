@@ -88,7 +88,7 @@ export function createKeyring(
 
 function anotherLogError(origin: string, currentOrigin: string): AttestryError {
   const message =
-    `The notary now serves another log: ${currentOrigin} instead of ${origin}. Somebody may be impersonating it. ` +
+    `The server now serves another log: ${currentOrigin} instead of ${origin}. Someone may be impersonating it. ` +
     "If its operator confirms the change, start again.";
   return new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin, now: currentOrigin } });
 }

@@ -62,7 +62,7 @@ export function trustEntriesForPin(pin: Pin): readonly TrustedLog[] {
 
 /** Trust entries for keys that are seen for the first time; empty if the keys cannot be parsed. */
 export function trustEntriesForNewKeys(keys: LogKeys, source: string): readonly TrustedLog[] {
-  if (source === proofItself) return toTrustEntries(keys, `nobody: the log's keys came from ${source}`, source);
+  if (source === proofItself) return toTrustEntries(keys, `no one: the log's keys came from ${source}`, source);
   return toTrustEntries(keys, `first contact: the log's keys came from ${source} and are pinned from now on`, source);
 }
 

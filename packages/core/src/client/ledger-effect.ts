@@ -108,6 +108,6 @@ export function checkEffectMatches(
   status: LedgerEffect["status"] | undefined,
 ): void {
   if (status !== "mismatch") return;
-  const message = `Application ${application} would change the ledger otherwise than it says, so nothing was signed. If the record or the rules have changed since it was lodged, make the application again. Otherwise tell the notary's office.`;
+  const message = `Application ${application} would change the ledger otherwise than it says, so nothing was signed. If the record or the rules have changed since it was lodged, make the application again. Otherwise tell the agency.`;
   throw new AttestryError("VERIFY_DIGEST", message, { data: { member: "effect" } });
 }

@@ -249,7 +249,7 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
     if (page.entries.length > 0 || page.next === undefined) return page;
     cursor = page.next;
   }
-  throw new AttestryError("UNAVAILABLE_SERVER", "The notary did not finish the search.");
+  throw new AttestryError("UNAVAILABLE_SERVER", "The server did not finish the search.");
 }
 
 /** Fetches the issuers. A notary that is behind refuses, and is then asked again with `behind=accepted`. */

@@ -43,7 +43,7 @@ export function parsePublishedTrust(bytes: Uint8Array): PublishedTrust {
   const trust = parseTrustFile(text);
   const [ownRule] = Object.keys(JSON.parse(text)).filter((name) => ownRuleNames.includes(name));
   if (ownRule !== undefined) {
-    const message = `The published file has "${ownRule}", which no notary writes. Compare its fingerprint with attestry trust show, and copy it over yours by hand.`;
+    const message = `The published file has "${ownRule}", which no server writes. Compare its fingerprint with attestry trust show, and copy it over yours by hand.`;
     throw new AttestryError("MALFORMED_TRUST_FILE", message);
   }
   return { text, fingerprint: encodeHex(sha256(bytes)), trust };
@@ -82,7 +82,7 @@ export function updateTrustFile(
   if (!ownLogs.every((log) => hasKeysOf(published.trust, log)))
     throw new AttestryError(
       "CONFLICT_EXISTS",
-      "The published file lacks keys that yours has, or the report that they were stolen, so yours stays as it is. A notary forgets both when an older backup is restored. Ask the agency for a file that keeps them, and name that with --from.",
+      "The published file lacks keys that yours has, or the report that they were stolen, so yours stays as it is. A server forgets both when an older backup is restored. Ask the agency for a file that keeps them, and name that with --from.",
     );
   const ownRules = Object.entries(JSON.parse(ownText) as TrustJson).filter(([name]) => ownRuleNames.includes(name));
   const text =

@@ -43,4 +43,4 @@ export async function readRedactionProgress(
   throw truncatedResponseError();
 }
 
-const truncatedResponseError = (): Error => new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.");
+const truncatedResponseError = (): Error => new AttestryError("UNAVAILABLE_SERVER", "The server's answer broke off.");

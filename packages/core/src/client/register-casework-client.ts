@@ -153,7 +153,7 @@ export function createCaseworkClient(send: Send): CaseworkClient {
     async readDocument(register, application, hash) {
       const content = await send({ path: `${documentsPath(register, application)}/${hash}` });
       if (encodeHex(sha256(content)) === hash) return content;
-      throw new AttestryError("VERIFY_DIGEST", "The notary sent another file than the application's document.");
+      throw new AttestryError("VERIFY_DIGEST", "The server sent another file than the application's document.");
     },
     ask: (register, application, text) =>
       postJson(send, registerPath(register, `applications/${application}/requests`), { text }),

@@ -83,11 +83,11 @@ export async function readRegistrationResponse(
   keys: PublishedLogKeys,
   quotableCheckpoint: CheckpointWithNote | undefined,
 ): Promise<Registration[]> {
-  const body = asMap(decodeCbor(response, { code: errorCode }), "The notary's answer", errorCode);
+  const body = asMap(decodeCbor(response, { code: errorCode }), "The server's answer", errorCode);
   const checkpoints = asArray(body.get("checkpoints"), "The checkpoints", errorCode);
   const results = asArray(body.get("entries"), "The entries", errorCode);
   if (results.length !== statements.length)
-    throw new AttestryError(errorCode, "The notary did not answer for every statement.");
+    throw new AttestryError(errorCode, "The server did not answer for every statement.");
   const buildProof = createProofBuilder(quotableCheckpoint);
   const registrations: Registration[] = [];
   let tree: CheckedTree | undefined;

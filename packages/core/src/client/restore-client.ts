@@ -58,7 +58,7 @@ export function createRestoreClient(options: HttpOptions): RestoreClient {
     async decide() {
       const { origin } = await postJson<{ readonly origin: string }>(send, "/v1/restore/decision", {});
       if (!(await waitFor(() => runsAs(origin), switchTimeoutMs)))
-        throw new AttestryError("UNAVAILABLE_SERVER", "The notary has not started again. Its own log says why.");
+        throw new AttestryError("UNAVAILABLE_SERVER", "The server has not started again. Its own log says why.");
       return origin;
     },
     confirm: (scope) => postJson(send, "/v1/restore/confirmation", { scope }),

@@ -36,7 +36,7 @@ const pageSchema = v.object(membersOfApplicationPage());
 /** Members that a later version adds are kept. */
 function checkTypes<T>(answer: unknown, schema: Schema<unknown>): T {
   checkJson(answer, schema, (place, problem) => {
-    const message = `The server's answer is not a notary's (${place || "as a whole"}: ${problem}). Check the address.`;
+    const message = `The answer is not from an Attestry server (${place || "as a whole"}: ${problem}). Check the URL.`;
     return new AttestryError("UNAVAILABLE_SERVER", message);
   });
   return answer as T;

@@ -82,7 +82,7 @@ export function describeNeed({ register, recovery }: StaffOffice): string {
     impossible: "nothing can replace it, since the register is on a ledger",
     unknown: "replacing it may take 30 days",
   };
-  return `No change of the offices of ${register} can be approved without this passkey. Once it has ended, ${waits[recovery ?? "unknown"]}.`;
+  return `No change to the positions of ${register} can be approved without this passkey. Once it is revoked, ${waits[recovery ?? "unknown"]}.`;
 }
 
 /** What a passkey signs to answer a notary's challenge. No step, rule file or pass has this hash. */

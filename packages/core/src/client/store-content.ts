@@ -58,7 +58,7 @@ export function storeContent(
       const part = await content.readPart(offset);
       state = await vault.append(uploadId, offset, part);
       if (state.offset < offset + part.length || (part.length === 0 && state.hash === undefined))
-        throw new AttestryError("MALFORMED_REQUEST", "The notary accepted only a part.");
+        throw new AttestryError("MALFORMED_REQUEST", "The server accepted only a part.");
     }
   }
 

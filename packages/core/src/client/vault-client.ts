@@ -193,7 +193,7 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       };
       const { headers: responseHeaders } = await sendStreaming({ path: "/v1/uploads", method: "POST", headers });
       const id = /\/v1\/uploads\/([a-z2-7]{26})$/.exec(responseHeaders.get("location") ?? "")?.[1];
-      if (id === undefined) throw new AttestryError("MALFORMED_REQUEST", "The notary named no upload.");
+      if (id === undefined) throw new AttestryError("MALFORMED_REQUEST", "The server named no upload.");
       return id;
     },
     upload: async (id) =>
@@ -287,7 +287,7 @@ function toUploadState({ headers }: Response): UploadState {
   const offset = headers.get("upload-offset") ?? "";
   const hash = headers.get("attestry-content-hash");
   if (!/^\d{1,15}$/.test(offset) || (hash !== null && !/^[0-9a-f]{64}$/.test(hash)))
-    throw new AttestryError("MALFORMED_REQUEST", "The notary's answer has no upload offset.");
+    throw new AttestryError("MALFORMED_REQUEST", "The server's answer has no upload offset.");
   return { offset: Number(offset), ...(hash === null ? {} : { hash: decodeHex(hash) }) };
 }
 
@@ -319,9 +319,9 @@ async function* streamBody({ body, headers }: Response): AsyncGenerator<Uint8Arr
       yield chunk.value;
     }
   } catch (cause) {
-    throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.", { cause });
+    throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer broke off.", { cause });
   } finally {
     reader?.cancel().catch(() => {}); // harmless: clean-up; ends the request when the caller stops reading early
   }
-  if (bytesRead !== length) throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.");
+  if (bytesRead !== length) throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer broke off.");
 }

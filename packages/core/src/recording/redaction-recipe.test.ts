@@ -9,8 +9,8 @@ test("what was encoded anew or left out is signed beside the recipe, which keeps
   assert.equal(encodingToCbor(plain), undefined);
   assert.doesNotMatch(describeRecipe(plain, undefined), /anew/);
   for (const [more, text] of [
-    [{ isConverted: true }, /Encoded anew as a whole: the file\./],
-    [{ reencoded: [2] }, /Encoded anew as a whole: channel 2\./],
+    [{ isConverted: true }, /Fully re-encoded: the file\./],
+    [{ reencoded: [2] }, /Fully re-encoded: channel 2\./],
     [{ droppedSeconds: 1.5 }, /Left out: 1\.5 seconds of sound before the first picture\./],
     [
       {

@@ -113,7 +113,7 @@ function checkNotaryAuthority(statement: Statement, { operators, hasHistory }: A
   // Earlier versions wrote no list of keys into an extract, and their notaries admitted an imitated history.
   if (hasHistory)
     return {
-      detail: "Its signer also registered the rules and the steps of its history. Nothing names the notary's keys.",
+      detail: "Its signer also registered the rules and the changes in its history. Nothing names the notary's keys.",
       trust: "the record's history; the notary or a newer trust file can confirm the signer",
       facts: { owner: "notary", by: "history" },
     };

@@ -176,7 +176,7 @@ function checkEnrolled(
   return {
     detail:
       authority === undefined
-        ? `${issuer} was enrolled at the log; nobody else says whose key it is.`
+        ? `${issuer} was enrolled at the log; no one else says whose key it is.`
         : `${issuer} is certified by ${authority}, which the log accepts.`,
     trust: `the enrollment at the log ${tree.origin}`,
     facts,

@@ -255,6 +255,6 @@ function buildLaterCheck(
   }
   if (source !== undefined)
     return { name, status: "pass", detail: `No later statement replaces or revokes it.${remark}`, trust };
-  const detail = `Nobody was asked whether it was superseded or revoked since.${remark}`;
+  const detail = `No one was asked whether it was replaced or revoked since.${remark}`;
   return { name, status: "unknown", detail, trust };
 }

@@ -53,8 +53,8 @@ export async function checkRecordOnLedger(
       ? "too few validators that the trust file names have signed it"
       : 'a trust file must name it under "registers"';
     return {
-      detail: `Its proof names a ledger: ${location}. Nobody whom you trust vouches for that block.`,
-      trust: `the ledger's proof holds together, and ${requirement}`,
+      detail: `Its proof names a ledger: ${location}. No one you trust vouches for that block.`,
+      trust: `the ledger's proof is consistent, and ${requirement}`,
       facts,
     };
   }

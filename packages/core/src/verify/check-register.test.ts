@@ -138,7 +138,7 @@ test("a record on a ledger needs the proof of that ledger, and of no other", asy
     if (verdict !== "verified") continue;
     assert.equal((await report({})).verdict, "incomplete");
     const detailOf = ({ checks }: Report): string => checks.find(({ name }) => name === "register")?.detail ?? "";
-    assert.match(detailOf(await report(anchored)), /Nobody whom you trust vouches for that block/);
+    assert.match(detailOf(await report(anchored)), /No one you trust vouches for that block/);
     assert.match(detailOf(await report(anchored, { registers: [ledger.trusted] })), /Registered on the ledger test/);
   }
 });

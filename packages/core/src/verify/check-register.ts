@@ -68,14 +68,14 @@ export async function checkRegister(
     const { subject, contentType } = entry.statement;
     if (!equalBytes(entry.statement.digest, digest)) throw new AttestryError("VERIFY_DIGEST");
     if (verification.origin !== origin)
-      throw new AttestryError("VERIFY_REGISTER", "A step is in another log than the extract.");
+      throw new AttestryError("VERIFY_REGISTER", "A change is in another log than the extract.");
     if (verification.status === "open" && verification.unsupportedCheck !== undefined)
       throw unsupportedError({ format: "history", reason: verification.unsupportedCheck.detail });
     if (verification.status === "open") throw new IncompleteProofError(verification.detail);
     if (verification.status !== "proven") {
       // If the only problem is that no trusted party vouches for the step, the step is untrusted, and not a forgery.
       const code = verification.fatalCheck === undefined ? "VERIFY_UNTRUSTED" : "VERIFY_REGISTER";
-      throw new AttestryError(code, `A step is not proven: ${verification.detail}`);
+      throw new AttestryError(code, `A change is not proven: ${verification.detail}`);
     }
     return { index: verification.index, issuer: entry.statement.issuer, subject, contentType };
   };
@@ -110,7 +110,7 @@ export async function checkRegister(
         return `${kind} ${id}${holderName === undefined ? "" : ` of ${holderName}`}${untilText}`;
       });
       const entriesText = entryTexts.length === 0 ? "" : ` On it: ${entryTexts.join("; ")}.`;
-      const stepsText = stepCount === 1 ? "Its one step" : `Each of its ${stepCount} steps`;
+      const stepsText = stepCount === 1 ? "Its one change" : `Each of its ${stepCount} changes`;
       const detail = `Version ${version} of ${register} ${number}, ${state}. ${stepsText} is in the log and obeyed the rules.${holdersText}${entriesText}${erasures.map(describeErasure).join("")}`;
       const facts = { register, record: number, version, steps: stepCount, ...ledgerFinding?.facts };
       if (ledgerFinding === undefined) return { detail, trust: engineTrustText, facts };

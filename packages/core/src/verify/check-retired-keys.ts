@@ -16,7 +16,7 @@ export function checkRetiredKeys({ size }: Receipt, log: TrustedLog, times: read
   const { origin, lastSize, stolenSince } = log;
   const data = { origin, size, lastSize, stolenSince };
   if (lastSize !== undefined && size > lastSize) {
-    const message = `These keys of the log ${origin} were replaced at tree size ${lastSize}, and the proof is of size ${size}. Somebody else may have them.`;
+    const message = `These keys of the log ${origin} were replaced at tree size ${lastSize}, and the proof is of size ${size}. Someone else may have them.`;
     throw new AttestryError("VERIFY_UNTRUSTED", message, { data });
   }
   if (stolenSince === undefined) return "";

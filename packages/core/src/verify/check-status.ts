@@ -124,19 +124,19 @@ export async function checkRecordStatus(
     const laterStepIndex = stepIndexes.find((index) => index > (lastEntry ?? -1));
     if (laterStepIndex !== undefined)
       return {
-        ...unknownFinding(`Entry ${laterStepIndex} is a step of the ${recordText}.`),
+        ...unknownFinding(`Entry ${laterStepIndex} is a change to the ${recordText}.`),
         facts: { later: laterStepIndex },
       };
     if (lastEntry !== undefined && !stepIndexes.includes(lastEntry))
-      return unknownFinding(`The proof does not list entry ${lastEntry} as a step of the ${recordText}.`);
+      return unknownFinding(`The proof does not list entry ${lastEntry} as a change to the ${recordText}.`);
     if (statedRoot.loss !== undefined && (lastEntry ?? -1) < statedRoot.loss.index)
       return unknownFinding(
-        `This log has no further step of the ${recordText}, but ${lostEntriesText} may have had one.`,
+        `This log has no further change to the ${recordText}, but ${lostEntriesText} may have had one.`,
       );
     return toFinding(
       lastEntry === undefined
         ? `There was no ${recordText}`
-        : `Entry ${lastEntry} was the last step of the ${recordText}`,
+        : `Entry ${lastEntry} was the last change to the ${recordText}`,
     );
   });
   if (check.facts?.["later"] !== undefined)

@@ -95,7 +95,7 @@ async function checkReceiptSignature(
   cache: VerifyCache,
 ): Promise<CheckFinding> {
   if (root === undefined)
-    return unknownFinding("Without an inclusion proof that holds, there is no root that could be signed.");
+    return unknownFinding("Without a valid inclusion proof, there is no root that could be signed.");
   const key = receipt.evidence.receiptKey;
   if (key === undefined) return unknownFinding("The log's receipt key is not attached to the receipt.");
   const thumbprint = keyThumbprint(key);

@@ -13,10 +13,10 @@ const platformDescriptions: Readonly<Record<Platform, string>> = {
 
 const levelDescriptions: Readonly<Record<TcbStatus, string>> = {
   UpToDate: "up to date when it signed",
-  SWHardeningNeeded: "up to date when it signed if its code avoids known faults (SWHardeningNeeded)",
+  SWHardeningNeeded: "up to date when it signed if its code avoids known vulnerabilities (SWHardeningNeeded)",
   ConfigurationNeeded: "up to date when it signed but for the machine's settings (ConfigurationNeeded)",
   ConfigurationAndSWHardeningNeeded:
-    "up to date when it signed but for the machine's settings, if its code avoids known faults (ConfigurationAndSWHardeningNeeded)",
+    "up to date when it signed but for the machine's settings, if its code avoids known vulnerabilities (ConfigurationAndSWHardeningNeeded)",
   OutOfDate: "out of date when it signed",
   OutOfDateConfigurationNeeded: "out of date when it signed",
   Revoked: "revoked by its maker",

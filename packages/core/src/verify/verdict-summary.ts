@@ -66,7 +66,7 @@ function describeVerdict(
       if (recipe !== undefined && source !== undefined) {
         const redactor = recipe.by === undefined ? issuer : JSON.stringify(recipe.by);
         const qualifier = recipe.by === undefined ? "" : ", as its signer states";
-        return `This is a redacted copy of ${redaction?.subject}, made by ${redactor}${qualifier}. That nothing else was changed in it is the word of ${redactor}; whoever has the original can check it.`;
+        return `This is a redacted copy of ${redaction?.subject}, made by ${redactor}${qualifier}. That nothing else was changed in it is the word of ${redactor}; anyone with the original can check it.`;
       }
       if (source !== undefined) return `This is a redacted recording, as ${issuer} signed and registered it.`;
       if (redaction !== undefined)

@@ -236,7 +236,7 @@ async function checkProof(proof: ProofFile, initialTrust: Trust, cache: VerifyCa
   const earliest = earliestTime(trees, tree);
   const { checks: notBeforeChecks, notBefore, notAfter } = await checkNotBefore(proof, trust, earliest, cache);
   const treeChecks = tree?.checks ?? [
-    await runCheck("inclusion", "nothing", () => unknownFinding("The proof holds no receipt: it is not in a log yet.")),
+    await runCheck("inclusion", "nothing", () => unknownFinding("The proof has no receipt: it is not in a log yet.")),
   ];
   const issuerCheck = await runIssuerCheck(proof, trust, tree, notAfter, key);
   const timeCheck = await checkTime(proof.statement.issuedAt, { earliest, notBefore, notAfter });

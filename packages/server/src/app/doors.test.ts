@@ -113,7 +113,7 @@ test("no door admits a principal that has ended", async (t) => {
     const application = "POST /v1/registers/:register/applications/:application";
     const key = encodeBase64Url(encodeCoseKey(createIssuer().signer.publicKey));
     const probes: Readonly<Record<string, Probe>> = {
-      "POST /auth/passkey": [/not of anybody on the staff/, () => lee.staff.signIn(lee.sign)],
+      "POST /auth/passkey": [/not belong to anyone on the staff/, () => lee.staff.signIn(lee.sign)],
       "POST /auth/invitation": posting(/link was used/, { secret }),
       "POST /auth/acceptance": [/link was used/, () => stranger.staff.acceptInvitation(secret, "", stranger.sign)],
       "POST /v1/devices": posting(/code was used/, { code, key }),

@@ -104,7 +104,7 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
       assert.equal(code, 0, stderr);
       const [{ verdict, summary }] = (await verify(out)).values;
       assert.equal(verdict, "verified");
-      assert.match(summary, /Encoded anew as a whole: the file\. No part of it is proven to be original/);
+      assert.match(summary, /Fully re-encoded: the file\. No part of it is proven to be original/);
     }
   });
 

@@ -140,7 +140,7 @@ function rulesOutEarlierProof(proof: Uint8Array, { entry }: Report, { at: revoke
  * not proven.
  */
 function withIssuerInDoubt(report: Report, { at: revokedAt }: Withdrawal): Report {
-  const detail = `The server says that its signer is revoked since ${formatZonedTime(revokedAt)}, but does not prove that this applies to the entry. Ask the notary itself.`;
+  const detail = `The server says that its signer is revoked since ${formatZonedTime(revokedAt)}, but does not prove that this applies to the entry. Ask the agency's own server.`;
   const check: Check = { name: "status", status: "unknown", detail, trust: "nothing", facts: { wanted: 1 } };
   const { currentAsOf, ...rest } = report;
   const checks = [...report.checks.filter(({ name }) => name !== "status"), check];

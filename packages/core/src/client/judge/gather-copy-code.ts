@@ -56,7 +56,7 @@ async function judgeCopyCode(
     return incompleteResult(
       "behind",
       "behind",
-      "The office has since been restored from a backup, which may lack this copy.",
+      "The server has since been restored from a backup, which may lack this copy.",
     );
   return notFound;
 }

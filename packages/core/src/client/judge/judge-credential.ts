@@ -60,14 +60,14 @@ export async function judgeCredential(
   return { ...withCheck(result, check, "verified"), credential: { ...credential, binding } };
 }
 
-const wrongSignerMessage = "The credential is signed by somebody else than who registered it. Do not rely on it.";
+const wrongSignerMessage = "The credential is signed by someone other than its registrant. Do not rely on it.";
 
 function describeNotIssued({ register }: ShownCredential): string {
-  return `The register ${register} did not issue this credential: somebody registered it as a file of their own. Do not rely on it.`;
+  return `The register ${register} did not issue this credential: someone registered it as a file of their own. Do not rely on it.`;
 }
 
 const bindingDetails: Readonly<Record<HolderBinding, string>> = {
-  none: "It was issued to no holder's key, so anybody with a copy can present it.",
+  none: "It was issued to no holder's key, so anyone with a copy can present it.",
   not_shown: "It was issued to a holder's key, and nothing shows that the one who presents it has that key.",
   shown: "Its holder signed this presentation, which may be a copy of an earlier one: you asked for no nonce.",
   fresh: "Its holder signed this presentation for your nonce.",

@@ -40,7 +40,11 @@ export async function judgeStepDocument(
 }
 
 async function judgeStep(reportedStep: PaperStep, digest: Uint8Array, context: JudgeContext): Promise<JudgeResult> {
-  const damagedResult = incompleteResult("damaged_copy", "reached", "The step that it names does not have this paper.");
+  const damagedResult = incompleteResult(
+    "damaged_copy",
+    "reached",
+    "The change that it names does not have this document.",
+  );
   const bytes = ifValid(() => decodeBase64Url(String(reportedStep.step)));
   const registeredStep = bytes && ifValid(() => parseRegisteredStep(bytes));
   const step = registeredStep && ifValid(() => parseStep(registeredStep.step));

@@ -72,7 +72,7 @@ function checkKeyChange({ keys, checkpoint }: LastSeen, reportedKeys: LogKeys, t
   if (generationsOf(keys).some((generation) => sameKeys(reportedKeys, { ...generation, origin })))
     throw new MonitorAlarm(
       "keys",
-      "The notary shows keys that were replaced. It runs on an old copy, or somebody else has those keys.",
+      "The notary shows keys that were replaced. It runs on an old copy, or someone else has those keys.",
     );
   if (trust !== undefined && trustsKeys(trust, reportedKeys)) return;
   const problem =

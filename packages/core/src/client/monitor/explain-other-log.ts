@@ -31,7 +31,7 @@ export async function explainOtherLog(source: LogSource, state: MonitorState): P
   } catch (error) {
     reason = `Whether it is a successor is not known: ${error instanceof MonitorAlarm ? error.message : expectedErrorMessage(error)}`;
   }
-  return new MonitorAlarm("another_log", `${mismatch} ${reason} Check the address. ${advice}`, [state.checkpoint]);
+  return new MonitorAlarm("another_log", `${mismatch} ${reason} Check the URL. ${advice}`, [state.checkpoint]);
 }
 
 async function describeSuccession(log: ServedLog, state: MonitorState): Promise<string | undefined> {
@@ -42,7 +42,7 @@ async function describeSuccession(log: ServedLog, state: MonitorState): Promise<
   const knownKeys = publicKeysOf(state.keys);
   const keysText = publicKeysOf(log.status).some((key) => knownKeys.includes(key))
     ? "It has the old log's keys."
-    : "It does not have the old log's keys, so anybody could have made it.";
+    : "It does not have the old log's keys, so anyone could have made it.";
   let entriesText: string;
   if (await log.tree.extendsTree(savedHead)) entriesText = "It has all entries that this monitor has seen.";
   else if (index < savedHead.size)

@@ -17,9 +17,9 @@ const skipTexts: Readonly<Record<SkipReason, string>> = {
   unused_proof: "a proof that no verdict needed",
   under_manifest: "only compared with its folder's manifest",
   container_part: "a part of the signed container itself",
-  mail_text: "the mail's text",
-  mail_picture: "a picture in the mail's text",
-  mail_signature: "the mail's signature, which is not checked",
+  mail_text: "the email's text",
+  mail_picture: "a picture in the email's text",
+  mail_signature: "the email's signature, which is not checked",
   not_a_file: "a link or an embedded object; save it as a file, and verify that",
 };
 
@@ -37,7 +37,7 @@ function describeSignature(file: string, signature: ContainerSignature): string[
   const path = container === "" ? file : `${file}/${container}`;
   const finding = status === "intact" ? "matches" : "differs from";
   return [
-    `${path} ${finding} its own signature. That does not show who packed it: anybody can make a certificate that ` +
+    `${path} ${finding} its own signature. That does not show who packed it: anyone can create a certificate that ` +
       `names ${JSON.stringify(signer.subject)}. This one has the SHA-256 ${signer.certificateHash}.`,
     ...(["missing", "added", "changed"] as const).flatMap((kind) =>
       signature[kind].map((name) => `  ${kind.padEnd(8)} ${name}`),

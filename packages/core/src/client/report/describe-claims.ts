@@ -10,7 +10,7 @@ export function describeClaims(summary: string, result: JudgeResult): string {
     const agency =
       registrant &&
       ` It was registered by ${registrant.name ?? `the notary ${registrant.origin}`}, which did not issue the file.`;
-    const provenText = `That step is proven in entry ${report?.entry?.index} of the log.${agency ?? ""}`;
+    const provenText = `That change is proven in entry ${report?.entry?.index} of the log.${agency ?? ""}`;
     return `${describeSteps(behindSteps)} ${verdict === "verified" ? provenText : summary}`;
   }
   if (credential !== undefined) {
@@ -34,12 +34,12 @@ export function describeSteps(steps: readonly PaperStep[]): string {
   const sentences = steps.map(({ register, record, name, day, salt, ended, isAncillary }, index) => {
     const sentence =
       feedStepKindOf(name) === undefined
-        ? `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the step "${name}".`
-        : `It came from the office's own system on ${day}, for ${register} ${record}.`;
+        ? `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the change "${name}".`
+        : `It came from the agency's own system on ${day}, for ${register} ${record}.`;
     if (isAncillary) return `${sentence} ${ancillaryNote}`;
     // A counter's steps say nothing by their names, so the standing tells of a release or a court's order.
     if (ended === undefined || name === "record" || salt !== undefined) return sentence;
-    return `${sentence} The step "${ended.name}" of ${ended.day} has ended ${ended.isPartly ? "part of " : ""}its effect.`;
+    return `${sentence} The change "${ended.name}" of ${ended.day} has ended ${ended.isPartly ? "part of " : ""}its effect.`;
   });
   return sentences.join(" ");
 }

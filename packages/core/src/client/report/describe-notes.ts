@@ -11,7 +11,7 @@ export function describeLesserClaim(claim: LesserClaim): string {
   const fact = `${JSON.stringify(statement?.issuer)} also registered this file, as entry ${entry?.index}`;
   if (claim.verdict === "verified" || claim.verdict === "incomplete") return `${fact}.`;
   const reason = later[0] === undefined ? "" : `: ${JSON.stringify(later[0].reason)}`;
-  return `WARNING: ${fact}, and that entry is ${claim.verdict.replace("_", " ")}${reason}. That does not undo the register's step. If they wrote the document, ask them whether it still counts.`;
+  return `WARNING: ${fact}, and that entry is ${claim.verdict.replace("_", " ")}${reason}. That does not undo the register's change. If they wrote the document, ask them whether it still counts.`;
 }
 
 const uncheckedTexts: Readonly<Record<Unchecked, string>> = {
@@ -19,7 +19,7 @@ const uncheckedTexts: Readonly<Record<Unchecked, string>> = {
     "Only the hash was checked. If the file is a PDF, a credential or an archive, verify the file itself: a seal in it may be revoked, or may prove it.",
   registers: "The registers could not be asked whether they have recorded this file.",
   closed_records:
-    "Records that are closed to the public, in whole or in part, are not shown: if it was recorded, ask the office.",
+    "Records that are closed to the public, in whole or in part, are not shown: if it was recorded, ask the agency.",
   source: "It is a copy of a sealed document, and whether that was revoked could not be asked.",
 };
 
@@ -34,5 +34,5 @@ export function describeLedgerAnswer({ ledgerAnswer, contact }: JudgeResult): st
   if (!isCurrent) return [`The ledger's node at ${host} has a later version of its record.`];
   const answer = `The ledger's node at ${host} has no later version of its record, as of ${formatIsoTime(asOf)}.`;
   if (contact === "reached") return [answer];
-  return [answer, "Only the notary could tell whether this paper was revoked, or a document was recorded elsewhere."];
+  return [answer, "Only the notary could tell whether this document was revoked, or another was recorded elsewhere."];
 }

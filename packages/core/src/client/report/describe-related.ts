@@ -37,7 +37,7 @@ function describeCopiedRecord({ subject, address, entries }: CopiedRecord, notar
   });
   const advice =
     notaryUrl !== undefined && address?.startsWith(`${notaryUrl}/`)
-      ? ` Compare it with the office's own version: ${address} shows that.`
+      ? ` Compare it with the agency's own version at ${address}.`
       : ` Its status is not known here; the file names ${address} for it, which its sender may have chosen.`;
   const status = sentences.join("") || advice;
   return `It seems to be a copy of the record ${JSON.stringify(subject)}, or to contain one.${status}`;

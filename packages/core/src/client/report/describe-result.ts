@@ -249,7 +249,7 @@ function appendFailureReason(check: Check, reason: string | undefined): Check {
 
 const inconclusiveNote = "This says nothing about the file.";
 export const missingProofAdvice =
-  "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches. To compare such a copy with the office's version, scan the QR code on the paper, or enter its number on the agency's site.";
+  "Ask the agency for the proof or original. Scans, photos and messenger copies never match: to compare one, scan its QR code or enter its number on the agency's site.";
 
 function reportWithoutProof(
   { verdict, outcome, reason, obstacle, why, isSearchUnsigned, behindSteps = [] }: JudgeResult,
@@ -263,7 +263,7 @@ function reportWithoutProof(
   if (reason?.status === "fail") return noProofReport(verdict, "fail", reason.detail, reason.trust);
   switch (obstacle) {
     case "not_asked":
-      return incompleteReport(`${noProofText}, and no notary was asked (--offline).`);
+      return incompleteReport(`${noProofText}, and no server was asked (--offline).`);
     case "other_keys":
       return incompleteReport(
         `${noProofText}, and ${serverLabel} shows other keys than the trusted ones. ${inconclusiveNote}`,
@@ -282,11 +282,11 @@ function reportWithoutProof(
       );
     case "indexing":
       return incompleteReport(
-        `${noProofText}, and ${serverLabel} cannot tell yet whether its registers have this paper. Try again in a few minutes.`,
+        `${noProofText}, and ${serverLabel} cannot tell yet whether its registers have this document. Try again in a few minutes.`,
       );
     case "step_unproven":
       return incompleteReport(
-        `${describeSteps(behindSteps)} That is the word of ${serverLabel}: the proof shows the whole step, which is not public. A party gets it with --key, the office with --token-file.`,
+        `${describeSteps(behindSteps)} That is the word of ${serverLabel}: the proof shows the whole change, which is not public. A party gets it with --key, the agency with --token-file.`,
         serverLabel,
       );
     case "needs_source":
@@ -302,7 +302,7 @@ function reportWithoutProof(
   if (outcome !== "not_found")
     return incompleteReport(`${noProofText}, and none could be fetched: ${why} ${inconclusiveNote}`);
   const noEntryText = `${expectedProofPath === undefined ? "" : `${noProofText}, and `}${serverLabel} ${isSearchUnsigned ? "lists" : "has"} no entry with this hash (log size ${treeSize})`;
-  const causes = "it was never registered there, or was changed since, perhaps by a single letter";
+  const causes = "it was never registered there, or was changed, however slightly";
   const meaning = isSearchUnsigned
     ? `That is the server's word, which the log did not sign. Do not rely on the file yet: the server left its entry out, or ${causes}`
     : `Do not rely on it yet: ${causes}`;
@@ -322,7 +322,7 @@ function noProofReport(
 function describeGap({ time, missingEntries, isRepeated }: NonNullable<JudgeResult["gap"]>): string {
   const loss = missingEntries === undefined ? "may have lost entries" : `lost entries (at least ${missingEntries})`;
   const repetition = isRepeated ? "has confirmed" : "has not yet confirmed";
-  return `The notary ${loss} in a restore, and began a successor log at ${time}. Its office ${repetition} that it repeated the lost acts.`;
+  return `The notary ${loss} in a restore, and began a successor log at ${time}. The agency ${repetition} that it repeated the lost actions.`;
 }
 
 export function describeWarning(
@@ -337,7 +337,7 @@ export function describeWarning(
       );
     case "log_changed": {
       const { url, pin, origin } = warning;
-      return `WARNING: ${url} served the log ${pin.origin}, and now serves ${origin}, with other keys. Unless you have started a new notary there, ask the agency why, and use its trust file.`;
+      return `WARNING: ${url} served the log ${pin.origin}, and now serves ${origin}, with other keys. Unless you have started a new server there, ask the agency why, and use its trust file.`;
     }
     case "entry_lost": {
       const fact = `entry ${warning.index} of this log is proven, but the notary at ${warning.url} no longer has it`;

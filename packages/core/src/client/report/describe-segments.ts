@@ -49,7 +49,7 @@ export function describeSegments(report: SegmentsReport): string | undefined {
 
 const gapReasons: Readonly<Record<string, string>> = {
   silence: "no input",
-  interrupted: "the recorder did not run",
+  interrupted: "the device was not recording",
   "disk-full": "the disk was full",
 };
 
@@ -138,7 +138,7 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
     ["Cut out", recipe.without?.map(formatRange) ?? []],
     ["Covered", boxes],
     ["Muted", recipe.mutes.map((mute) => `${formatRange(mute)} (${JSON.stringify(mute.reason)})`)],
-    ["Encoded anew as a whole", recipe.isConverted ? ["the file"] : reencoded],
+    ["Fully re-encoded", recipe.isConverted ? ["the file"] : reencoded],
     ["Proven to be original", original],
   ] as const;
   const sentences = lists.flatMap(([label, items]) => (items.length === 0 ? [] : [`${label}: ${items.join("; ")}.`]));

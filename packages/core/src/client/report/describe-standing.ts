@@ -18,12 +18,12 @@ const endTexts: Readonly<Record<EndReason, string>> = {
 const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
   stored: "It was stored, not certified: this shows only that it is unchanged since it was stored.",
   unvouched:
-    "Anybody could have made this proof, with a notary of their own. Check it with the agency's trust file (--trust), or at the agency's notary (--server).",
+    "Anyone could have made this proof, with a server of their own. Check it with the agency's trust file (--trust), or at the agency's server (--server).",
   other_notary:
-    "The notary that you named has shown other keys than this paper's log has. Check it with the agency's trust file (--trust).",
-  stale: "What is known of its revocation is too old to show that it holds today.",
-  register: "Whether it holds today is not known: only its register can say that, and has not.",
-  review: "Its record is under review, so whether it holds today is not known. Ask the office.",
+    "The server that you named has shown keys that differ from those of this document's log. Check it with the agency's trust file (--trust).",
+  stale: "What is known of its revocation is too old to show that it is in force today.",
+  register: "Whether it is in force today is not known: only its register can say that, and has not.",
+  review: "Its record is under review, so whether it is in force today is not known. Ask the agency.",
   later_instruments: "Read the later instruments before you rely on it.",
   pending: "Its record is not in force yet.",
   attachment: "A document inside it is not in force.",
@@ -64,10 +64,10 @@ function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn 
   };
   return [
     ...(reinstatedOn === undefined ? [] : [`It had ended, and the court reinstated it on ${reinstatedOn}.`]),
-    ...(extendedOn === undefined ? [] : [`The court extended it on ${extendedOn}, after this paper.`]),
+    ...(extendedOn === undefined ? [] : [`The court extended it on ${extendedOn}, after this document was issued.`]),
     ...(amendedOn === undefined
       ? []
-      : [`The court amended it on ${amendedOn}, so its terms may differ from this paper.`]),
+      : [`The court amended it on ${amendedOn}, so its terms may differ from this document.`]),
     services[service],
   ];
 }

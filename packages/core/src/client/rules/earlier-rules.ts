@@ -60,7 +60,7 @@ export async function checkRulesLogged(options: HttpOptions, status: NotaryStatu
     if (isRuleFile && equalBytes(statement.digest, digest)) return;
   }
   throw wrongRulesError(
-    `What the notary sent as version ${version} of the rules of "${register}" is not in its log, so nothing was approved.`,
+    `What the server sent as version ${version} of the rules of "${register}" is not in its log, so nothing was approved.`,
   );
 }
 

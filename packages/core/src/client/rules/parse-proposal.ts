@@ -16,15 +16,15 @@ export interface ParsedProposal extends RulesProposal {
 export const formatProposalId = (id: string): string => id.slice(0, 32);
 
 export function wrongRulesError(problem: string): AttestryError {
-  return new AttestryError("VERIFY_REGISTER", `${problem} Check the notary's address, and tell its operator.`);
+  return new AttestryError("VERIFY_REGISTER", `${problem} Check the server's URL, and tell its operator.`);
 }
 
 /** @throws MALFORMED_RULES; VERIFY_REGISTER if they are another register's */
 export function parseRulesOf(register: string, text: string): Rules {
-  if (typeof text !== "string") throw wrongRulesError("The notary sent no rule file.");
+  if (typeof text !== "string") throw wrongRulesError("The server sent no rule file.");
   const rules = parseRules(text);
   if (rules.register === register) return rules;
-  throw wrongRulesError(`The notary sent the rules of "${rules.register}" for those of "${register}".`);
+  throw wrongRulesError(`The server sent the rules of "${rules.register}" for those of "${register}".`);
 }
 
 /**
@@ -34,7 +34,7 @@ export function parseRulesOf(register: string, text: string): Rules {
 export function parseProposal(answer: RulesProposal, previousText: string, wording?: RuleWording): ParsedProposal {
   const previous = parseRules(previousText);
   const rules = parseRulesOf(previous.register, answer.text);
-  if (answer.id !== rules.draft) throw wrongRulesError("The notary sent a change of rules under another change's id.");
+  if (answer.id !== rules.draft) throw wrongRulesError("The server sent a change of rules under another change's id.");
   return {
     ...answer,
     version: rules.version,

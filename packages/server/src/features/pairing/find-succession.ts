@@ -48,13 +48,13 @@ export async function findSuccession(
   if (result.code === "successor" && result.isRewritten && !isRecorded)
     throw new AttestryError(
       "VERIFY_CONSISTENCY",
-      "That office's new log contradicts what you have vouched for. Its earlier pairing shows an alarm within five minutes, or else once you have ended it. Settle that first.",
+      "That agency's new log contradicts what you have vouched for. Its earlier pairing shows an alarm within five minutes, or else once you have ended it. Settle that first.",
     );
   if (result.code === "successor" && result.origin === partner.origin) return { ...result, earlier };
   const problem = result.code === "silent" ? result.problem : "It does not serve the log that it has offered.";
   throw new AttestryError(
     "UNAVAILABLE_SERVER",
-    `The other office's new log cannot be compared with its old one. ${problem}`,
+    `The other agency's new log cannot be compared with its old one. ${problem}`,
   );
 }
 

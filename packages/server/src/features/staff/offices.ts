@@ -72,7 +72,7 @@ export function createStaffOfficeService(
     const officials = officialsAfter(rules, changes);
     if (locksItself({ amend: rules.amend, officials: { ...rules.officials, ...officials } })) {
       const offices = rules.amend.map((alternatives) => alternatives.join(" or ")).join(" and ");
-      const message = `The offices of "${register}" could never change again: that takes different people as ${offices}. Appoint another person too.`;
+      const message = `The positions of "${register}" could never change again: that takes different people as ${offices}. Appoint another person too.`;
       throw new AttestryError("POLICY_LOCK_OUT", message);
     }
     const namesByParty: Record<RegisterParty, string> = {};

@@ -58,7 +58,7 @@ export function addPasskeyRoutes(app: FastifyInstance, access: AccessControl, of
       const person = await people.findByParty(party);
       if (person !== undefined) return signIn(request, reply, person, party);
     }
-    const message = "This passkey is not of anybody on the staff. Ask an administrator for a new link.";
+    const message = "This passkey does not belong to anyone on the staff. Ask an administrator for a new link.";
     throw new AttestryError("POLICY_FORBIDDEN", message, { data: { why: "the passkey is unknown, or has ended" } });
   });
 

@@ -11,7 +11,7 @@ export const witnessSettings: SettingGroup = {
       flags: "--witness <vkey=url...>",
       description: "request this witness's cosignatures; repeat it for each of its keys",
       example: "[witness.example.org+5d6e…=https://witness.example.org]",
-      format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and an address, with = between them"),
+      format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and a URL, with = between them"),
       replaces: ["witnessPolicy", "quorum"],
     },
     quorum: {
@@ -22,7 +22,7 @@ export const witnessSettings: SettingGroup = {
     },
     witnessPolicy: {
       flags: "--witness-policy <file>",
-      description: "C2SP policy file with the witnesses, their addresses and groups",
+      description: "C2SP policy file with the witnesses, their URLs and groups",
       example: "witnesses.policy",
       path: "whole",
       replaces: ["witness", "quorum"],
@@ -32,7 +32,7 @@ export const witnessSettings: SettingGroup = {
       description:
         "request this witness's cosignatures at a slow pace, and never wait for it (docs/trust/witness.md#the-pace)",
       example: "[witness.example.net+7f80…=https://witness.example.net]",
-      format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and an address, with = between them"),
+      format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and a URL, with = between them"),
     },
     publicWitnessPerDay: {
       flags: "--public-witness-per-day <n>",
@@ -68,7 +68,7 @@ export const anchoringSettings: SettingGroup = {
     contract: {
       flags: "--contract <address...>",
       description:
-        "the address of Attestry's contract on each ledger; with one contract, all nodes serve one chain, and stand in for each other",
+        "the address of Attestry's contract on each ledger; with one contract, all nodes serve one chain, and back each other up",
       example: "[0x5FbDB2315678afecb367f032d93F642f64180aa3]",
     },
     fabric: {
@@ -80,7 +80,7 @@ export const anchoringSettings: SettingGroup = {
     },
     corda: {
       flags: "--corda <url=token...>",
-      description: "anchor through a Corda node's bridge, given as ADDRESS=TOKEN_FILE",
+      description: "anchor through a Corda node's bridge, given as URL=TOKEN_FILE",
       example: "[https://bridge.example.org=corda.token]",
       format: urlAndFileFormat,
       path: "after =",
@@ -110,7 +110,7 @@ export const anchoringSettings: SettingGroup = {
     },
     maxGasPrice: {
       flags: "--max-gas-price <gwei>",
-      description: "the most that any transaction pays for a unit of gas; above it, the notary waits (default: 50)",
+      description: "the most that any transaction pays for a unit of gas; above it, the server waits (default: 50)",
       example: "20",
       format: patternFormat(/^(?=.*[1-9])\d{1,9}(\.\d{1,9})?$/, "a number of gwei above 0, such as 20 or 0.5"),
     },
@@ -125,12 +125,12 @@ export const anchoringSettings: SettingGroup = {
         "get time stamps from DigiCert and Sectigo, which see only a hash; a choice in the portal's checklist overrides this",
       question:
         "Shall two public authorities, DigiCert and Sectigo, confirm your records' times? We recommend it: it exposes backdating.\n" +
-        "It is free, and only a hash leaves the office. Their terms are linked in docs/trust/time-stamps.md#turn-on-the-public-authorities.",
+        "It is free, and only a hash leaves the agency. Their terms are linked in docs/trust/time-stamps.md#turn-on-the-public-authorities.",
       example: "true",
     },
     tsa: {
       flags: "--tsa <url=roots...>",
-      description: "get time stamps from an RFC 3161 authority, given as ADDRESS=ROOT_CERTIFICATES",
+      description: "get time stamps from an RFC 3161 authority, given as URL=ROOT_CERTIFICATES",
       example: "[https://tsa.example.org=tsa-roots.pem]",
       format: urlAndFileFormat,
       path: "after =",
@@ -156,7 +156,7 @@ export const pdfSettings: SettingGroup = {
     },
     pdfKey: {
       flags: "--pdf-key <key>",
-      description: "that certificate's key: a PEM file, a pkcs11: address, or a key's address in Key Vault",
+      description: "that certificate's key: a PEM file, a pkcs11: URI, or a Key Vault key URL",
       example: "agency.key",
       path: "whole",
     },
@@ -175,7 +175,7 @@ export const pdfSettings: SettingGroup = {
     },
     pdfTsa: {
       flags: "--pdf-tsa <url=roots>",
-      description: "the signature's time stamp authority (default: the notary's own)",
+      description: "the signature's time stamp authority (default: the server's own)",
       example: "https://tsa.example.org=tsa-roots.pem",
       format: urlAndFileFormat,
       path: "after =",

@@ -48,12 +48,12 @@ export const patternFormat = (pattern: RegExp, expectedText: string): ValueForma
 });
 
 export const httpUrlFormat: ValueFormat = {
-  expectedText: "an address that begins with https:// or http://",
+  expectedText: "a URL that begins with https:// or http://",
   test: (text) => /^https?:$/.test(URL.parse(text)?.protocol ?? ""),
 };
 export const urlAndFileFormat: ValueFormat = patternFormat(
   /^https?:\/\/.+=.+$/,
-  "an address and a file, with = between them",
+  "a URL and a file, with = between them",
 );
 
 export const ipRangeFormat: ValueFormat = {

@@ -21,12 +21,12 @@ export { ipRangeFormat, logLevels, type Setting, type SettingGroup };
 export const settingsFileName = "settings.yaml";
 
 const officeSettings: SettingGroup = {
-  title: "The office",
+  title: "The agency",
   settingsByName: {
     publicUrl: {
       flags: "--public-url <url>",
-      description: "the address at which people reach the notary",
-      question: "At which address will people reach it, such as records.example.gov? With none, only this machine can.",
+      description: "the URL at which people reach the server",
+      question: "At which URL will people reach it, such as records.example.gov? With none, only this machine can.",
       example: "https://notary.example.gov",
       format: httpUrlFormat,
     },
@@ -39,15 +39,14 @@ const officeSettings: SettingGroup = {
     registers: {
       flags: "--registers <names>",
       description:
-        "the registers that the office keeps, separated by commas, or none (without this setting: land, births, court-orders)",
+        "the registers that the agency keeps, separated by commas, or none (without this setting: land, births, court-orders)",
       question: "Which registers does it keep?",
       example: "land, births, court-orders",
       list: "commas",
     },
     origin: {
       flags: "--origin <name>",
-      description:
-        "the log's name, which cannot change after the first start (default: from its HTTPS address and key)",
+      description: "the log's name, which cannot change after the first start (default: from its HTTPS URL and key)",
       example: "notary.example.gov/log",
     },
   },
@@ -188,14 +187,14 @@ const clientSettings: SettingGroup = {
     },
     feeds: {
       flags: "--feeds <folder>",
-      description: "where offices' systems put their nightly exports, with a folder for each feed",
+      description: "where the agency's systems put their nightly exports, with a folder for each feed",
       example: "/srv/exports",
       path: "whole",
     },
     alertsWithin: {
       flags: "--alerts-within <addresses>",
       description:
-        "allow webhooks and partner offices in these private networks: IP addresses or CIDR ranges, separated by commas",
+        "allow webhooks and partner agencies in these private networks: IP addresses or CIDR ranges, separated by commas",
       example: "10.0.0.0/8",
       format: ipRangeFormat,
       list: "commas",
@@ -208,7 +207,7 @@ const storageSettings: SettingGroup = {
   settingsByName: {
     database: {
       flags: "--database <url>",
-      description: "address of a PostgreSQL or SQL Server database",
+      description: "URL of a PostgreSQL or SQL Server database",
       example: "!file /etc/attestry/database",
       variable: "ATTESTRY_DATABASE",
     },
@@ -228,7 +227,7 @@ const storageSettings: SettingGroup = {
     },
     pingUrl: {
       flags: "--ping-url <url>",
-      description: "call this address every five minutes, so that a service there notices silence",
+      description: "call this URL every five minutes, so that a service there notices silence",
       example: "https://monitor.example.gov/ping/notary",
       format: httpUrlFormat,
     },
@@ -246,7 +245,7 @@ const exceptionalStartSettings: SettingGroup = {
     },
     clockIsRight: {
       flags: "--clock-is-right",
-      description: "confirm this machine's clock, when the notary doubts it",
+      description: "confirm this machine's clock, when the server doubts it",
       example: "true",
       isForOneStart: true,
     },
@@ -258,7 +257,7 @@ const exceptionalStartSettings: SettingGroup = {
     },
     endPendingApplications: {
       flags: "--end-pending-applications",
-      description: "start even though a new address or ledger cancels the pending applications",
+      description: "start even though a new URL or ledger cancels the pending applications",
       example: "true",
       isForOneStart: true,
     },

@@ -24,7 +24,7 @@ const heading = `# The settings of this notary (docs/reference/settings.md). Res
 /** For each section its title, and its members with examples. An empty example heads further members. */
 const sections: readonly (readonly [title: string, members: Readonly<Record<string, string>>])[] = [
   [
-    "The agency, as pages and papers name it (docs/set-up/portal.md#name-your-agency)",
+    "The agency, as pages and documents name it (docs/set-up/portal.md#name-your-agency)",
     {
       agency: "",
       "agency.name": "Kent County",

@@ -48,18 +48,18 @@ test("a county's paper after it has left the office", { skip }, async (t) => {
       );
       assert.match(
         summary,
-        new RegExp(`Compare it with the office's own version: ${server.url}/registers/instruments/`),
+        new RegExp(`Compare it with the agency's own version: ${server.url}/registers/instruments/`),
       );
     });
 
   await t.test("an address of another site is not called the office's", async () => {
     const { summary } = await judge(merge(copy), "https://elsewhere.example");
     assert.match(summary, /the file names http\S+ for it, which its sender may have chosen/);
-    assert.doesNotMatch(summary, /office's own version/);
+    assert.doesNotMatch(summary, /agency's own version/);
   });
 
   await t.test("a file without a trace is pointed to its code", async () => {
-    assert.match((await judge(await paper("A scan"))).summary, /scan the QR code on the paper, or enter its number/);
+    assert.match((await judge(await paper("A scan"))).summary, /scan its QR code or enter its number/);
   });
 
   const changes = {

@@ -152,10 +152,10 @@ test("a paper behind a step is verified, with what ended its effect; of a closed
   const summaries = [
     [
       "second deed",
-      /^Registered on land 1, on \d{4}-\d\d-\d\d, with the step "dealing-on-paper"\. That step is proven in entry \d+/,
+      /^Registered on land 1, on \d{4}-\d\d-\d\d, with the change "dealing-on-paper"\. That change is proven in entry \d+/,
     ],
-    ["first deed", /"transfer"\. The step "dealing-on-paper" of [\d-]+ has ended its effect/],
-    ["loan", /"charge"\. The step "discharge" of [\d-]+ has ended its effect/],
+    ["first deed", /"transfer"\. The change "dealing-on-paper" of [\d-]+ has ended its effect/],
+    ["loan", /"charge"\. The change "discharge" of [\d-]+ has ended its effect/],
   ] as const;
   for (const [paper, summary] of summaries) {
     const answer = await verify(server, paper);
