@@ -275,7 +275,7 @@ async function readMail(t: TestContext, { tour }: TestDemo): Promise<void> {
   const text = '<img src="/x"> https://other.example/ and http://localhost:1/help#top.';
   const mail = { time: "2026-01-05T17:00:00Z", to: ["a@example.org"], subject: "<b>Subject</b>", text };
   await page.route("**/tour/api/mail", (route) => route.fulfill({ json: [mail] }));
-  await page.getByRole("link", { name: "Sent email" }).click();
+  await page.getByRole("link", { name: "Outbox" }).click();
   await page.getByText(mail.subject).waitFor();
   const elements = page.locator(".mail > p *");
   assert.deepEqual(await elements.allTextContents(), [`${new URL(tour).origin}/help#top`], "only its own link");

@@ -70,7 +70,7 @@ async function beCustodian(page: Page, width: string): Promise<void> {
   await page.getByRole("button", { name: "Send", exact: true }).click();
   await page.getByText("The link was sent to nadia.brooks@defender.example.gov").waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-  await page.getByRole("link", { name: "Sent email" }).click();
+  await page.getByRole("link", { name: "Outbox" }).click();
   // After the insider's edit, an alarm's mail may be newer.
   const newestMail = page.locator(".mail", { hasText: "To nadia.brooks@defender.example.gov" }).first();
   await newestMail.waitFor();

@@ -26,7 +26,7 @@ const notes: readonly string[] = [
 
 const missingToolHints = {
   ffmpeg: "With ffmpeg installed, the sample video in a new demo hides the driver, and you can redact videos yourself.",
-  geth: "With geth (attestry install geth), the tour also runs a ledger network of several agencies.",
+  geth: "With geth (attestry install geth), the tour also runs a multi-agency blockchain.",
 };
 
 /** @param commands the program's commands, which the demo runs to create the county and on the visitor's behalf */

@@ -45,7 +45,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Sets up a server for your agency. It asks a few questions, writes settings.yaml and the keys, and prints a recovery " +
-        "sheet and the first administrator's link. It never overwrites keys or settings; if it is interrupted, run it again " +
+        "sheet and a sign-up link for the first administrator. It never overwrites keys or settings; if it is interrupted, run it again " +
         "(docs/set-up/go-live.md#1-answer-the-questions).",
     )
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")

@@ -47,11 +47,11 @@ const flags = {
   "--all": "with --supersedes, also replace its earlier versions and its entries under other record numbers",
   "--only": "with --supersedes, replace only that proof's entry",
   "--trust <file>": `with --supersedes, ${revokerHelp}`,
-  "--reason <text>": "the reason, shown to everyone who verifies the earlier file or manifest",
+  "--reason <text>": "why the earlier file or manifest is replaced; everyone who verifies it sees this",
   "--force": "notarize files again even if they have a proof, have changed, or were revoked, replaced or erased",
   "--store": "also store the files on the server, encrypted; resumes interrupted uploads",
   "--record-class <name>": "record class, which sets the retention of the stored files (attestry vault classes)",
-  "--purpose <text>": "purpose for the custody record (default: storing)",
+  "--purpose <text>": "why the file is stored, for its chain of custody (default: storing)",
   "--token-file <file>":
     "file with your token, role creator (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
   "--json": "print one JSON object per file, each on its own line",

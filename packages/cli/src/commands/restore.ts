@@ -87,7 +87,7 @@ const notes: readonly string[] = [
 
 function addCommonOptions(command: Command): void {
   command
-    .option("--from <position>", "the backup: a folder, or its URL on S3 or in Blob Storage")
+    .option("--from <location>", "the backup: a folder, or its URL on S3 or in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
@@ -145,8 +145,9 @@ function addSupersededOptions(command: Command): void {
 
 export function configure(command: Command): void {
   command.description(
-    "Creates a data folder from a backup, and audits it. The copy is closed until you reopen it, except after a " +
-      "planned move. While the old server runs, the copy is a rehearsal (docs/operate/restore.md#taking-over).",
+    "Creates a data folder from a backup, and audits it. The restored server registers nothing until you reopen it " +
+      "with attestry reopen. A planned move skips that step. If the old server is still running, the restore is only a " +
+      "practice run (docs/operate/restore.md#taking-over).",
   );
   addCommonOptions(command);
   addRareOptions(command);

@@ -34,15 +34,15 @@ type Options = OptionsOf<typeof flags> & IdentityOptions;
 export function configure(command: Command): void {
   command
     .description(
-      "Revokes a document, together with its sealed copies and your other entries of it. If an earlier version or an " +
-        "entry under another record number would stay in force, the command names it and revokes nothing. Nothing is " +
+      "Revokes a document, together with its PDFs with proof and any duplicate registrations. If the document is also in " +
+        "force as an earlier version or under another record number, choose --all or --only. Nothing is " +
         "erased: anyone who verifies the document sees that it was revoked, by whom, and why.",
     )
     .argument("<proof>", "the document's proof, or the document with its proof beside it");
   addOptions(command, flags);
   addIdentityOptions(command);
   addExamplesHelp(command, {
-    "attestry revoke deed.pdf --reason 'issued in error'": "revokes what deed.pdf.proof proves",
+    "attestry revoke deed.pdf --reason 'issued in error'": "revokes deed.pdf, using its proof",
     "attestry revoke deed.pdf.proof.1 --only --reason 'wrong record number'":
       "only an earlier proof; the later one remains valid",
   });

@@ -77,7 +77,7 @@ const portalFolder = fileURLToPath(new URL("../../../portal/dist/", import.meta.
 export function configure(command: Command): void {
   command.description(
     "Starts a server on this machine. Its data folder is created at the first start. Press Ctrl-C to stop, and start it again to " +
-      "continue. On a loopback address, your own key is enrolled automatically. Otherwise, enroll issuers with attestry issuer add. " +
+      "continue. On localhost, you can notarize right away. Otherwise, enroll each signer's key with attestry issuer add. " +
       "Each option can be set in settings.yaml in the data folder instead (docs/reference/settings.md); options take precedence.",
   );
   addServingOptions(command, Object.values(settingGroups)).option(

@@ -45,14 +45,14 @@ export function configure(command: Command): void {
         "each difference from the folder's manifest.\n\n" +
         "Unless you pass --offline, the command asks the server whether the file was replaced or revoked. If the " +
         "server cannot be reached, the verdict says so.\n\n" +
-        "Without a trust file, a notary's keys are pinned at first contact, and a notary that you name vouches only " +
-        "for its own documents. A proof from a notary that you have never reached can be verified, but is never in force.",
+        "Without a trust file, a server's keys are pinned on first use, and --server is trusted only for its own " +
+        "documents. A proof from a server that you have never contacted can be verified, but fails --in-force.",
     )
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, verifyFlags);
   addExamplesHelp(command, {
     "attestry verify deed.pdf --in-force": "before you rely on it: is it genuine, and in force today?",
-    "attestry verify deed.pdf": "is it genuine? A true copy of a released mortgage passes too",
+    "attestry verify deed.pdf": "is it genuine? A revoked or replaced file passes too",
     "attestry verify deed.pdf --offline --trust court.json":
       "for an expert witness: no network, and an agreed trust file",
     "attestry verify declaration.pdf --key mother.pem": "a document filed with a change to a record that is not public",

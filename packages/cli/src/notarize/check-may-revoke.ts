@@ -5,7 +5,7 @@ import { quotePath } from "../terminal/output.ts";
 import { readTrust } from "../trust/read-trust.ts";
 
 /** The help of the option `--trust`, for the commands that revoke or replace. */
-export const revokerHelp = "for another issuer's entry: the trust file that names you as a revoker";
+export const revokerHelp = "a trust file that lets you revoke another issuer's entry";
 
 /**
  * A verifier ignores a revocation or replacement by anybody but the entry's issuer and its trust file's revokers. The

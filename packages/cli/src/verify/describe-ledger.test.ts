@@ -10,8 +10,8 @@ const trusted = { name: "anchors", status: "pass", facts: { ledger: "the consort
 const ownAnchor = open({ chainId: 31337, block: 2 });
 
 const cases: [line: string, anchoring: unknown, ...checks: object[]][] = [
-  ["block 2 of the built-in chain, which is the notary's own", builtIn, ownAnchor],
-  ["no block yet on the built-in chain, which is the notary's own", builtIn],
+  ["block 2 of the notary's own built-in chain", builtIn, ownAnchor],
+  ["no block yet on the notary's own built-in chain", builtIn],
   ["block 2 of a private chain, such as the notary's own built-in one", undefined, ownAnchor],
   ["block 9 of the consortium", builtIn, ownAnchor, trusted],
   ["block 5 of chain 1, unconfirmed; --verbose says why", builtIn, open({ chainId: 1, block: 5 })],

@@ -34,7 +34,7 @@ function describeMissingAnchor({ notaryLedgers }: FileReport): string {
   if (notaryLedgers === undefined) return "no anchor in this proof";
   if (notaryLedgers.length === 0) return "none: this notary anchors on no blockchain";
   return notaryLedgers.every(({ isBuiltIn }) => isBuiltIn)
-    ? "no block yet on the built-in chain, which is the notary's own"
+    ? "no block yet on the notary's own built-in chain"
     : "no anchor in this proof yet";
 }
 
@@ -43,7 +43,7 @@ function describeAnchor({ status, facts, detail }: AnchorCheck, { notaryLedgers 
   const { block, ledger, chainId, channel, notary } = facts;
   const position = block === undefined ? "a transaction" : `block ${block}`;
   if (chainId !== undefined && notaryLedgers.some((own) => own.isBuiltIn && own.chainId === chainId))
-    return `${position} of the built-in chain, which is the notary's own`;
+    return `${position} of the notary's own built-in chain`;
   if (chainId === builtInChainId && ledger === undefined)
     return `${position} of a private chain, such as the notary's own built-in one`;
   const otherName = channel === undefined ? `the Corda network of ${notary}` : `the Fabric channel ${channel}`;

@@ -98,7 +98,7 @@ export async function findSwappedImage(context: DemoContext): Promise<string> {
 export async function setUpAnnex(context: DemoContext): Promise<void> {
   const client = createRegisterClient(context.getAdminConnection());
   const { rules = "", profile = "" } = (await client.templates()).find(({ name }) => name === "instruments") ?? {};
-  const title = { en: "Deeds of the annex", es: "Escrituras del anexo" };
+  const title = { en: "Annex building deeds", es: "Escrituras del anexo" };
   await client.proposeRules(
     feedName,
     JSON.stringify({ ...JSON.parse(rules), register: feedName, title: title.en }),

@@ -10,7 +10,7 @@ import { notaryStoppedError } from "../stage/demo-context.ts";
 
 /** The style sheet shows only the paragraph in the page's language. */
 const banner = `<aside class="demo-banner" aria-label="Demo">
-<p lang="en"><strong>Demo</strong> An invented county that runs only on this computer. <a href="/tour/mail">Sent email</a> <a href="/tour">Back to the tour</a></p>
+<p lang="en"><strong>Demo</strong> An invented county that runs only on this computer. <a href="/tour/mail">Outbox</a> <a href="/tour">Back to the tour</a></p>
 <p lang="es"><strong>Demo</strong> Un condado inventado, solo en esta computadora. <a href="/tour/mail">Correo</a> <a href="/tour">Volver al recorrido</a></p>
 </aside>`;
 const styleSheet = '<link rel="stylesheet" href="/tour/banner.css">';

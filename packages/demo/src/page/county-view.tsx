@@ -14,7 +14,7 @@ const en = {
   choose: "Choose a parcel here or on the map",
   park: "Town Park",
   badges: {
-    imported: "Same owner",
+    imported: "Not sold",
     sold: "Sold",
     mortgaged: "Mortgaged",
     pending: "Sale pending",

@@ -13,7 +13,7 @@ const en = {
   documentTitle: "Tour of the demo | Attestry",
   banner: "An invented county that runs only on this computer.",
   portal: "Portal",
-  mail: "Sent email",
+  mail: "Outbox",
   back: "Back to the tour",
   language: "Language",
   stopped: "The county’s server is stopped.",

@@ -12,7 +12,7 @@ import type { ChapterPage } from "./parts/tour-step.tsx";
 const en = {
   title: "Try to cheat Larkspur County",
   intro:
-    "Attestry puts a signed thumbprint of each record on a blockchain. The file itself stays off the blockchain, encrypted. The county is invented, but its systems are real and run on your computer.",
+    "Attestry anchors a signed thumbprint of each record on a blockchain. The file itself stays off the blockchain, encrypted. The county is invented, but its systems are real and run on your computer.",
   start: "Start the five-minute tour",
   contents: "Chapters",
   next: "Next:",
@@ -22,7 +22,7 @@ const en = {
 const es: typeof en = {
   title: "Intente engañar al condado de Larkspur",
   intro:
-    "Attestry pone una huella firmada de cada documento en una cadena de bloques. El archivo queda fuera de la cadena, cifrado. El condado es inventado, pero sus sistemas son reales y funcionan en su computadora.",
+    "Attestry ancla una huella firmada de cada documento en una cadena de bloques. El archivo queda fuera de la cadena, cifrado. El condado es inventado, pero sus sistemas son reales y funcionan en su computadora.",
   start: "Iniciar el recorrido de cinco minutos",
   contents: "Capítulos",
   next: "Siguiente:",

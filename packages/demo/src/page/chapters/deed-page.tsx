@@ -27,7 +27,7 @@ const en = {
   downloadIntro: "Or download",
   deedLink: "the deed",
   and: "and",
-  proofLink: "its proof",
+  proofLink: "its proof, the file that holds the thumbprint",
   dropInstruction: "edit the deed, and drop both files on",
   portalLink: "the portal",
 };
@@ -52,7 +52,7 @@ const es: typeof en = {
   downloadIntro: "O descargue",
   deedLink: "la escritura",
   and: "y",
-  proofLink: "su prueba",
+  proofLink: "su prueba, el archivo que contiene la huella",
   dropInstruction: "edite la escritura y suelte ambos archivos en",
   portalLink: "el portal",
 };

@@ -36,7 +36,7 @@ const en = {
   intact: "Nothing needed repair",
   evidence: "Your edit is kept as evidence:",
   tableCaption: "A live row from the county’s database",
-  columns: { record: "Title", owner: "Owner" },
+  columns: { record: "Record and address", owner: "Owner" },
   you: "you",
 };
 const es: typeof en = {

@@ -10,7 +10,7 @@ import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 
 const en = {
-  shortTitle: "Stop the server",
+  shortTitle: "Verify offline",
   title: "Verify a deed without the server",
   intro:
     "A proof file contains its own evidence. You can verify the deed even if the agency that issued it no longer exists.",

@@ -17,7 +17,7 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Cut a video",
   title: "Cut four seconds out of a video",
-  intro: "A body camera recorded who hit the mailbox, and signed every second. Make the red car disappear.",
+  intro: "A body camera filmed a red car hitting a mailbox, and signed every second. Make the car disappear.",
   finishedSummary: "The check found the missing seconds.",
   verify: { title: "Check the original", button: "Verify the video" },
   cut: { title: "Choose four seconds to cut", button: "Cut and verify" },
@@ -33,11 +33,11 @@ const en = {
   enclave: {
     question: "Could someone copy the camera’s key?",
     answer:
-      "A device can protect its key in an enclave, a part of the processor that other programs cannot read. The chip also certifies which program signed. This camera has no enclave. Enclaves are a preview, untested on real chips.",
+      "Yes, because this camera has no enclave. An enclave is a part of the processor that hides a key from other programs, and certifies the program that uses it. Enclaves are a preview, untested on real chips.",
   },
   vehicles: {
-    drone: ["The drone", "See its signed flight path."],
-    bus: ["The bus", "See its signed route."],
+    drone: ["A drone", "See its signed flight path."],
+    bus: ["A bus", "See its signed route."],
   },
   withFfmpeg: "With ffmpeg installed, the evidence custodian can also cover faces in a video.",
 };
@@ -60,11 +60,11 @@ const es: typeof en = {
   enclave: {
     question: "¿Podría alguien copiar la clave de la cámara?",
     answer:
-      "Un dispositivo puede guardarla en un enclave: una parte de su procesador que otros programas no pueden leer. El chip responde entonces del programa que firmó. Esta cámara no lo tiene, y esa función es preliminar: no se ha probado en chips reales.",
+      "Sí, porque esta cámara no tiene enclave. Un enclave es una parte del procesador que oculta una clave a otros programas y certifica el programa que la usa. Esa función es preliminar: no se ha probado en chips reales.",
   },
   vehicles: {
-    drone: ["El dron", "Vea su ruta de vuelo firmada."],
-    bus: ["El autobús", "Vea su trayecto firmado."],
+    drone: ["Un dron", "Vea su ruta de vuelo firmada."],
+    bus: ["Un autobús", "Vea su trayecto firmado."],
   },
   withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además cubrir caras en un video.",
 };

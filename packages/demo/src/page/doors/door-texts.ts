@@ -22,9 +22,9 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
       task: "Approve a pending sale, then record a scanned deed.",
     },
     deputy: {
-      title: "Be the deputy",
+      title: "Be the deputy clerk",
       role: "deputy",
-      task: "Reject a deed image that was swapped in the nightly export (preview).",
+      task: "Reject a swapped deed image from the county’s old system (preview).",
     },
     custodian: {
       title: "Be the evidence custodian",

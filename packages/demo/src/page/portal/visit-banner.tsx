@@ -12,7 +12,7 @@ const en = {
   work: "Your task",
   scan: "Take a sample scan",
   scanFailed: "No sample scan is available right now.",
-  mail: "Sent email",
+  mail: "Outbox",
   back: "Back to the tour",
 };
 const es: typeof en = {

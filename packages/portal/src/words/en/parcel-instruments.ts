@@ -1,7 +1,6 @@
 /** English words for the recorded documents that name a parcel. */
 export const words = {
-  noEntries:
-    "No mortgage, restriction or notice is entered in this register. They may also be among the recorded documents below.",
+  noEntries: "This register lists no mortgage, restriction or notice. Check the recorded documents below too.",
   heading: "Recorded documents that name this parcel",
   indexedAs: (parcel: string): string => `Indexed under ${parcel}`,
   released: "Released by",

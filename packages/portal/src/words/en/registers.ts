@@ -95,7 +95,7 @@ export const words = {
     inDoubt: "This may be out of date: the register’s ledger does not confirm it as the newest version.",
     decidedByLabel: "Who decides",
     decidedBy: (ledger?: RecordOnLedger): string => {
-      if (ledger === undefined) return "this agency’s system alone, by the register’s rules.";
+      if (ledger === undefined) return "only this agency’s system, which follows the register’s rules.";
       const { chainId, contract, state, block } = ledger;
       const onLedger = {
         "in force": `The contract has this version of the record${block === undefined ? "" : `, since block ${block}`}.`,

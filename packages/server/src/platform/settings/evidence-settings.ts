@@ -60,7 +60,7 @@ export const anchoringSettings: SettingGroup = {
     ledger: {
       flags: "--ledger <url...>",
       description: "anchor through this JSON-RPC node of Ethereum, Quorum or Besu; may be repeated",
-      offDescription: "anchor on no ledger (default: on a local Ethereum chain in the data folder)",
+      offDescription: "use no blockchain (default: a local Ethereum chain in the data folder)",
       example: "[https://node.example.org]",
       format: httpUrlFormat,
       replaces: ["contract"],

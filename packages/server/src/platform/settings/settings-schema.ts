@@ -39,7 +39,7 @@ const officeSettings: SettingGroup = {
     registers: {
       flags: "--registers <names>",
       description:
-        "the registers that the agency keeps, separated by commas, or none (without this setting: land, births, court-orders)",
+        "the registers that the agency keeps, separated by commas, or none (default: land, births, court-orders; init --yes writes none)",
       question: "Which registers does it keep?",
       example: "land, births, court-orders",
       list: "commas",
