@@ -34,7 +34,7 @@ import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";
 import { listOtherOrganizations } from "./anchoring/trust-sources.ts";
-import { createEntrySource } from "./entry-summaries.ts";
+import { createBatchSource } from "./entry-summaries.ts";
 import { loadLatencyHistory } from "./metrics/latency-history.ts";
 import { createMetrics } from "./metrics/notary-metrics.ts";
 import { createHistory } from "./metrics/status-history.ts";
@@ -266,7 +266,9 @@ async function assembleNotary(
   const statusesOf: Notary["statusesOf"] = (foundEntries) =>
     readStatuses({ entries, freshness, issuers, listIssuers, notaryKeys: getOwnKeys }, foundEntries);
   const register = createRegistration({
-    startVersionCheck: createVersionChecks(createEntrySource({ find, statusesOf, entry: entries.read })),
+    startVersionCheck: createVersionChecks((statements) =>
+      createBatchSource({ find, statusesOf, entry: entries.read }, digestIndex, sequencer.head.size, statements),
+    ),
     admission: storage.isShared ? withIssuerRefresh(admission, issuers) : admission,
     sequencer,
     metrics,

@@ -12,7 +12,10 @@ export interface VersionCheck extends Disposable {
   apply(admitted: readonly AdmissionResult[]): Promise<AdmissionResult[]>;
 }
 
-export function createVersionChecks(source: EntrySource): () => VersionCheck {
+/** @param sourceFor returns the source for checking those statements */
+export function createVersionChecks(
+  sourceFor: (statements: readonly Statement[]) => Promise<EntrySource>,
+): () => VersionCheck {
   /** By issuer and replaced entry, the successors that are on their way into the log, where no search finds them yet. */
   const pendingSuccessors = new Map<string, Uint8Array>();
 
@@ -36,6 +39,7 @@ export function createVersionChecks(source: EntrySource): () => VersionCheck {
       const statements = admitted.map((result) => ("error" in result ? undefined : parseStatement(result.entry)));
       const isReserved = statements.map((statement) => statement !== undefined && reserveTarget(statement));
 
+      const source = await sourceFor(statements.filter((statement) => statement !== undefined));
       const results = [...admitted];
       for (const [position, statement] of statements.entries()) {
         if (statement === undefined) continue;

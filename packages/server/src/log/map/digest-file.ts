@@ -11,6 +11,8 @@ import type { CoveredTree } from "./map-file.ts";
 export interface DigestBlock {
   /** Returns the records that begin with that byte, and perhaps others; undefined if the file was changed. */
   read(firstByte: number): Promise<Buffer | undefined>;
+  /** Returns all records; undefined if the file was changed. */
+  readAll(): Promise<Buffer | undefined>;
 }
 
 export interface DigestFile {
@@ -54,14 +56,21 @@ export function createDigestFile(path: string, signer: Signer, blockLength: numb
   }
 
   function blockOf(blockNumber: number, header: Buffer): DigestBlock {
-    return {
-      async read(firstByte) {
-        const slot = firstByte * slotLength;
-        const start = firstByte === 0 ? 0 : header.readUInt32BE(slot - slotLength);
-        const page = await readAt(startOf(blockNumber) + headerLength + start, header.readUInt32BE(slot) - start);
-        return equalBytes(checksumOf(page), header.subarray(slot + 4, slot + slotLength)) ? page : undefined;
-      },
-    };
+    const offsetOf = (pageIndex: number): number =>
+      pageIndex === 0 ? 0 : header.readUInt32BE((pageIndex - 1) * slotLength);
+
+    async function readPages(from: number, to: number): Promise<Buffer | undefined> {
+      const start = offsetOf(from);
+      const bytes = await readAt(startOf(blockNumber) + headerLength + start, offsetOf(to) - start);
+      for (let pageIndex = from; pageIndex < to; pageIndex++) {
+        const page = bytes.subarray(offsetOf(pageIndex) - start, offsetOf(pageIndex + 1) - start);
+        const slot = pageIndex * slotLength;
+        if (!equalBytes(checksumOf(page), header.subarray(slot + 4, slot + slotLength))) return undefined;
+      }
+      return bytes;
+    }
+
+    return { read: (firstByte) => readPages(firstByte, firstByte + 1), readAll: () => readPages(0, pageCount) };
   }
 
   return {

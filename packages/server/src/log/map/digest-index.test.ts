@@ -34,12 +34,18 @@ test("every entry of a file is found, whatever happens to the index file", async
   mismatches.watch((mismatch) => alarms.push(describeStoredItem(mismatch)));
 
   /** Opens the index and checks its searches. Returns the lowest index that it had to read from the log. */
-  async function search(head = notary.status.head, signer = clerk.signer): Promise<number | undefined> {
+  async function search(
+    head = notary.status.head,
+    signer = clerk.signer,
+    scansFirst = false,
+  ): Promise<number | undefined> {
     reads.mock.resetCalls();
     const parts = { store, reader: createLogReader(store), head: () => head, mismatches, logger };
     const index = createDigestIndex({ ...parts, file: { path: folder.digests, signer }, blockLength: 4 });
     const all = { from: 0, to: head.size, limit: 10 };
     const below = (indexes: number[]): number[] => indexes.filter((one) => one < head.size);
+    const keys = [0, 1, 3].map((file) => digestIndexKeyOf(digestOf(file), clerk.name));
+    if (scansFirst) assert.deepEqual(await index.findNewest(keys, 8), [6, 7, -1]);
     assert.deepEqual(await index.lookUp(digestIndexKeyOf(digestOf(0)), all), below([9, 6, 3, 0]));
     assert.deepEqual(await index.lookUp(digestIndexKeyOf(digestOf(1)), all), below([7, 4, 1]));
     assert.deepEqual(await index.lookUp(digestIndexKeyOf(digestOf(2)), all), below([8, 5, 2]));
@@ -62,6 +68,8 @@ test("every entry of a file is found, whatever happens to the index file", async
   flip(-12);
   assert.deepEqual([await search(), alarms], [4, ["the index of files' hashes"]], "a record is changed");
   assert.equal(await search(), 8, "the block is saved again");
+  flip(-12);
+  assert.deepEqual([await search(undefined, undefined, true), alarms.length], [4, 2], "a scan finds the change too");
   assert.equal(await search(heads[8]), 0, "the log is older than the file");
   assert.equal(await search(notary.status.head, other.signer), 0, "the file is signed by another key");
 });

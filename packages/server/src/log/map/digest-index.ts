@@ -4,12 +4,12 @@
  * proved entries.
  */
 
-import { AttestryError, concatBytes, type Signer } from "@attestry/core";
+import { AttestryError, concatBytes, encodeHex, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { parseIfStatement } from "@attestry/core/map";
 import type { Logger } from "pino";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { alwaysAwaited, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { digestKey, issuerKey } from "../look-up-keys.ts";
 import { type AdmittedEntry, entriesPerRun, type LookUpRange, lookUpKeyBytes } from "../store/log-store.ts";
 import { createDigestFile, type DigestBlock, recordLength } from "./digest-file.ts";
@@ -27,6 +27,13 @@ export interface DigestIndex {
 }
 
 export interface WritableDigestIndex extends DigestIndex {
+  /**
+   * For each key, the index of the newest entry below `to` that may have it; -1 if no entry has it. This reads the whole
+   * index once, which is faster than a `lookUp` for each of many keys.
+   * @param keys from `digestIndexKeyOf`, with an issuer
+   * @throws as `lookUp`
+   */
+  findNewest(keys: readonly Uint8Array[], to: number): Promise<number[]>;
   /** Adds entries that this process has just appended, so that they need not be read again. */
   onAppended(from: number, entries: readonly Pick<AdmittedEntry, "lookUpKeys">[], covered: CoveredTree): void;
   close(): Promise<void>;
@@ -84,7 +91,7 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     const position = size % blockLength;
     if (position === 0) {
       const records = Buffer.alloc(blockLength * recordLength);
-      blocks.push({ read: async () => records });
+      blocks.push({ read: async () => records, readAll: async () => records });
       currentRecords = records;
     }
     const offset = position * recordLength;
@@ -169,8 +176,32 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     return indexes;
   }
 
+  async function findNewest(keys: readonly Uint8Array[], to: number): Promise<number[]> {
+    await awaitSize(to);
+    const currentBlocks = blocks;
+    if (size < to) return findNewest(keys, to); // another search has discarded a block
+
+    const digestPrefixes = new Set(keys.map((key) => Buffer.from(key).readUIntBE(0, issuerOffset)));
+    const newestByKey = new Map<string, number>();
+    for (let blockNumber = 0; blockNumber * blockLength < to; blockNumber++) {
+      const records = await currentBlocks[blockNumber]?.readAll();
+      if (records === undefined) {
+        discard(currentBlocks, blockNumber);
+        return findNewest(keys, to);
+      }
+      for (let offset = 0; offset < records.length; offset += recordLength) {
+        if (!digestPrefixes.has(records.readUIntBE(offset, issuerOffset))) continue;
+        const index = blockNumber * blockLength + records.readUInt16BE(offset + positionOffset);
+        if (index < to) newestByKey.set(records.toString("hex", offset, offset + positionOffset), index);
+      }
+      await yieldToRequests(alwaysAwaited);
+    }
+    return keys.map((key) => newestByKey.get(encodeHex(key)) ?? -1);
+  }
+
   return {
     lookUp,
+    findNewest,
     onAppended(from, entries, covered) {
       if (from === size) for (const { lookUpKeys } of entries) add(lookUpKeys, covered);
       else if (from - Math.max(size, lastCatchUpIndex) > blockLength) {
