@@ -33,7 +33,7 @@ import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
 import { erasedError, fetchEarlierUploads } from "./earlier-uploads.ts";
-import { endEntries, type FileEnding } from "./end-entries.ts";
+import { type EndingResult, endEntries, type FileEnding } from "./end-entries.ts";
 import {
   type FileOutcome,
   type RegistrationNotes,
@@ -172,6 +172,7 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
 
   const proof = status === "proven" ? readProof(proofPath) : undefined;
   const earlierOutcome = digest && (await findEarlierOutcome(job, digest, knownEntry, proof));
+  if (earlierOutcome?.status === "already" && replaces) return repeatReplacement(job, replaces, earlierOutcome);
   if (earlierOutcome !== undefined) return earlierOutcome;
 
   const needsProof = proof?.statement.issuer !== connection.identity.issuer;
@@ -189,6 +190,26 @@ function isReplacementDone(proofPath: string, { proof: { statement: earlier }, r
   return [statement.relation.target, leafHash(statement.entry)].some((hash) =>
     equalBytes(hash, leafHash(earlier.entry)),
   );
+}
+
+/** The file is stored already, but its replacement may have ended since, or the request may now end more entries. */
+async function repeatReplacement(
+  job: StoreJob,
+  replaces: FileEnding,
+  stored: FileOutcome & { status: "already" },
+): Promise<FileOutcome> {
+  const result = await registerReplacement(job, replaces, stored.digest);
+  if (result.ended.length === 0) return stored;
+  return withNotes({ ...stored, status: "notarized", index: result.index }, result);
+}
+
+function registerReplacement(
+  { file, options, connection }: StoreJob,
+  replaces: FileEnding,
+  digest: Uint8Array,
+): Promise<EndingResult> {
+  const { force, subject, contentType = mediaTypeOf(file.path) } = options;
+  return endEntries(connection, replaces, { digest, subject, contentType, force });
 }
 
 /** The outcome for content that is stored with this proof's entry, or was erased. Undefined if it is to be uploaded. */
@@ -370,12 +391,13 @@ function toJournalEntry({ file, reader: { size, mtime }, options: { server } }: 
 
 /** Registers a replacement, or reuses the statement of an existing proof, or else signs a new one. */
 async function reuseOrSignStatement(
-  { file, options, connection }: StoreJob,
+  job: StoreJob,
   digest: Uint8Array,
 ): Promise<Pick<UploadResult, "reusesProof" | "notes"> & { readonly statement: Uint8Array }> {
-  const { out, force, replaces, subject, contentType = mediaTypeOf(file.path) } = options;
+  const { file, options, connection } = job;
+  const { out, force, replaces, contentType = mediaTypeOf(file.path) } = options;
   if (replaces !== undefined) {
-    const result = await endEntries(connection, replaces, { digest, subject, contentType, force });
+    const result = await registerReplacement(job, replaces, digest);
     return { statement: encodeForResubmission(parseProofFile(result.proof)), reusesProof: false, notes: result };
   }
 

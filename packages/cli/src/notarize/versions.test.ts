@@ -55,7 +55,7 @@ test("a revoked file that was renamed is named and skipped, until --force regist
   }
 
   assert.match((await attestry("notarize", "scans/88-REVOKED.txt", "--force")).stderr, /put it back in force/);
-  const warning = /revoked this content earlier, as entry \d+ \(fraud\)/;
+  const warning = /revoked an earlier registration of this content, entry \d+ \(fraud\)/;
   assert.match((await verifyFile(license, user)).warnings.join(), warning);
   const verified = await attestry("verify", "scans/88-REVOKED.txt", "scans/89.txt");
   assert.match(verified.stdout + verified.stderr, warning);
@@ -261,6 +261,33 @@ test("repeating a stored replacement stores nothing more", async () => {
   const args = ["notarize", "plat-2.txt", "--store", "--supersedes", "plat-1.txt.proof", "--reason", reason];
   const [first, second] = [(await attestryJson(...args)).values[0], (await attestryJson(...args)).values[0]];
   assert.deepEqual([first.status, second.status, second.object], ["notarized", "already", first.object]);
+
+  await attestry("revoke", "plat-2.txt", "--reason", reason);
+  assert.equal((await attestryJson(...args)).values[0].status, "withdrawn");
+});
+
+test("repeating a correction leaves an unrelated file with the same name in force", async () => {
+  const unrelated = write("intake.txt", "a permit");
+  await attestry("notarize", "intake.txt");
+  write("intake.txt", "a lease");
+  await attestry("notarize", "intake.txt", "--force");
+  write("intake.txt", "the corrected lease");
+  const args = ["notarize", "intake.txt", "--supersedes", "intake.txt.proof", "--reason", reason];
+  const { index } = (await attestryJson(...args, "--only")).values[0];
+
+  for (const scope of [[], ["--only"]]) assert.equal((await attestryJson(...args, ...scope)).values[0].index, index);
+  assert.equal(await verdictOf(unrelated), "verified");
+});
+
+test("a PDF that was sealed under a wrong number can be sealed again after revoke --only", async () => {
+  write("easement.pdf", testPdf("easement"));
+  const seal = (subject: string) =>
+    attestry("seal", "easement.pdf", "--subject", subject, "--print-address", portal, "--force");
+  await seal("E-wrong");
+  await attestry("revoke", "easement.sealed.pdf", "--reason", "wrong number", "--only");
+
+  assert.equal((await seal("E-right")).code, 0);
+  assert.equal(await verdictOf(read("easement.sealed.pdf")), "verified");
 });
 
 test("the route that revokes names the entry that would stay in force", async () => {

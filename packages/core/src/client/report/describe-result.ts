@@ -354,7 +354,7 @@ export function describeWarning(
 function otherEntryWarnings({ report, others, withdrawn }: JudgeResult): string[] {
   const warnings = withdrawn.map(({ entry, verdict, later }) => {
     if ((entry?.index ?? 0) < (report?.entry?.index ?? 0)) {
-      const fact = `the issuer ${verdict === "revoked" ? "revoked" : "replaced"} this content earlier, as entry ${entry?.index}`;
+      const fact = `the issuer ${verdict === "revoked" ? "revoked" : "replaced"} an earlier registration of this content, entry ${entry?.index}`;
       return `WARNING: ${fact} (${later[0]?.reason ?? ""}), and then registered it again.`;
     }
     const fact = `the same issuer registered this content again, as entry ${entry?.index}, and that is ${verdict}`;

@@ -80,16 +80,19 @@ export async function planEnding(source: EntrySource, request: EndingRequest): P
   if (relatives.isCutShort && scope !== "only")
     throw new AttestryError("USAGE", `This content has over ${maxLookedUp} entries. Add --only.`);
 
+  const named = { index: undefined, statement: target };
+  const { earlierVersions } = relatives;
+  const endsEarlierVersions = scope === "all" && earlierVersions.length > 0;
+  const repeated = endsEarlierVersions ? undefined : await findRepeatedReplacement(source, request);
+  if (repeated !== undefined)
+    return { target: named, existing: repeated, others: [], claims: [], remaining: earlierVersions };
+
   const earlierVersion = findIntendedVersion(request, relatives);
   if (earlierVersion !== undefined) {
     const intended = await readEntry(source, earlierVersion);
     const plan = await planEnding(source, { ...request, target: intended.statement, forms: [], earlierVersions: [] });
     return { ...plan, target: intended };
   }
-
-  const named = { index: undefined, statement: target };
-  const repeated = relatives.earlierVersions.length === 0 ? await findRepeatedReplacement(source, request) : undefined;
-  if (repeated !== undefined) return { target: named, existing: repeated, others: [], claims: [], remaining: [] };
 
   const existing = await findExistingEnding(source, request);
   const { ending, remaining } = splitByScope(request, relatives);
@@ -102,13 +105,14 @@ export async function planEnding(source: EntrySource, request: EndingRequest): P
 /** The claims that end the other entries, and last those that end the target. */
 async function listClaims(
   source: EntrySource,
-  { target, replacement, reason }: EndingRequest,
+  { target, replacement, reason, scope }: EndingRequest,
   { copies, earlierVersions }: Relatives,
   others: readonly IssuerEntry[],
 ): Promise<EndingClaims[]> {
   if (replacement === undefined) {
     const revocations = others.map(({ statement }) => revocationOf(statement, reason));
-    return [...revocations, ...(await findOriginalRevocation(source, target, reason)), revocationOf(target, reason)];
+    const ofOriginal = scope === "only" ? [] : await findOriginalRevocation(source, target, reason);
+    return [...revocations, ...ofOriginal, revocationOf(target, reason)];
   }
 
   // `watch` signs a changed file without a number, so an earlier version may be the only one that has the number.
@@ -145,9 +149,10 @@ function checkTarget({ target, replacement }: EndingRequest): void {
 /** After a file was corrected in place, its proof is the replacement's. Repeating the request then names that proof. */
 async function findRepeatedReplacement(source: EntrySource, request: EndingRequest): Promise<number | undefined> {
   const { target, replacement, reason, signer } = request;
-  const { digest, issuer, subject, relation } = target;
+  const { digest, issuer, subject, contentType, relation } = target;
   if (replacement === undefined || relation?.reason !== reason || issuer !== signer) return undefined;
   if (!equalBytes(replacement.digest, digest) || (replacement.subject ?? subject) !== subject) return undefined;
+  if ((replacement.contentType ?? contentType) !== contentType) return undefined;
 
   const entries = await source.list({ digest, issuer, subject }, maxLookedUp);
   return entries.find((entry) => entry.leafHash === leafHashHexOf(target))?.index;
