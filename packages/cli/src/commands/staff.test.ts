@@ -25,7 +25,7 @@ test("staff are invited, appointed, listed and removed by name", async (t) => {
   const text = await staff(0, "invite", "Olga Berg", "--role", "administrator");
   await acceptLink(server.url, /http\S+/.exec(text)?.[0] ?? "");
   assert.match(await staff(2, "appoint", "olga", "land", "officer"), /"Olga Reyes" or "Olga Berg"/);
-  assert.match(await staff(2, "appoint", "reyes", "land", "boss"), /no office "boss"/);
+  assert.match(await staff(2, "appoint", "reyes", "land", "boss"), /no position "boss"/);
   await staff(0, "appoint", "reyes", "land", "officer");
   await staff(0, "appoint", "berg", "land", "senior");
   assert.match(

@@ -77,7 +77,7 @@ test("what follows from a change is said too", () => {
   assert.doesNotMatch(show(edit(land, { ledger }), sealing), /More is shown/);
   assert.match(show(sealing, edit(sealing, { "visibility.auditors": ["all", "field under seal"] })), /^More is shown/);
   const steps = Object.fromEntries(Object.entries(JSON.parse(land).steps).reverse());
-  assert.match(show(land, edit(land, { steps })), /Steps: another order/);
+  assert.match(show(land, edit(land, { steps })), /Change types: another order/);
   assert.match(show(land, edit(land, { holidays: [] })), /Holidays\n.*means the same/);
 });
 
@@ -100,7 +100,7 @@ test("a feed's steps are one change, but a step cannot hide under such a name", 
     "steps.feed-removal": { ...step, needs: ["clerk"] },
   });
   const [disguised, feed, ...others] = describeRuleChanges(land, next);
-  assert.equal(disguised?.subject, "Step “feed-removal”: new");
+  assert.equal(disguised?.subject, "Change type “feed-removal”: new");
   assert.match(feed?.details?.join() ?? "", /feed-change.*feed-correction.*transfer shares/);
   assert.deepEqual(others, []);
 });

@@ -37,7 +37,7 @@ export const englishFindings = {
   "file-changed": "The system’s file {file} was changed or replaced outside Attestry.",
   "file-damaged": "The system’s file {file} is damaged or incomplete.",
   "storage-damaged": "The storage reports damage of its own, or is shorter than it once was.",
-  "foreign-code": "Somebody put a program named “{name}” into the database. It could change or hide data later.",
+  "foreign-code": "Someone put a program named “{name}” into the database. It could change or hide data later.",
   "part-unfinished": "A part of the data is too damaged to be audited. Nothing is known about the rest of that part.",
   "actions-missing": "The stored list of administrators’ actions is missing. Actions in the audit trail: {count}.",
   "retention-changed": "How long records of the class “{name}” are kept was changed outside Attestry.",
@@ -48,7 +48,7 @@ export const englishFindings = {
   "item-restored": "An older state of this was put back outside Attestry.",
   "access-not-granted": "This access was set up outside Attestry. No administrator granted it.",
   "erased-data-stored": "Data that was erased by order is stored again.",
-  "alert-not-sent": "An alert that somebody should have received was neither sent nor is waiting to be sent.",
+  "alert-not-sent": "An alert that someone should have received was neither sent nor is waiting to be sent.",
   "content-missing": "The content of this stored file is missing, in whole or in part.",
   "content-changed": "The content of this stored file was changed outside Attestry.",
   "content-unreadable": "This stored file cannot be decrypted.",
@@ -92,11 +92,11 @@ export const englishLimits = {
   "joined-photo-erased":
     "Whether the photo {name} was meant to be erased. An earlier version made it a part of the recording of the same name. Its custody report names the order.",
   "lost-paper":
-    "Whether the paper {name} of record {record} in “{register}” was meant to be erased. An earlier version erased it without asking the register. Its custody report names the order.",
+    "Whether the document {name} of record {record} in “{register}” was meant to be erased. An earlier version erased it without asking the register. Its custody report names the order.",
   "ownerless-paper":
-    "Whether the paper {name} should be kept. An earlier version stored it, and no record names it: it was never recorded, or its record’s values were erased. A custodian who is also a registrar can erase it.",
+    "Whether the document {name} should be kept. An earlier version stored it, and no record names it: it was never recorded, or its record’s values were erased. A custodian who is also a registrar can erase it.",
   "lost-paper-hidden":
-    "Whether a paper of a register was meant to be erased by an earlier version. An auditor can see which.",
+    "Whether a document of a register was meant to be erased by an earlier version. An auditor can see which.",
   "misread-copy":
     "Whether the redacted copy {name} carries covered pictures in its sound. An earlier version misread its original. Make the copy again, and see in its custody report who got this one.",
   "misread-recording":

@@ -23,11 +23,11 @@ const messageTemplates: Readonly<Record<AuditLimitCode, string>> = {
   "joined-photo-erased":
     "Whether the photo {name} was meant to be erased. An earlier version made it a part of the recording of the same name. Its custody report names the order.",
   "lost-paper":
-    'Whether the paper {name} of record {record} in "{register}" was meant to be erased. An earlier version erased it without asking the register. Its custody report names the order.',
+    'Whether the document {name} of record {record} in "{register}" was meant to be erased. An earlier version erased it without asking the register. Its custody report names the order.',
   "ownerless-paper":
-    "Whether the paper {name} should be kept. An earlier version stored it, and no record names it: it was never recorded, or its record's values were erased. A custodian who is also a registrar can erase it.",
+    "Whether the document {name} should be kept. An earlier version stored it, and no record names it: it was never recorded, or its record's values were erased. A custodian who is also a registrar can erase it.",
   "lost-paper-hidden":
-    "Whether a paper of a register was meant to be erased by an earlier version. An auditor can see which.",
+    "Whether a document of a register was meant to be erased by an earlier version. An auditor can see which.",
   "misread-copy":
     "Whether the redacted copy {name} carries covered pictures in its sound. An earlier version misread its original. Make the copy again, and see in its custody report who got this one.",
   "misread-recording":

@@ -17,7 +17,7 @@ test("unsupported settings in vault.json are refused by name, before anything is
     [{ keys: { ...hsm, pin: "1234" } }, /keys: unknown member "pin"; allowed are kind, library, token, pinFile, label/],
     [{ keys: { kind: "hsm" } }, /keys\.kind: it is not "keyring" or "key-vault" or "pkcs11"\./],
     [{ keys: { kind: "key-vault", vault: keyVault.vault } }, /keys\.key: it is missing\./],
-    [{ keys: { ...keyVault, vault: "a.vault.azure.net" } }, /keys\.vault: it is not a URL that begins with https/],
+    [{ keys: { ...keyVault, vault: "a.vault.azure.net" } }, /keys\.vault: it is not an address that begins with https/],
     [{ keys: null }, /keys: it is not an object/],
     [{ keys: "keyring" }, /keys: it is not an object/],
     [{ earlierKeys: hsm }, /earlierKeys: it is not a list/],

@@ -83,7 +83,7 @@ test("a mistake is refused with its line and the cure, and without its value", a
     ["agency:\n  name: “secret”", 2, /curly/],
     ["agency:\n  name: A\n  phon: secret", 3, /unknown member "phon"; allowed are name/],
     ["agency: secret", 1, /not an object/],
-    ["ledger:\n  - https://a.example\n  - secret", 3, /ledger\[1\]: it is not an address/],
+    ["ledger:\n  - https://a.example\n  - secret", 3, /ledger\[1\]: it is not a URL/],
     ["database: !file lost", 1, /lost is missing/],
     ["notices:\n  mail:\n    server: smtp://a\n    from: a@b\n    to: secret", 5, /an address such as/],
     ["vault:\n  recordClasses:\n    deeds: 1e9", 3, /number of days/],

@@ -83,7 +83,7 @@ export async function lodgeApplication(
 ): Promise<ApplicationOutcome> {
   const step = parseStep(draft);
   if (step.register !== register)
-    throw new AttestryError("MALFORMED_STEP", `The step is for the register "${step.register}".`);
+    throw new AttestryError("MALFORMED_STEP", `The change is for the register "${step.register}".`);
   await checkFreezable(context, step);
   await checkNoLedgerMismatch(context, step);
   await checkNoLostNumber(context, step);
@@ -184,7 +184,7 @@ async function encryptValues(
   const encrypted = values.map(({ salt, field, value }): [Hash, EncryptedSecret] => {
     const { digest, secret } = secrets.encryptOpening({ salt: decodeBase64Url(salt), field, value });
     if (stepHashes.has(digest)) return [digest, secret];
-    throw new AttestryError("MALFORMED_STEP", `The step has no hash of the value supplied for "${field}".`);
+    throw new AttestryError("MALFORMED_STEP", `The change has no hash of the value supplied for "${field}".`);
   });
   return [...new Map(encrypted).values()]; // without duplicates
 }
@@ -278,7 +278,7 @@ function checkNotSubmitted(context: ReadContext, { register, number, state }: Re
   if (expiresAt !== undefined && now() - unconfirmedSeconds() >= expiresAt) return;
   const message =
     expiresAt === undefined
-      ? `Application ${number} is being sent to the register's ledger, and cannot be withdrawn. Apply for a step that undoes it.`
+      ? `Application ${number} is being sent to the register's ledger, and cannot be withdrawn. Apply for a change that undoes it.`
       : `The ledger refuses application ${number} now, but could still accept it until ${toIsoTime(expiresAt)}. Try again after that.`;
   throw new AttestryError("CONFLICT_EXISTS", message);
 }

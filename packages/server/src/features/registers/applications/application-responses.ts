@@ -256,7 +256,7 @@ async function checkMayObject(
   const parties = records.flatMap((record) => [...partiesOn(record)]);
   if (noticeDays > 0 || parties.includes(party)) return;
   if (parties.some(isByName) && isPublicRegister(rules)) return;
-  const message = "Only somebody with a right in the record can object to this step. Write to the registrar instead.";
+  const message = "Only someone with a right in the record can object to this change. Write to the registrar instead.";
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 

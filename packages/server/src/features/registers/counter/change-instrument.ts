@@ -39,7 +39,7 @@ export function checkVersion(record: RecordState, version: number): void {
 export function checkCorrection({ context, register }: CounterContext, stepName: string, note: string): void {
   if (context.ruleBook.current(register).rules.steps[stepName] === undefined)
     throw counterRefusalError(
-      `The rules of "${register}" lack the step "${stepName}". Ask an administrator to propose the template's new rules.`,
+      `The rules of "${register}" lack the change type "${stepName}". Ask an administrator to propose the template's new rules.`,
       "old_rules",
     );
   if (tidyText(note) === "") throw counterRefusalError("A correction needs a reason.", "reason");

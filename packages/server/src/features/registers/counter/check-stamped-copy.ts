@@ -19,9 +19,9 @@ export interface StampedCopy extends StampFacts {
 const requiredChecks: readonly CheckName[] = ["content", "signature", "inclusion", "receipt", "checkpoint", "log"];
 
 const refusalMessages = {
-  copy_unsealed: "This file has no proof in it. Use the stamped PDF that the office handed out, not a scan or a print.",
-  copy_changed: "This file was changed after it was stamped. Ask for the PDF as the office handed it out.",
-  copy_foreign: "This office's counter did not stamp this file, so it proves no number here.",
+  copy_unsealed: "This file has no proof in it. Use the stamped PDF that the agency handed out, not a scan or a print.",
+  copy_changed: "This file was changed after it was stamped. Ask for the PDF as the agency handed it out.",
+  copy_foreign: "This agency's recording desk did not stamp this file, so it proves no number here.",
   copy_undated:
     "This file does not prove its time of recording. It is a certified or void copy, or was stamped before version 0.5.0.",
 } as const;

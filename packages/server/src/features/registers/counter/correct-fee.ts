@@ -22,7 +22,7 @@ export function correctFee(counter: CounterContext, number: string, correction: 
     const { recorded, "counter-bill": chargedJson } = values;
     // The first bill of an instrument that was recorded again is lost, so a new one would charge everything twice.
     if (recorded === undefined || chargedJson === undefined || paidEarlierOf(chargedJson) !== undefined)
-      throw counterRefusalError(`This counter has no bill for ${number}.`, "no_bill");
+      throw counterRefusalError(`This recording desk has no bill for ${number}.`, "no_bill");
     const basis = encodeBasis(correction) ?? "{}";
     const lastStep = (await tx.reader.readSteps(register, number)).at(-1)?.parsedStep;
     if (lastStep?.name === feeCorrectionStepName && lastStep.version === version && values["counter-basis"] === basis)

@@ -76,7 +76,7 @@ export async function registerCounterStep(
   if (rules.ledger !== undefined)
     throw new AttestryError(
       "POLICY_FORBIDDEN",
-      "A counter gives its numbers at once, so its register cannot be on a ledger.",
+      "A recording desk gives its numbers at once, so its register cannot be on a ledger.",
     );
   const draft = createChangeDraft(tidyText);
   const change: Change[] = [

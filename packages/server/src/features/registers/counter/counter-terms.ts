@@ -37,7 +37,7 @@ export async function changeCounterTerms(
     );
   const current = await profiles.read(register);
   const profile = parseProfile(current.text);
-  if (!hasCounter(profile)) throw new AttestryError("NOT_FOUND", `The register "${register}" has no counter.`);
+  if (!hasCounter(profile)) throw new AttestryError("NOT_FOUND", `The register "${register}" has no recording desk.`);
   if (current.version !== version)
     throw new AttestryError("CONFLICT_EXISTS", "The profile has changed meanwhile. Look at it again.");
   const retiredAccess = Object.fromEntries(

@@ -55,7 +55,10 @@ test("a counter", async (t) => {
     await assert.rejects(record(release, "deed", "A", "B", { lines: [{ role: "king", name: "A" }] }), /no entry kind/);
     await assert.rejects(record(release, "release", "A", "B", { refers: ["77"] }), refused("not_indexed"));
     await assert.rejects(stranger.storeScan(release), { code: "POLICY_UNAUTHORISED" });
-    await assert.rejects(createCounterClient("land", { url: server.url, token }).storeScan(release), /has no counter/);
+    await assert.rejects(
+      createCounterClient("land", { url: server.url, token }).storeScan(release),
+      /has no recording desk/,
+    );
     await assert.rejects(record(mortgage, "deed", "A", "B"), {
       code: "CONFLICT_EXISTS",
       data: { fault: "other_details", numbers: [numbered(42)], status: 409 },

@@ -137,7 +137,7 @@ export function createCounter(
   }: CounterRequest): Promise<CounterContext> {
     const profile = await readProfile(context, register);
     if (hasCounter(profile)) return { context, register, profile, clerk: accountName, protectedNames, sharesNumbers };
-    const message = `The register "${register}" has no counter, since its profile lacks a stamp or fees.`;
+    const message = `The register "${register}" has no recording desk, since its profile lacks a stamp or fees.`;
     throw new AttestryError("NOT_FOUND", message);
   }
 

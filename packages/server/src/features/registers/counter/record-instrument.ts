@@ -46,7 +46,7 @@ export function counterRefusalError(message: string, fault: string): AttestryErr
 export function checkIndexInput({ lines = [], values = {} }: Partial<Pick<NewInstrument, "lines" | "values">>): void {
   const reservedField = Object.keys(values).find((field) => counterFields.includes(field));
   if (reservedField !== undefined)
-    throw counterRefusalError(`The counter fills in "${reservedField}" itself.`, "own_field");
+    throw counterRefusalError(`The recording desk fills in "${reservedField}" itself.`, "own_field");
   if (lines.some(({ name }) => !isIndexName(name)))
     throw counterRefusalError('Each line of the index needs a name or a number, without "|".', "name");
 }
@@ -158,7 +158,7 @@ async function createNextRecord(
     if (await sharesNumbers(tx, register))
       throw new AttestryError(
         "POLICY_FORBIDDEN",
-        `The register "${register}" follows your own system, whose next number the counter might take. Record the paper there. The counter opens when the feed is stopped, or when its exports have added records whose numbers are unlike "numbers" in the rules.`,
+        `The register "${register}" follows your own system, whose next number the recording desk might take. Record the document there. The recording desk opens when the feed is stopped, or when its exports have added records whose numbers are unlike "numbers" in the rules.`,
         { data: { fault: "followed" } },
       );
     const now = tx.now();

@@ -132,7 +132,7 @@ async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise
   const { register, number, fieldValues, pdfWorker } = request;
   const scanId = fieldValues["counter-scan"];
   if (scanId === undefined)
-    throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the office for a copy.`);
+    throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the agency for a copy.`);
   const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
   const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker, number);
   const scan = await arrangeAsRecorded(request, scanId, receivedScan);
@@ -179,7 +179,7 @@ function hiddenAreasOf({ number, fieldValues }: PaperRequest): HiddenArea[] {
   if (copy === "whole") return [];
   if (copy === "redacted" && hiddenJson !== undefined)
     return parseStoredJson(hiddenJson, hiddenAreasSchema, `The redaction of ${number}`);
-  throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the office for a copy.`);
+  throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the agency for a copy.`);
 }
 
 /** The pages that the clerk has kept, turned as they were recorded. The vault has the scan as it arrived. */

@@ -103,7 +103,7 @@ export function createScanStore(
         ? vault.papers.find(subject)
         : findRecordedScan(context, { register, number }, subject));
       if (object === undefined)
-        throw new AttestryError("NOT_FOUND", "The counter has no such scan. Drop the file again.");
+        throw new AttestryError("NOT_FOUND", "The recording desk has no such scan. Drop the file again.");
       const readScan = async (): Promise<Scan> => {
         const actor = { who: actorName, purpose: `a copy from the register ${register}` };
         const file = await readMimeWrapped(vault, object.id, actor, messageHeadOf(id).length);

@@ -69,7 +69,10 @@ function checkStepAllowed(counter: CounterContext, record: RecordState, version 
         `${problem} Ask an administrator to save the feed's set-up again, and have the new rules approved.`,
         "old_feed_rules",
       )
-    : counterRefusalError(`${problem} Ask an administrator to add that state to the step "shield".`, "old_rules");
+    : counterRefusalError(
+        `${problem} Ask an administrator to add that state to the change type "shield".`,
+        "old_rules",
+      );
 }
 
 function setPublicFields(

@@ -42,7 +42,7 @@ export function createStoredScans(
   async function readScan(ref: string): Promise<Paper> {
     const paper = await vault.papers.read(await vault.readObject(ref));
     if (paper?.kind === "scan" && paper.id === paper.originalId) return paper;
-    throw new AttestryError("NOT_FOUND", "This object is not a scan from a counter.");
+    throw new AttestryError("NOT_FOUND", "This object is not a scan from a recording desk.");
   }
 
   return {

@@ -113,6 +113,6 @@ async function readOrderDocument(
     const content = await readDocument(vault, application, { sha256: hash, size, object }, clerk);
     return { paper: { record, history, index }, hash, content };
   }
-  const message = `The office has not stored the judge's document of ${number}. Add it to the order, with the step "file-order".`;
+  const message = `The agency has not stored the judge's document of ${number}. Add it to the order, with the change "file-order".`;
   throw new AttestryError("NOT_FOUND", message);
 }

@@ -51,7 +51,8 @@ export async function listPaperSubjects(
     return subjects.add(scanSubjectOf(register, (await computeScanHashes(context, register, fileHash)).id));
   const record = await context.reader.readRecord(register, number);
   for (const subject of record === undefined ? [] : await listScanSubjects(context, record)) {
-    const message = "Nothing was erased: the value that named a scan is erased. Name each paper by its id or SHA-256.";
+    const message =
+      "Nothing was erased: the value that named a scan is erased. Name each document by its id or SHA-256.";
     if (subject === undefined) throw new AttestryError("POLICY_FORBIDDEN", message);
     subjects.add(subject);
   }

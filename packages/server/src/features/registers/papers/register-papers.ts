@@ -44,7 +44,7 @@ export interface RegisterPaperDeps {
 }
 
 const createUpgradeError = () =>
-  new AttestryError("POLICY_RETAINED", "This paper is kept until the upgrade has found its record.");
+  new AttestryError("POLICY_RETAINED", "This document is kept until the upgrade has found its record.");
 
 const accountIn = (register: string, principal: Principal): Viewer =>
   accountViewerFor(withRegisterRoles(principal, register));
@@ -101,8 +101,8 @@ export function createRegisterPapers(
       return createErasureLogger(paper, records, principal);
     const message =
       records.length === 1
-        ? `This paper belongs to a register's record. Erase it there: attestry register erase REGISTER NUMBER --paper ${paper.id}`
-        : "This paper belongs to several records of a register, or to none. A custodian who is also its registrar can erase it.";
+        ? `This document belongs to a register's record. Erase it there: attestry register erase REGISTER NUMBER --paper ${paper.id}`
+        : "This document belongs to several records of a register, or to none. A custodian who is also its registrar can erase it.";
     throw new AttestryError("POLICY_FORBIDDEN", message);
   }
 
@@ -145,7 +145,7 @@ export function createRegisterPapers(
       if (!isOnlyInAlarm && !records.some((record) => record.register === register && record.number === number))
         continue;
       if (records.length > 1) {
-        const message = `Nothing was erased: another record has the same paper. To erase it for all, a custodian who is also a registrar runs: attestry vault erase ${paper.id}`;
+        const message = `Nothing was erased: another record has the same document. To erase it for all, a custodian who is also a registrar runs: attestry vault erase ${paper.id}`;
         throw new AttestryError("POLICY_FORBIDDEN", message);
       }
       await checkErasable(paper, principal);
@@ -155,7 +155,7 @@ export function createRegisterPapers(
     // The custodian may lack the right to read records, so neither error tells which of the two is unknown.
     if (!isPublicRegister(rulesOf(register)) && isDamaged(context, register))
       throw new AttestryError("UNAVAILABLE_MISMATCH");
-    throw new AttestryError("NOT_FOUND", `The register has no record ${number}, or that has no such paper.`);
+    throw new AttestryError("NOT_FOUND", `The register has no record ${number}, or that record has no such document.`);
   }
 
   return {

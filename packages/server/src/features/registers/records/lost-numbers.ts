@@ -26,7 +26,7 @@ export async function listLostNumbers({ gaps }: Pick<ReadContext, "gaps">, regis
 
 /** Takes the place of "there is no record", which the office cannot know. */
 export function lostNumberError(number: string, { since, until, isExact }: LostNumbers): AttestryError {
-  const message = `${number} is among the numbers that the office lost between ${since} and ${until}. It ${isExact ? "was" : "may have been"} given out, and its record is not in the index. Ask the office.`;
+  const message = `${number} is among the numbers that the agency lost between ${since} and ${until}. It ${isExact ? "was" : "may have been"} given out, and its record is not in the index. Ask the agency.`;
   return new AttestryError("NOT_FOUND", message, { data: { fault: "lost_number" } });
 }
 
@@ -39,6 +39,6 @@ export async function checkNoLostNumber(context: Pick<ReadContext, "gaps">, step
   const lost = newNumbers.length === 0 ? [] : await listLostNumbers(context, step.register);
   const number = newNumbers.find((candidate) => findLostRange(lost, candidate) !== undefined);
   if (number === undefined) return;
-  const message = `${number} may have been given to a record that was lost in a restore. Let the office assign a number, or import the lost record.`;
+  const message = `${number} may have been given to a record that was lost in a restore. Let the agency assign a number, or import the lost record.`;
   throw new AttestryError("MALFORMED_STEP", message);
 }

@@ -27,7 +27,7 @@ export async function readRelatedSteps(
       toVisit.push(...recordsOf(step.parsedStep).map((relatedRecord): [string, number] => [relatedRecord, step.entry]));
     }
     if (stepsByEntry.size <= maxSteps) continue;
-    const message = `The history of ${number} has more than ${maxSteps} steps, too many for a proof file.`;
+    const message = `The history of ${number} has more than ${maxSteps} changes, too many for a proof file.`;
     throw new AttestryError("POLICY_TOO_LARGE", message);
   }
   return [...stepsByEntry.values()].sort((a, b) => a.entry - b.entry);

@@ -80,8 +80,8 @@ test("the counter's routes", async (t) => {
   );
 
   await t.test("a register whose profile has no stamp has none of them", async () => {
-    await assertAllRefused("land", token, /^NOT_FOUND.*has no counter/);
-    assert.match(await call("land", certifiedCopy, {}), /^NOT_FOUND.*has no counter/);
+    await assertAllRefused("land", token, /^NOT_FOUND.*has no recording desk/);
+    assert.match(await call("land", certifiedCopy, {}), /^NOT_FOUND.*has no recording desk/);
   });
 
   await t.test("a registrar who may not see whole records gets only the public's copy", async () => {

@@ -92,7 +92,7 @@ export function addDataRoutes(
       const { order, reason, paper, fields, holders } = request.body;
       if (paper !== undefined) {
         if ((fields ?? holders) !== undefined)
-          throw new AttestryError("MALFORMED_REQUEST", "Erase a paper and values in separate requests.");
+          throw new AttestryError("MALFORMED_REQUEST", "Erase a document and values in separate requests.");
         if (registers.papers === undefined) throw new AttestryError("NOT_FOUND", "This notary stores no documents.");
         return registers.papers.erase({ register, number }, { paper, order, reason }, principalOf(request));
       }

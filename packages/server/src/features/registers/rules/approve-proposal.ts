@@ -47,7 +47,7 @@ export function approveRules(
     const { officials } = await findApprovingRules(writeLock, currentRules, proposal);
     if (!currentRules.amend.flat().some((office) => party !== undefined && officials[office]?.includes(party))) {
       const offices = [...new Set(currentRules.amend.flat())].join(", ");
-      throw new AttestryError("POLICY_FORBIDDEN", `Only holders of these offices can approve the rules: ${offices}.`);
+      throw new AttestryError("POLICY_FORBIDDEN", `Only holders of these positions can approve the rules: ${offices}.`);
     }
     if (party !== undefined && !removesOnly(currentRules, parseRules(proposal.text), party))
       await writeLock.checkKeyMayAct(party);

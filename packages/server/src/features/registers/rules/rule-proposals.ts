@@ -38,7 +38,7 @@ export function proposeRules(
     if (nextRules.register !== register)
       throw new AttestryError("MALFORMED_RULES", `The rule file is for the register "${nextRules.register}".`);
     if (nextRules.amend.length === 0) {
-      const reason = `it does not say whose approval its next version needs; list offices, such as "amend": ["officer"]`;
+      const reason = `it does not say whose approval its next version needs; list positions, such as "amend": ["officer"]`;
       throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: amend: ${reason}.`);
     }
     const currentRules = registerExists(writeLock, register) ? ruleBook.current(register).rules : undefined;
@@ -84,7 +84,7 @@ export function proposeOfficials(
     if (unknownOffice !== undefined)
       throw new AttestryError(
         "MALFORMED_RULES",
-        `The register has no office "${unknownOffice}". It has ${offices.join(", ")}.`,
+        `The register has no position "${unknownOffice}". It has ${offices.join(", ")}.`,
       );
     const nextText = withNames(newVersion(text, rules.version, officials), names);
     return propose(writeLock, register, writeLock.ruleBook.prepareNextVersion(register, nextText), announce);

@@ -92,7 +92,7 @@ export function createOwnRecordService(
   async function describeOwnRecord(register: string, number: string, viewer: Viewer): Promise<RegisterRecord> {
     const { view, record } = await readVisibleRecord(register, number, viewer);
     if (!isPublicRegister(view.rules))
-      throw new AttestryError("POLICY_FORBIDDEN", "This register is not public. Ask its office for an extract.");
+      throw new AttestryError("POLICY_FORBIDDEN", "This register is not public. Ask its agency for an extract.");
     await checkNotWithdrawn(context, record, false);
     const description = isRecordParty(viewer, [record]) ? await view.showRecord(record) : undefined;
     // The extract's proof contains every step, so the viewer must be allowed to see them all.
@@ -226,12 +226,12 @@ function notReadyError({ certificates }: Rules, number: string, kind: string | u
     (kind ?? certificateKind) === certificateKind ? steps : [],
   );
   const hint =
-    step === undefined ? "Ask the office." : `Apply for the step "${step}", and wait for the office's approval.`;
+    step === undefined ? "Ask the agency." : `Apply for the change "${step}", and wait for the agency's approval.`;
   return new AttestryError("POLICY_FORBIDDEN", `No certificate of ${number} is ready for you. ${hint}`);
 }
 
 function noRightError(number: string): AttestryError {
-  return new AttestryError("POLICY_FORBIDDEN", `Your key has no right in ${number}. Ask the office for an extract.`);
+  return new AttestryError("POLICY_FORBIDDEN", `Your key has no right in ${number}. Ask the agency for an extract.`);
 }
 
 /** Adds the viewer's own name, which an extract needs even if the rule file shows parties no names. */

@@ -315,7 +315,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     seesInAllRecords,
     async describeAllRecords(parts, describe) {
       if (seesInAllRecords(parts)) return markAsShown(await describe(universalGrants));
-      const message = `This lists steps of every record of "${register}", and its rules do not show you all. Sign in as its registrar or auditor.`;
+      const message = `This lists changes to every record of "${register}", and its rules do not show you all. Sign in as its registrar or auditor.`;
       throw new AttestryError("POLICY_FORBIDDEN", message);
     },
     async showMapSummary(record) {

@@ -169,7 +169,7 @@ async function checkSignedByCourt(
   const parties = await checkApprovals(hash, approvals.map(readApproval), rules.page);
   const { officials } = await withoutRemovedOfficials(context, rules);
   if (parties.some((party) => officials["court"]?.includes(party))) return;
-  const message = `Nobody who signed this is in the office "court" of the register "${rules.register}".`;
+  const message = `No signer of this order holds the position "court" in the register "${rules.register}".`;
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 
@@ -177,7 +177,7 @@ function parseDraftStep(bytes: Uint8Array, { register, records, changes }: Order
   const step = parseStep(bytes);
   if (step.register === register && records.includes(step.record) && changes.includes(changeHash(step.change)))
     return step;
-  throw new AttestryError("MALFORMED_STEP", `The order does not ask for this step of ${step.record}.`);
+  throw new AttestryError("MALFORMED_STEP", `The order does not ask for this change to ${step.record}.`);
 }
 
 async function requireOrder({ reader }: ReadContext, register: string, number: string): Promise<StoredOrder> {

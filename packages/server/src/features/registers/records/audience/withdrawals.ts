@@ -60,11 +60,11 @@ export const reviewStanding = { isUnderReview: true, incomplete: true } as const
 export async function checkNotWithdrawn(context: ReadContext, record: RecordState, isStaff: boolean): Promise<void> {
   const { number } = record;
   if (isRemoved(context, record))
-    throw new AttestryError("POLICY_FORBIDDEN", `The office has removed ${number}, so it certifies no copy of it.`);
+    throw new AttestryError("POLICY_FORBIDDEN", `The agency has removed ${number}, so it certifies no copy of it.`);
   if (!isStaff && (await isUnderReview(context, record)))
     throw new AttestryError(
       "POLICY_FORBIDDEN",
-      `${number} is under review. Try again later, or ask the office for a copy.`,
+      `${number} is under review. Try again later, or ask the agency for a copy.`,
     );
 }
 

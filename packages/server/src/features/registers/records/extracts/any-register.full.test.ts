@@ -109,7 +109,7 @@ test("a death's certificate has its cause only after the step for that", { skip 
   const entries = [{ kind: "entitled", key: owner.party }];
   await admin.importRecords("deaths", { records: [{ number: "D1", holders: [], entries, fields }] });
   const own = clientOf(server, owner);
-  await assert.rejects(own.certificate("deaths", "D1"), /Apply for the step "certify", and wait/);
+  await assert.rejects(own.certificate("deaths", "D1"), /Apply for the change "certify", and wait/);
   await apply({ about: ["deaths", "D1", "certify"] }, owner, clerk);
   const plain = textOf(await own.certificate("deaths", "D1"));
   assert.match(

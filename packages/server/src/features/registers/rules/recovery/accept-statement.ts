@@ -21,11 +21,11 @@ export interface AcceptedStatement {
 }
 
 const refusals: Readonly<Record<RecoveryStatement["kind"], string>> = {
-  address: "Only somebody who holds an office in this register can give an address.",
-  key: "Only the holders of the offices that approve changes can sign a recovery key, once those offices are filled.",
+  address: "Only someone who holds a position in this register can give an address.",
+  key: "Only the holders of the positions that approve changes can sign a recovery key, once those positions are filled.",
   approval:
     "This is not the register's recovery key. Compare it with the sheet, and check that the sheet is the newest.",
-  objection: "Only somebody who held an office at the announcement can object, and only until it is carried out.",
+  objection: "Only someone who held a position at the announcement can object, and only until it is carried out.",
   acknowledgment:
     "Only a former holder, or a long-serving member of staff who was never an administrator, can acknowledge a recovery, once it is carried out.",
 };

@@ -32,8 +32,8 @@ type RecoveryFault = "not-a-succession" | "not-needed" | "approval-missing";
 
 const faultMessages: Readonly<Record<RecoveryFault, string>> = {
   "not-a-succession": "Only passkeys that have ended can be replaced this way, each by one successor.",
-  "not-needed": "The other office holders can approve this change. It is proposed to them.",
-  "approval-missing": "The change is proposed. The other office holders must approve it first; then try again.",
+  "not-needed": "The other position holders can approve this change. It is proposed to them.",
+  "approval-missing": "The change is proposed. The other position holders must approve it first; then try again.",
 };
 
 /** Time for an officer whose passkey was ended behind their back to notice it, before a second party is asked. */
@@ -139,7 +139,7 @@ export function recoverOffices(
     if (!isAlone)
       throw refusal(
         "key-missing",
-        "The change is proposed. Whoever keeps the register's recovery key must approve it at /staff/approvals; then try again.",
+        "The change is proposed. The person who keeps the register's recovery key must approve it at /staff/approvals; then try again.",
       );
     const announcement = findOpenAnnouncement(history, replacement);
     const takesEffectAt = (announcement?.time ?? now) + noticeSeconds;

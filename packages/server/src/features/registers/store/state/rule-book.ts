@@ -119,7 +119,7 @@ export async function loadRuleBook(
     const text = offeredTemplates.get(register)?.rules;
     if (text === undefined) {
       const hint =
-        listRegisterNames().length === 0 ? "This office keeps none." : `There are ${listRegisterNames().join(", ")}.`;
+        listRegisterNames().length === 0 ? "This agency keeps none." : `There are ${listRegisterNames().join(", ")}.`;
       throw new AttestryError("NOT_FOUND", `There is no register "${register}". ${hint}`);
     }
     const appointedText = appoint(
