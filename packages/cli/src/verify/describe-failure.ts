@@ -31,7 +31,7 @@ const useTrustFile = "Get the agency's trust file from the agency, and pass it w
 
 const nextStepByVerdict: Readonly<Record<Exclude<Verdict, "verified">, string>> = {
   altered: "Do not rely on this file. Ask the sender for the original and its proof.",
-  not_found: "Ask the agency for the proof or the original file. A scan or photo never matches.",
+  not_found: "Ask the agency for the proof or original. Scans and photos never match.",
   incomplete: "Do not rely on it yet. Resolve the cause above, and verify it again.",
   superseded: "Ask the issuer for the current version.",
   revoked: "Do not rely on it. Ask the issuer whether there is a new version.",

@@ -118,7 +118,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       {
         en: /Not found\. .* shows no public record/,
         es: /No encontrado\. .* no muestra ninguna entrada pública/,
-        command: /not found\. .* closed to the public, in whole or in part, are not shown/,
+        command: /not found\. .* fully or partly closed to the public are not shown/,
       },
       reader,
     );

@@ -18,8 +18,7 @@ const uncheckedTexts: Readonly<Record<Unchecked, string>> = {
   content:
     "Only the hash was checked. If the file is a PDF, a credential or an archive, verify the file itself: a seal in it may be revoked, or may prove it.",
   registers: "The registers could not be asked whether they have recorded this file.",
-  closed_records:
-    "Records that are closed to the public, in whole or in part, are not shown: if it was recorded, ask the agency.",
+  closed_records: "Records fully or partly closed to the public are not shown: ask the agency.",
   source: "It is a copy of a sealed document, and whether that was revoked could not be asked.",
 };
 

@@ -84,7 +84,7 @@ test("a recorded or copied paper", async (t) => {
     await record(deed, { hidden: [secretArea] });
     const report = await judge(deed);
     assert.deepEqual([report.verdict, report.unchecked], ["not_found", ["closed_records"]]);
-    assert.match(report.summary, /closed to the public, in whole or in part, are not shown/);
+    assert.match(report.summary, /fully or partly closed to the public are not shown/);
   });
 
   await t.test("is the county's copy, and not its document", async () => {
