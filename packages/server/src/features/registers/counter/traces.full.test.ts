@@ -48,7 +48,7 @@ test("a county's paper after it has left the office", { skip }, async (t) => {
       );
       assert.match(
         summary,
-        new RegExp(`Compare it with the agency's own version: ${server.url}/registers/instruments/`),
+        new RegExp(`Compare it with the agency's own version at ${server.url}/registers/instruments/`),
       );
     });
 
