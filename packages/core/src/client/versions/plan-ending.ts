@@ -127,9 +127,16 @@ async function listClaims(
   ];
 }
 
-/** The new file does not replace its own entries, unless it is also the file that is replaced. */
-function isOfNewContent({ hash, original }: EntrySummary, { target, replacement }: EndingRequest): boolean {
-  if (replacement === undefined || equalBytes(replacement.digest, target.digest)) return false;
+/**
+ * The new file does not replace its own entries. If it is also the file that is replaced, it does, except for the entries
+ * that the same request made before.
+ */
+function isOfNewContent(
+  { hash, original, relation }: EntrySummary,
+  { target, replacement, reason }: EndingRequest,
+): boolean {
+  if (replacement === undefined) return false;
+  if (equalBytes(replacement.digest, target.digest) && relation?.reason !== reason) return false;
   return [hash, original].includes(encodeHex(replacement.digest));
 }
 
