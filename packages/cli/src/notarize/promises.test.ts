@@ -199,14 +199,14 @@ const requests = [
       const description = `notarize ${nameOf(file)} in place of ${target.name}${describe(request, outcome)}`;
 
       const isOrdinary = version.state === "unregistered" && replaced.length === 1 && target.copies.length === 1;
-      if (isOrdinary && target.state === "in force")
+      if (isOrdinary && target.state === "in force" && !target.hasReplacedItself)
         assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
       if (outcome.status === "refused") return description;
 
       const successor = target === version ? version : (target.successor ?? version);
       assert.ok(successor === version, `${target.name} has two successors: ${successor.name} and ${version.name}`);
       // Declaring a file its own replacement may end its earlier proofs, or leave them.
-      if (target === version) version.copies = [];
+      if (target === version) Object.assign(version, { copies: [], hasReplacedItself: true });
       if (target !== version) version.number = target.number ?? version.number;
       for (const earlier of replaced) {
         if (earlier.state === "in force") earlier.successor = version;

@@ -12,6 +12,8 @@ export interface Version {
   copies: Copy[];
   /** The version that replaced it, unless it was put back in force since. */
   successor?: Version | undefined;
+  /** If set, an earlier proof of this version may have ended, and can then not be replaced again. */
+  hasReplacedItself?: true;
 }
 
 /** A file with its proof, or a sealed PDF, which has its proof inside. */
