@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { AttestryError, manifestName, tidyText } from "@attestry/core";
 import { parseScope } from "@attestry/core/internal/versions";
 import type { Command } from "commander";
-import { type CommandContext, type ExitCode, setAction } from "../command.ts";
+import { type ExitCode, setAction } from "../command.ts";
 import { checkWritable } from "../files/check-writable.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
@@ -26,6 +26,7 @@ import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { addIdentityOptions, type IdentityOptions, isIdentityNamed, loadIdentity } from "../settings/identity.ts";
+import { type HeldOutput, withCheckMarkRule } from "../terminal/check-marks.ts";
 import { writeStdout } from "../terminal/output.ts";
 import { countTotalsInBackground, createProgress } from "../terminal/progress.ts";
 
@@ -97,11 +98,12 @@ export function configure(command: Command): void {
     "attestry notarize - < deed.pdf > deed.pdf.proof": "from standard input; the proof goes to standard output",
   });
   addNotesHelp(command, notes);
-  setAction(command, notarize);
+  setAction(command, ({ output }, options: Options, paths: readonly string[]) =>
+    withCheckMarkRule(output, (heldOutput) => notarize(heldOutput, options, paths)),
+  );
 }
 
-async function notarize(context: CommandContext, options: Options, paths: readonly string[]): Promise<ExitCode> {
-  const { output } = context;
+async function notarize(output: HeldOutput, options: Options, paths: readonly string[]): Promise<ExitCode> {
   checkUsage(options, paths, output.json);
   checkClaimValues(options);
   const listedFiles =
@@ -131,7 +133,10 @@ async function notarize(context: CommandContext, options: Options, paths: readon
   const progress = createProgress(options.store ? "Storing" : "Notarizing", !output.json);
   const isNamed = (path: string): boolean =>
     listedFiles !== undefined || replaces !== undefined || paths.includes(path);
-  const summary = createRunSummary(output, progress, () => ({ server, origin }), { isNamed });
+  const summary = createRunSummary(output, progress, () => ({ server, origin }), {
+    isNamed,
+    onFailure: output.markFailed,
+  });
   if (paths[0] === standardInput) return notarizeStandardInput(notarizeOptions, summary);
 
   async function* walk(events: WalkEvents, onManifest: (file: FoundFile) => void): AsyncGenerator<FoundFile> {

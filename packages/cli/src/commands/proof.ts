@@ -28,7 +28,7 @@ import {
 import { hasNewEvidence, hasNewerKeys, mergeProofs } from "@attestry/core/internal/merge-proofs";
 import { describeMirrorAge, describeWarning, formatIsoTime } from "@attestry/core/internal/report";
 import { type Command, Option } from "commander";
-import { type CommandContext, type ExitCode, setAction } from "../command.ts";
+import { type ExitCode, setAction } from "../command.ts";
 import { asAttestryError } from "../file-errors.ts";
 import { findFrozenReason } from "../files/frozen-pdf.ts";
 import { readSealedPdf, replaceSealedProof } from "../files/read-pdf.ts";
@@ -39,9 +39,10 @@ import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
+import { type HeldOutput, withCheckMarkRule } from "../terminal/check-marks.ts";
 import { formatUtcTime } from "../terminal/format-time.ts";
 import { printError, sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
+import { formatCount, trackProgress } from "../terminal/progress.ts";
 import { type AddStatusResult, addStatus } from "../verify/add-status.ts";
 import { type AbsenceOptions, proveAbsence } from "../verify/prove-absence.ts";
 import {
@@ -90,7 +91,9 @@ export function configure(command: Command): void {
     "attestry proof refresh scans/": "every proof in the folder and below it",
   });
   addNotesHelp(refreshCommand, refreshNotes);
-  setAction(refreshCommand, refreshAll);
+  setAction(refreshCommand, ({ output }, options: Options, paths: readonly string[]) =>
+    withCheckMarkRule(output, (heldOutput) => refreshAll(heldOutput, options, paths)),
+  );
 
   const absenceCommand = command
     .command("absence")
@@ -166,7 +169,7 @@ async function findProofsAt(path: string, onProblem: (path: string, error: Attes
   return proofs;
 }
 
-async function refreshAll({ output }: CommandContext, options: Options, paths: readonly string[]): Promise<ExitCode> {
+async function refreshAll(output: HeldOutput, options: Options, paths: readonly string[]): Promise<ExitCode> {
   const url = serverUrl(options.server);
   const contact = await reachNotary({ url });
   // This pins the notary's keys, without which the status proofs would not count offline.
@@ -178,10 +181,12 @@ async function refreshAll({ output }: CommandContext, options: Options, paths: r
   const exitCodes: ExitCode[] = [0];
   const fail = (path: string, error: AttestryError): void => {
     exitCodes.push(error.facts.exit);
+    output.markFailed();
     if (output.json) output.printJson({ proof: path, error: { code: error.code, message: error.message } });
     else printError(error, output);
   };
-  for (const path of (await Promise.all(paths.map((argument) => findProofsAt(argument, fail)))).flat()) {
+  const proofPaths = (await Promise.all(paths.map((argument) => findProofsAt(argument, fail)))).flat();
+  for (const path of trackProgress("Refreshing", proofPaths, output)) {
     try {
       const frozenReason = options.force || isProofFileName(path) ? undefined : await findFrozenReason(path, notary);
       if (frozenReason !== undefined) {

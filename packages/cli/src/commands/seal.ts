@@ -6,7 +6,7 @@ import { AttestryError, encodeHex, equalBytes, keyThumbprint, sha256, tidyText }
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
-import { type CommandContext, type ExitCode, setAction } from "../command.ts";
+import { type ExitCode, setAction } from "../command.ts";
 import { asAttestryError } from "../file-errors.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { readSealedPdf } from "../files/read-pdf.ts";
@@ -38,7 +38,9 @@ import {
   loadIdentity,
 } from "../settings/identity.ts";
 import { loadPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
+import { type HeldOutput, withCheckMarkRule } from "../terminal/check-marks.ts";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
+import { trackProgress } from "../terminal/progress.ts";
 import { findInnerSealWarnings } from "../verify/inner-seals.ts";
 
 const flags = {
@@ -83,14 +85,17 @@ export function configure(command: Command): void {
     "attestry seal deed.pdf --pdf-certificate agency.pem --pdf-key agency.key": "also signed for PDF readers",
   });
   addNotesHelp(command, notes);
-  setAction(command, seal);
+  setAction(command, ({ output }, options: Options, paths: readonly string[]) =>
+    withCheckMarkRule(output, (heldOutput) => seal(heldOutput, options, paths)),
+  );
 }
 
-async function seal({ output }: CommandContext, options: Options, paths: readonly string[]): Promise<ExitCode> {
+async function seal(output: HeldOutput, options: Options, paths: readonly string[]): Promise<ExitCode> {
   checkText("--subject", options.subject);
   const exitCodes: ExitCode[] = [];
   const fail = (file: string, error: AttestryError): void => {
     exitCodes.push(error.facts.exit);
+    output.markFailed();
     if (output.json) output.printJson({ file, status: "failed", error: { code: error.code, message: error.message } });
     else printError(error, output);
   };
@@ -120,7 +125,7 @@ async function seal({ output }: CommandContext, options: Options, paths: readonl
     ? { fetchLogOrigins: async () => (await connect()).logOrigins }
     : reuseWithDefaultKey(options, connect, output);
   const sealOptions = { ...options, ...reuse, server: serverUrl(options.server), connect, isIssuerExplicit, additions };
-  for (const file of files) {
+  for (const file of trackProgress("Sealing", files, output)) {
     try {
       const out = outputPathOf(file);
       if (options.force && isOtherOriginal(out, file.path)) throw replacesInputError(file.path, out);

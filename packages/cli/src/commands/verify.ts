@@ -5,7 +5,7 @@ import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { standardInput } from "../files/walk-files.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions } from "../option-table.ts";
-import { withCheckMarkRule } from "../verify-command/check-marks.ts";
+import { withCheckMarkRule } from "../terminal/check-marks.ts";
 import { verifyStandardInput } from "../verify-command/standard-input.ts";
 import { createVerifyContext } from "../verify-command/verify-context.ts";
 import { verifyFiles } from "../verify-command/verify-files.ts";

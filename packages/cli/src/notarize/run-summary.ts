@@ -23,13 +23,15 @@ export interface SummaryOptions {
   readonly maxLines?: number;
   /** Whether the user named the file itself. A withdrawn or erased file is an error then, and otherwise a warning. */
   isNamed?(path: string): boolean;
+  /** Called for each file that makes the run fail, before the file's line is printed. */
+  onFailure?(): void;
 }
 
 export function createRunSummary(
   output: Output,
   progress: Progress,
   getTarget: () => { readonly server: string; readonly origin: string },
-  { maxLines = 20, isNamed }: SummaryOptions = {},
+  { maxLines = 20, isNamed, onFailure }: SummaryOptions = {},
 ): RunSummary {
   const counts: OutcomeCounts = {
     notarized: 0,
@@ -43,6 +45,10 @@ export function createRunSummary(
     skipped: 0,
   };
   let exitCode: ExitCode = 0;
+  const fail = (error: AttestryError): void => {
+    exitCode = Math.max(exitCode, error.facts.exit) as ExitCode;
+    onFailure?.();
+  };
   const report = (kind: keyof OutcomeCounts, print: (text: string) => void, formatLine: () => string): void => {
     counts[kind]++;
     const limit = ["failed", "withdrawn", "erased"].includes(kind) ? Number.POSITIVE_INFINITY : maxLines;
@@ -70,10 +76,10 @@ export function createRunSummary(
     if (outcome.status === "changed") {
       counts.changed++;
       deferredMessages.push(outcome.error.message);
-      exitCode = Math.max(exitCode, outcome.error.facts.exit) as ExitCode;
+      fail(outcome.error);
     } else if ("error" in outcome) {
       const isWarning = "digest" in outcome && !isNamed?.(path);
-      if (!isWarning) exitCode = Math.max(exitCode, outcome.error.facts.exit) as ExitCode;
+      if (!isWarning) fail(outcome.error);
       report(outcome.status, output.note, formatLine);
     } else report(outcome.status, output.line, formatLine);
   };

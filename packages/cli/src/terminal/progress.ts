@@ -21,6 +21,14 @@ const silentProgress: Progress = { setTotal() {}, addFiles() {}, addBytes() {}, 
 // To estimate the remaining time: opening, signing and registering a file takes as long as hashing this many bytes.
 const bytesPerFile = 150_000;
 
+let isDrawn = false;
+
+/** Removes the progress line, if there is one. It returns with the next update. */
+export function clearProgressLine(): void {
+  if (isDrawn) process.stderr.write("\r\x1b[2K");
+  isDrawn = false;
+}
+
 export function createProgress(verb: string, isVisible: boolean, unit = "files"): Progress {
   if (!isVisible || !process.stderr.isTTY) return silentProgress;
   const startTime = performance.now();
@@ -28,11 +36,6 @@ export function createProgress(verb: string, isVisible: boolean, unit = "files")
   let byteCount = 0;
   let totalFiles = 0;
   let totalBytes = 0;
-  let isDrawn = false;
-  const clear = (): void => {
-    if (isDrawn) process.stderr.write("\r\x1b[2K");
-    isDrawn = false;
-  };
   const draw = (): void => {
     const elapsedSeconds = (performance.now() - startTime) / 1000;
     if (elapsedSeconds < 0.5 || isPrompting()) return;
@@ -54,12 +57,27 @@ export function createProgress(verb: string, isVisible: boolean, unit = "files")
     addBytes(count) {
       byteCount += count;
     },
-    clear,
+    clear: clearProgressLine,
     finish() {
       void redrawTimer.stop();
-      clear();
+      clearProgressLine();
     },
   };
+}
+
+/** Yields each file, and shows a progress line until the caller's loop ends. JSON and captured runs show none. */
+export function* trackProgress<File>(verb: string, files: readonly File[], output: Output): Generator<File> {
+  const progress = createProgress(verb, !output.capturesValues);
+  progress.setTotal(files.length, 0);
+
+  try {
+    for (const file of files) {
+      yield file;
+      progress.addFiles(1);
+    }
+  } finally {
+    progress.finish();
+  }
 }
 
 export interface ProgressState {

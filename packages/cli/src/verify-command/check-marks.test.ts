@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { AttestryError, type Verdict } from "@attestry/core";
 import type { Standing, UnknownCause } from "@attestry/core/client/judge";
 import { endReasons } from "@attestry/core/internal/proofs";
 import { unknownStanding } from "@attestry/core/internal/standing";
+import { withCheckMarkRule } from "../terminal/check-marks.ts";
 import type { Output } from "../terminal/output.ts";
 import { exitCodeByVerdict, type FileReport } from "../verify/judge-exhibit.ts";
-import { withCheckMarkRule } from "./check-marks.ts";
 import { createVerdictPrinter } from "./verdict-printer.ts";
 
 /** A record, so that the compiler asks for each new cause. */
@@ -85,9 +86,12 @@ test("for every verdict and standing, a failed run has no check mark and says wh
       }
 });
 
-test("text waits only until the run fails, and keeps its order and its file names", async () => {
+test("text waits only from the first check mark until the run fails, and keeps its order and its file names", async () => {
   const lines: string[] = [];
   await withCheckMarkRule(collectInto(lines), async (output) => {
+    output.note("An early warning.");
+    assert.deepEqual(lines.splice(0), ["An early warning."]);
+
     output.line("✓ done ✓.pdf");
     output.note("A warning.");
     assert.deepEqual(lines, []);
@@ -107,4 +111,21 @@ test("a run that ends in an error prints its verdicts without check marks", asyn
   });
   await assert.rejects(run, { code: "USAGE" });
   assert.deepEqual(lines, ["· deed.pdf"]);
+});
+
+test("a run that Ctrl-C ends prints its lines without check marks", () => {
+  const script = `
+    import { interrupt } from "../interrupt.ts";
+    import { withCheckMarkRule } from "../terminal/check-marks.ts";
+    import { createOutput } from "../terminal/output.ts";
+    await withCheckMarkRule(createOutput(false), async (output) => {
+      output.line("✓ deed.pdf");
+      performance.now = () => 1000; // a signal in the program's first half second is ignored
+      interrupt("SIGINT");
+    });`;
+  const { status, stdout } = spawnSync(process.execPath, ["--input-type=module", "--eval", script], {
+    cwd: import.meta.dirname,
+    encoding: "utf8",
+  });
+  assert.deepEqual({ status, stdout }, { status: 130, stdout: "· deed.pdf\n" });
 });

@@ -7,7 +7,7 @@ import type { ExitCode } from "../command.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
 import { standardInput } from "../files/walk-files.ts";
 import { verifyHashedFile } from "../library/verify-hashed-file.ts";
-import type { HeldOutput } from "./check-marks.ts";
+import type { HeldOutput } from "../terminal/check-marks.ts";
 import { createVerdictPrinter } from "./verdict-printer.ts";
 import type { VerifyRequest } from "./verify-files.ts";
 

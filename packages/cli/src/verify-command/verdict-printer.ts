@@ -1,11 +1,11 @@
 /** Prints the verdicts and errors of a run of `attestry verify`, and counts them for its exit code. */
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import { describeAttachments, reportToJson } from "@attestry/core/internal/report";
+import type { HeldOutput } from "../terminal/check-marks.ts";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
 import { exitCodeOf, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { type DetailLevel, formatVerdictLines, type VerdictFormat } from "../verify/report-text.ts";
 import { createVerifySummary, type VerifySummary } from "../verify/verify-summary.ts";
-import type { HeldOutput } from "./check-marks.ts";
 import type { VerifyOptions } from "./verify-options.ts";
 
 export interface VerdictPrinter {

@@ -1,6 +1,6 @@
-/** The rule that a run of `attestry verify` prints a check mark only if it exits with 0. */
-import type { ExitCode } from "../command.ts";
-import type { Output } from "../terminal/output.ts";
+/** The rule that a run over several files prints a check mark only if it exits with 0. */
+import type { Output } from "./output.ts";
+import { clearProgressLine } from "./progress.ts";
 
 export interface HeldOutput extends Output {
   /** Says that the run cannot exit with 0 anymore, so that its text need not wait. */
@@ -11,10 +11,10 @@ export interface HeldOutput extends Output {
 const checkMarkPattern = /^((?: |\p{Cc}\[\d+m)*)✓/gmu;
 
 /**
- * Holds back the run's text until the run has failed or ended. A failed run prints a dot in place of each check mark.
- * Notes wait too, because a warning belongs to the verdict above it. JSON never waits.
+ * Holds back the run's text from its first check mark until the run has failed or ended. A failed run prints a dot in
+ * place of each check mark. Notes wait too, because a warning belongs to the line above it. JSON never waits.
  */
-export async function withCheckMarkRule(
+export async function withCheckMarkRule<ExitCode extends number>(
   output: Output,
   run: (output: HeldOutput) => Promise<ExitCode>,
 ): Promise<ExitCode> {
@@ -22,17 +22,21 @@ export async function withCheckMarkRule(
   let hasFailed = false;
 
   const flush = (): void => {
+    clearProgressLine();
     for (const [kind, text] of held.splice(0)) output[kind](hasFailed ? text.replace(checkMarkPattern, "$1·") : text);
   };
   const write = (kind: "line" | "note", text: string): void => {
+    const mustWait = !hasFailed && !output.json && (held.length > 0 || text.includes("✓"));
     held.push([kind, text]);
-    if (hasFailed || output.json) flush();
+    if (!mustWait) flush();
   };
   const markFailed = (): void => {
     hasFailed = true;
     flush();
   };
 
+  // Ctrl-C and uncaught errors end the process without running the `finally` block.
+  process.once("exit", markFailed);
   let exitCode: ExitCode | undefined;
   try {
     exitCode = await run({
@@ -43,6 +47,7 @@ export async function withCheckMarkRule(
     });
     return exitCode;
   } finally {
+    process.off("exit", markFailed);
     if (exitCode === 0) flush();
     else markFailed();
   }
