@@ -1,13 +1,12 @@
 /** The options that `--help` shows, for each command that has more than twelve. `--help --all` shows them all. */
 export const commonOptions: Readonly<Record<string, string>> = {
-  init: "--data --yes --for --out --name --public-url --time-zone --registers --backup-to --tls-cert --tls-key --passphrase-file",
-  up: "--data --port --host --public-url --tls-cert --tls-key --passphrase-file --database --backup-to --no-ledger --json",
-  notarize:
-    "--server --out --subject --exclude --manifest --supersedes --reason --force --store --purpose --key --json",
+  init: "--data --yes --for --out --name --public-url --time-zone --registers --backup-to --passphrase-file",
+  up: "--data --port --host --public-url --tls-cert --tls-key --passphrase-file --database --backup-to --no-ledger",
+  notarize: "--server --data --out --subject --supersedes --reason --store --key --json",
   seal: "--server --out --subject --print-address --key --json",
   container: "--out --server --key --pdf-certificate --pdf-key --json",
-  verify: "--in-force --proof --manifest --server --offline --trust --verbose --json",
-  record: "--config --name --out --segment --every --store --keep --server --key --json",
+  verify: "--in-force --server --offline --trust --verbose --json",
+  record: "--config --name --out --server --key --json",
   clip: "--from --to --without --blur --mute --reason --out --server --key --json",
   "trust new": "--out --force --from --quorum --issuers --server --json",
   witness: "--data --port --host --tls-cert --tls-key --passphrase-file --log --name --json",
@@ -24,4 +23,9 @@ export const commonOptions: Readonly<Record<string, string>> = {
   "guard run": "--every --host --port --token-file --key --server --json",
   restore: "--from --data --passphrase-file --database --list --snapshot --rehearsal --json",
   monitor: "--server --state --trust --issuer --notify --every --reports --json",
+};
+
+/** The subcommands that `--help` shows, for each command whose list does not fit on one screen. */
+export const commonSubcommands: Readonly<Record<string, string>> = {
+  register: "import show extract apply approve",
 };

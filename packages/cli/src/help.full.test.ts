@@ -7,7 +7,9 @@ import { commands } from "./program.ts";
 
 /** Whether a command's help, or that of each command below it, shows how it is used. */
 async function hasExamples(command: string[], help: string, home: string): Promise<boolean> {
-  const below = [...(/\nCommands:\n((?: .*\n)+)/.exec(help)?.[1] ?? "").matchAll(/^ {2}(\w[\w-]*)/gm)].map(
+  const isListShortened = /for all \d+ commands/.test(help);
+  const list = isListShortened ? (await run([...command, "--help", "--all"], { home })).stdout : help;
+  const below = [...(/\nCommands:\n((?: .*\n)+)/.exec(list)?.[1] ?? "").matchAll(/^ {2}(\w[\w-]*)/gm)].map(
     ([, name]) => name ?? "",
   );
   for (const name of below.filter((one) => one !== "help")) {

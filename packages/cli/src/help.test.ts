@@ -53,6 +53,36 @@ test("a command's short help has its common options and their examples, and --al
   assert.doesNotMatch(fullHelp, /--help --all/);
 });
 
+test("the short help of each main command has at most 250 words", async (t) => {
+  const names = ["init", "up", "notarize", "verify", "record", "register"];
+  const helps = await runEach(
+    names.map((name) => [name, "--help"]),
+    { home: temporaryHome(t) },
+  );
+
+  for (const [at, { code, stdout }] of helps.entries()) {
+    const wordCount = stdout.trim().split(/\s+/).length;
+    assert.equal(code, 0, names[at]);
+    assert.ok(wordCount <= 250, `${names[at]} has ${wordCount} words`);
+  }
+});
+
+test("--all has the subcommands and the preview labels that the short help condenses", async (t) => {
+  const [register, fullRegister, up, fullUp] = await runEach(
+    ["register", "up"].flatMap((name) => [
+      [name, "--help"],
+      [name, "--help", "--all"],
+    ]),
+    { home: temporaryHome(t) },
+  );
+
+  assert.doesNotMatch(register?.stdout ?? "", /^ {2}day-book /m);
+  assert.match(register?.stdout ?? "", /^ {2}show .*--help --all" for all \d+ commands and notes\.\n$/ms);
+  assert.match(fullRegister?.stdout ?? "", /^ {2}day-book /m);
+  assert.match(up?.stdout ?? "", /ATTESTRY_DATABASE\)\s+\(includes\s+previews\)/);
+  assert.match(fullUp?.stdout ?? "", /ATTESTRY_DATABASE\)\s+Preview: /);
+});
+
 test("a command that has its own --all option has both lengths of help", async (t) => {
   const [short, full] = await runEach(
     [

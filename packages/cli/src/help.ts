@@ -1,16 +1,24 @@
 /** A command's help. It is defined in full, as `--help --all` prints it, and `shortenHelp` reduces it for `--help`. */
 import type { Command } from "commander";
-import { commonOptions } from "./common-options.ts";
+import { commonOptions, commonSubcommands } from "./common-options.ts";
+import { shortenPreviewLabels } from "./preview-help.ts";
 
 /** The options that a command's help leaves out. A command is listed only if its help was shortened. */
 const omittedOptions = new WeakMap<Command, readonly string[]>();
 const commandsWithNotes = new WeakSet<Command>();
 
-/** Leaves out the notes, the uncommon options and the examples that use them, and says how to see the rest. */
+/**
+ * Leaves out the notes, the uncommon subcommands, and the uncommon options with their examples. Says how to see the
+ * rest.
+ */
 export function shortenHelp(command: Command): void {
   const name = formatCommandName(command);
   const common = commonOptions[name]?.split(" ");
-  if (common === undefined && !commandsWithNotes.has(command)) return;
+  const subcommands = commonSubcommands[name]?.split(" ");
+  if (common === undefined && subcommands === undefined && !commandsWithNotes.has(command)) return;
+
+  if (subcommands !== undefined) showOnlySubcommands(command, subcommands);
+  if (common !== undefined) shortenPreviewLabels(command);
 
   const uncommon = command.options.filter(({ long = "" }) => common !== undefined && !common.includes(long));
   for (const option of uncommon) option.hideHelp();
@@ -19,8 +27,19 @@ export function shortenHelp(command: Command): void {
     uncommon.flatMap(({ long }) => long ?? []),
   );
 
-  const rest = [uncommon.length > 0 && "all options", commandsWithNotes.has(command) && "notes"].filter(Boolean);
+  const rest = [
+    subcommands !== undefined && `all ${command.commands.length} commands`,
+    uncommon.length > 0 && "all options",
+    commandsWithNotes.has(command) && "notes",
+  ].filter(Boolean);
   command.addHelpText("afterAll", `Run "attestry ${name} --help --all" for ${rest.join(" and ")}.`);
+}
+
+function showOnlySubcommands(command: Command, names: readonly string[]): void {
+  command.configureHelp({
+    ...command.configureHelp(),
+    visibleCommands: ({ commands }) => commands.filter((subcommand) => names.includes(subcommand.name())),
+  });
 }
 
 /** The words after `attestry`, such as "vault list". */

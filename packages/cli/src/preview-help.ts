@@ -16,6 +16,12 @@ export function addPreviewHelp(command: Command, path: string = command.name()):
   for (const subcommand of command.commands) addPreviewHelp(subcommand, `${path} ${subcommand.name()}`);
 }
 
+/** Replaces the labels of each option with one short mark. A command's own label stays whole. */
+export function shortenPreviewLabels(command: Command): void {
+  for (const option of command.options)
+    option.description = option.description.replace(/\nPreview: .*/s, " (includes previews)");
+}
+
 function findLabels(isHere: (place: string) => boolean): string[] {
   return listPreviews()
     .filter(({ help }) => help.some(isHere))

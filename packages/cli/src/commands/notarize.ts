@@ -63,6 +63,8 @@ type Options = OptionsOf<typeof flags> & IdentityOptions;
 const stdinProofName = "standard-input.proof";
 
 const notes: readonly string[] = [
+  "Folders are searched recursively. A file is skipped if it already has a proof, or if you have revoked or " +
+    "replaced its content. A file that changed since its proof is reported, and is not notarized.",
   "--force keeps the earlier proof as FILE.proof.1, FILE.proof.2, and so on. It also notarizes a file whose proof " +
     "differs from your options, and lets a replacement take a new record number.",
   "In folders, symbolic links, proof files, .git, and temporary files of systems and office programs are skipped.",
@@ -79,9 +81,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Signs each file's hash with your key, registers the hash at the server, and writes the proof to FILE.proof. " +
-        "The file itself stays on this machine, unless you add --store.\n\n" +
-        "Folders are searched recursively. A file is skipped if it already has a proof, or if you have revoked or " +
-        "replaced its content. A file that changed since its proof is reported, and is not notarized.",
+        "The file itself stays on this machine, unless you add --store.",
     )
     .argument("[path...]", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, flags);

@@ -57,6 +57,8 @@ type Options = OptionsOf<typeof flags> &
   Omit<SourceInput, "name" | "source" | "headers">;
 
 const notes: readonly string[] = [
+  "Recording also works offline. After a power cut, or if the server was unreachable, the next run with the same " +
+    "name and folder finishes the pending work. Without a source it does only that.",
   "--attest-from is by default /dev/attestation for sgx, /sys/kernel/config/tsm/report for tdx and sev-snp, " +
     "0x81000003 for azure-vm, and 0x81010002 for tpm. For azure-token and vbs, give the URL of Azure Attestation.",
   "Hardware attestation needs Intel's or AMD's certificates. If they cannot be downloaded when a finished recording is " +
@@ -86,9 +88,7 @@ export function configure(
     .description(
       "Records on a device: splits the input into segments, signs each segment's hash as it ends, and registers the newest with the " +
         "server once a minute when online. At the end, DIR holds the content and the proof of all its segments. For an existing " +
-        "file, only the proof is written. attestry verify then reports what is missing or changed, and where.\n\n" +
-        "Recording also works offline. After a power cut, or if the server was unreachable, the next run with the same " +
-        "name and folder finishes the pending work. Without a source it does only that.",
+        "file, only the proof is written. attestry verify then reports what is missing or changed, and where.",
     )
     .argument(
       "[source]",

@@ -64,8 +64,7 @@ const answerDescription = "as an official: your answer to a question about the d
 export function configure(command: Command): void {
   command.description(
     "A register keeps records, such as a title's owners and liens. Each change starts as an application. Everyone whom the register's " +
-      "rules require signs it, the rules decide it, and the log records it. An extract proves offline that every change followed the rules. " +
-      "The server's rules engine decides alone, unless the register is on a ledger, whose contract then decides as well.",
+      "rules require signs it, the rules decide it, and the log records it. An extract proves offline that every change followed the rules.",
   );
   addExamplesHelp(command, {
     "attestry register import land titles.csv --dry-run": "shows which rows of an older register can be imported",
@@ -77,6 +76,9 @@ export function configure(command: Command): void {
       "shows an application, and the command that signs it",
     "attestry register extract land 4711 --out title.pdf": "writes title.pdf and title.pdf.proof",
   });
+  addNotesHelp(command, [
+    "The server's rules engine decides alone, unless the register is on a ledger, whose contract then decides as well.",
+  ]);
   addImport(command);
   addShow(command);
   addOwnRecordsCommands(command);

@@ -17,6 +17,10 @@ import {
 } from "../verify-command/verify-options.ts";
 
 const notes: readonly string[] = [
+  "Without a trust file, a server's keys are pinned on first use, and --server is trusted only for its own " +
+    "documents. A proof from a server that you have never contacted can be verified, but fails --in-force.",
+  "If an email (.eml) or ZIP archive has no proof, each document in it is verified. In a folder, the command also " +
+    "reports proofs whose files are missing, and each difference from the folder's manifest.",
   "Only a run that exits with 0 prints check marks. In any other run, a dot marks each file or check that passed. " +
     "So the verdicts on several files appear after the first failure, or at the end. --json prints each one at once.",
   "A camera's ONVIF or Axis signature covers the first video track, but not sound or times. An Axis signature stays " +
@@ -40,13 +44,9 @@ export function configure(command: Command): void {
   command
     .description(
       "Verifies each file against its proof. The proof is FILE.proof, the file named with --proof, the proof inside " +
-        "a PDF, or the proof that the server has for this content. If an email (.eml) or ZIP archive has no proof, " +
-        "each document in it is verified. In a folder, the command also reports proofs whose files are missing, and " +
-        "each difference from the folder's manifest.\n\n" +
+        "a PDF, or the proof that the server has for this content.\n\n" +
         "Unless you pass --offline, the command asks the server whether the file was replaced or revoked. If the " +
-        "server cannot be reached, the verdict says so.\n\n" +
-        "Without a trust file, a server's keys are pinned on first use, and --server is trusted only for its own " +
-        "documents. A proof from a server that you have never contacted can be verified, but fails --in-force.",
+        "server cannot be reached, the verdict says so.",
     )
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, verifyFlags);
