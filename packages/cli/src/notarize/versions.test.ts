@@ -62,6 +62,16 @@ test("a revoked file that was renamed is named and skipped, until --force regist
   assert.deepEqual((await verifyFile(other, user)).warnings, []);
 });
 
+test("in a folder of many files, only the revoked one is skipped", async () => {
+  for (let number = 0; number < 20; number++) write(`batch/${number}.txt`);
+  await attestry("notarize", "batch");
+  await attestry("revoke", "batch/7.txt", "--reason", reason);
+  for (let number = 0; number < 40; number++) write(`batch-copy/${number}.txt`, `batch/${number}.txt`);
+
+  const { withdrawn, files } = await notarizeFolder(join(home, "batch-copy"), signers.key);
+  assert.deepEqual([withdrawn, files.length], [[join(home, "batch-copy/7.txt")], 39]);
+});
+
 test("a statement that does not ask for the check is accepted, as released clients expect", async () => {
   const clerk = await enrol(notary, "Clerk");
   const { leaf } = await clerk.enter("permit 1");

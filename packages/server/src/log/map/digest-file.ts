@@ -9,8 +9,11 @@ import type { CoveredTree } from "./map-file.ts";
 
 /** The index records of consecutive entries: 12 bytes for each. */
 export interface DigestBlock {
-  /** Returns the records that begin with that byte, and perhaps others; undefined if the file was changed. */
-  read(firstByte: number): Promise<Buffer | undefined>;
+  /**
+   * Returns the records that begin with that byte, and perhaps others; undefined if the file was changed.
+   * @param entryCount only this many of the block's first entries are needed
+   */
+  read(firstByte: number, entryCount: number): Promise<Buffer | undefined>;
   /** Returns all records; undefined if the file was changed. */
   readAll(): Promise<Buffer | undefined>;
 }

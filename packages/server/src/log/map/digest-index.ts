@@ -91,7 +91,10 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     const position = size % blockLength;
     if (position === 0) {
       const records = Buffer.alloc(blockLength * recordLength);
-      blocks.push({ read: async () => records, readAll: async () => records });
+      blocks.push({
+        read: async (_firstByte, entryCount) => records.subarray(0, entryCount * recordLength),
+        readAll: async () => records,
+      });
       currentRecords = records;
     }
     const offset = position * recordLength;
@@ -163,7 +166,7 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     const indexes = [] as number[];
     if (size < to) return lookUp(key, range); // another search has discarded a block
     for (let blockNumber = Math.ceil(to / blockLength) - 1; (blockNumber + 1) * blockLength > from; blockNumber--) {
-      const records = await currentBlocks[blockNumber]?.read(key[0] as number);
+      const records = await currentBlocks[blockNumber]?.read(key[0] as number, to - blockNumber * blockLength);
       if (records === undefined) {
         discard(currentBlocks, blockNumber);
         return lookUp(key, range);
