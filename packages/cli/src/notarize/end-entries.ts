@@ -44,11 +44,7 @@ export async function endEntries(
   ending: FileEnding,
   replacement?: EndingRequest["replacement"],
 ): Promise<EndingResult> {
-  const { notary, identity } = connection;
-  const target = ending.proof.statement;
-  checkMayRevoke(identity, target, ending.trust);
-  const request = { ...ending, target, signer: identity.issuer, replacement };
-  const plan = await retryWhileUnavailable(() => planEnding(entrySourceOf(notary), request));
+  const plan = await planFileEnding(connection, ending, replacement);
 
   const earlierResult = await fetchEarlierResult(connection, plan);
   const statements = await Promise.all(plan.claims.map((claims) => signDigest(claims.digest, connection, claims)));
@@ -67,6 +63,27 @@ export async function endEntries(
   if (earlierResult === undefined) ended.push({ ...nameEntry(index, statement), by: own.index });
   const stillInForce = plan.remaining.map(({ index, leafHash, hash, subject }) => ({ index, leafHash, hash, subject }));
   return { ...own, ended, stillInForce };
+}
+
+/** Whether the same request was made before, and has nothing left to register. @throws as `endEntries` */
+export async function isEndingDone(
+  connection: IssuerConnection,
+  ending: FileEnding,
+  replacement: EndingRequest["replacement"],
+): Promise<boolean> {
+  const plan = await planFileEnding(connection, ending, replacement);
+  return (await fetchEarlierResult(connection, plan)) !== undefined && plan.claims.length === 0;
+}
+
+function planFileEnding(
+  { notary, identity }: IssuerConnection,
+  ending: FileEnding,
+  replacement: EndingRequest["replacement"],
+): Promise<EndingPlan> {
+  const target = ending.proof.statement;
+  checkMayRevoke(identity, target, ending.trust);
+  const request = { ...ending, target, signer: identity.issuer, replacement };
+  return retryWhileUnavailable(() => planEnding(entrySourceOf(notary), request));
 }
 
 /** The result of the same request, if it was made before. @throws POLICY_WITHDRAWN if that replacement has ended too */

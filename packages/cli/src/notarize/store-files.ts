@@ -20,6 +20,7 @@ import {
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { hasCode, ifValid } from "@attestry/core/internal/fallback";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
+import type { EndingRequest } from "@attestry/core/internal/versions";
 import { retry } from "@attestry/core/retry";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { asAttestryError, fileError } from "../file-errors.ts";
@@ -33,7 +34,7 @@ import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
 import { erasedError, fetchEarlierUploads } from "./earlier-uploads.ts";
-import { type EndingResult, endEntries, type FileEnding } from "./end-entries.ts";
+import { endEntries, type FileEnding, isEndingDone } from "./end-entries.ts";
 import {
   type FileOutcome,
   type RegistrationNotes,
@@ -172,8 +173,7 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
 
   const proof = status === "proven" ? readProof(proofPath) : undefined;
   const earlierOutcome = digest && (await findEarlierOutcome(job, digest, knownEntry, proof));
-  if (earlierOutcome?.status === "already" && replaces) return repeatReplacement(job, replaces, earlierOutcome);
-  if (earlierOutcome !== undefined) return earlierOutcome;
+  if (earlierOutcome !== undefined && !(await hasMoreToReplace(job, earlierOutcome))) return earlierOutcome;
 
   const needsProof = proof?.statement.issuer !== connection.identity.issuer;
   const error = needsProof ? findProofPathProblem(newProofPathFor(file, out)) : undefined;
@@ -192,24 +192,16 @@ function isReplacementDone(proofPath: string, { proof: { statement: earlier }, r
   );
 }
 
-/** The file is stored already, but its replacement may have ended since, or the request may now end more entries. */
-async function repeatReplacement(
-  job: StoreJob,
-  replaces: FileEnding,
-  stored: FileOutcome & { status: "already" },
-): Promise<FileOutcome> {
-  const result = await registerReplacement(job, replaces, stored.digest);
-  if (result.ended.length === 0) return stored;
-  return withNotes({ ...stored, status: "notarized", index: result.index }, result);
+/** A stored replacement may be repeated with a wider scope. The file then gets a new proof, and is stored with it. */
+async function hasMoreToReplace(job: StoreJob, earlier: FileOutcome): Promise<boolean> {
+  const { replaces } = job.options;
+  if (replaces === undefined || earlier.status !== "already") return false;
+  return !(await isEndingDone(job.connection, replaces, describeReplacement(job, earlier.digest)));
 }
 
-function registerReplacement(
-  { file, options, connection }: StoreJob,
-  replaces: FileEnding,
-  digest: Uint8Array,
-): Promise<EndingResult> {
+function describeReplacement({ file, options }: StoreJob, digest: Uint8Array): EndingRequest["replacement"] {
   const { force, subject, contentType = mediaTypeOf(file.path) } = options;
-  return endEntries(connection, replaces, { digest, subject, contentType, force });
+  return { digest, subject, contentType, force };
 }
 
 /** The outcome for content that is stored with this proof's entry, or was erased. Undefined if it is to be uploaded. */
@@ -397,7 +389,7 @@ async function reuseOrSignStatement(
   const { file, options, connection } = job;
   const { out, force, replaces, contentType = mediaTypeOf(file.path) } = options;
   if (replaces !== undefined) {
-    const result = await registerReplacement(job, replaces, digest);
+    const result = await endEntries(connection, replaces, describeReplacement(job, digest));
     return { statement: encodeForResubmission(parseProofFile(result.proof)), reusesProof: false, notes: result };
   }
 

@@ -276,6 +276,21 @@ test("repeating a stored replacement stores nothing more", async () => {
   assert.equal((await attestryJson(...args)).values[0].status, "withdrawn");
 });
 
+test("a stored correction that is repeated with --all ends the earlier versions, and has a proof in force", async () => {
+  const versions = await Array.fromAsync([1, 2, 3], async (number) => {
+    const bytes = write("survey.txt", `survey, version ${number}`);
+    await attestry("notarize", "survey.txt", "--force");
+    return bytes;
+  });
+  write("survey.txt", "the corrected survey");
+  for (const scope of ["--only", "--all"])
+    await attestry("notarize", "survey.txt", "--store", "--supersedes", "survey.txt.proof", "--reason", reason, scope);
+
+  assert.deepEqual(await Array.fromAsync(versions, verdictOf), ["superseded", "superseded", "superseded"]);
+  assert.equal((await attestry("verify", "survey.txt", "--in-force")).code, 0);
+  assert.equal((await attestryJson("notarize", "survey.txt", "--store")).values[0].status, "already");
+});
+
 test("repeating a correction leaves an unrelated file with the same name in force", async () => {
   const unrelated = write("intake.txt", "a permit");
   await attestry("notarize", "intake.txt");

@@ -39,7 +39,7 @@ export function createVersionChecks(
       const statements = admitted.map((result) => ("error" in result ? undefined : parseStatement(result.entry)));
       const isReserved = statements.map((statement) => statement !== undefined && reserveTarget(statement));
 
-      const source = await sourceFor(statements.filter((statement) => statement !== undefined));
+      const source = await sourceFor(statements.filter(registersContent));
       const results = [...admitted];
       for (const [position, statement] of statements.entries()) {
         if (statement === undefined) continue;
@@ -65,4 +65,8 @@ export function createVersionChecks(
       },
     };
   };
+}
+
+function registersContent(statement: Statement | undefined): statement is Statement {
+  return statement !== undefined && statement.relation?.kind !== "revokes";
 }
