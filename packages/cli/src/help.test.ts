@@ -62,7 +62,7 @@ test("the short help of each main command has at most 250 words", async (t) => {
 
   for (const [at, { code, stdout }] of helps.entries()) {
     const wordCount = stdout.trim().split(/\s+/).length;
-    assert.equal(code, 0, names[at]);
+    assert.equal(code, 0, `${names[at]} failed`);
     assert.ok(wordCount <= 250, `${names[at]} has ${wordCount} words`);
   }
 });

@@ -151,7 +151,7 @@ test("a share is sold once all parties that the rules require have signed; the e
   assert.equal(offline.values[0].verdict, "verified");
   const rules = offline.values[0].checks.find(({ name }: Json) => name === "register");
   assert.equal(rules.status, "pass");
-  assert.match(rules.detail, /Each of its 3 steps .* Holders: 1\/2 A\. Moreau; 1\/2 B\. Diaz/);
+  assert.match(rules.detail, /Each of its 3 changes .* Holders: 1\/2 A\. Moreau; 1\/2 B\. Diaz/);
   assert.match(rules.trust, /no ledger/);
   const old = await runJson(["verify", "old.pdf", ...notaryArgs], { home });
   assert.equal(old.values[0].verdict, "superseded");

@@ -51,14 +51,15 @@ test("a verdict fetches the proof once, signs no checkpoint again, and checks ea
   assert.ok(countPostQuantum(spies.made) > 0);
   countPostQuantum(spies.checked);
   const proofPath = `/v1/entries/${entry}/proof`;
+  const earlierRevocations = "/v1/entries";
   const cost = { verdict: "verified", made: 0, checked: 1 };
   assert.deepEqual(await measure({ sha256 }), {
     ...cost,
-    reads: ["/v1/status", "/v1/entries", proofPath, "/v1/issuers", "/v1/papers/"],
+    reads: ["/v1/status", "/v1/entries", proofPath, "/v1/issuers", earlierRevocations, "/v1/papers/"],
   });
   assert.deepEqual(await measure({ sha256, proof }), {
     ...cost,
-    reads: ["/v1/status", "/v1/issuers", proofPath, "/v1/papers/"],
+    reads: ["/v1/status", "/v1/issuers", proofPath, earlierRevocations, "/v1/papers/"],
   });
 
   await post("revoke", { entry, reason: "error" });

@@ -95,7 +95,7 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
     );
     assert.match(lateFreeze.message, new RegExp(`Application ${earlySale.application} on the same record`));
     const mail = await eventually(
-      async () => smtp.received.find(({ body }) => body.includes("It was refused")),
+      async () => smtp.received.find(({ body }) => body.includes("The application was refused")),
       (found) => found !== undefined,
     );
     assert.match(mail?.body ?? "", new RegExp(`Application ${lateFreeze.application} on record 2`));
