@@ -143,7 +143,7 @@ test("the portal, the emails and the server's checks use the glossary's vocabula
     "packages/server/src/features/**/{*-messages,*-texts,*-mails}.ts",
   );
   const retiredInPortal: RetiredWords = [
-    [/(?<!signed )\bpapers?\b(?! copy)/i, 'document, or "paper copy"'],
+    [/(?<!signed |on )\bpapers?\b(?! copy)/i, 'document, or "paper copy"'],
     [/(?<!\/)\boffices?\b/i, "agency, position or server"],
     [/(?<!Corda, |signed by its |-)\bnotar(y|ies)\b/i, "server"],
     [/\b(later|next|each|every|whole) step\b|\bsteps\b/i, "change, or change type"],
