@@ -141,7 +141,10 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
       supersedeBody,
       notarizedSchema,
     ),
-    handler: (request) => endEntry(request, request.body, toFileDescription(request.body)),
+    handler(request) {
+      const { entry, reason, all = false, only = false, ...file } = request.body;
+      return endEntry(request, { entry, reason, all, only }, toFileDescription(file));
+    },
   });
 
   const maxBytesInFlight = 4 * apiClientLimits.maxPdfBodyBytes;
@@ -175,7 +178,7 @@ function toFileDescription(file: Static<typeof notarizeBody>): FileDescription {
 const toBase64 = (bytes: Uint8Array): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("base64");
 
-function toNotarizedJson({ index, proof }: NotarizeResult): NotarizedJson {
+function toNotarizedJson({ index, proof }: NotarizeResult): Pick<NotarizedJson, "entry" | "proof"> {
   return { entry: index, proof: toBase64(proof) };
 }
 
