@@ -14,7 +14,7 @@ import { ffmpeg } from "../packages/agent/test-kit/videos.ts";
 import { type BusyNotary, createWaitMeter, withBusyNotary } from "./busy-notary.ts";
 import { storeExhibit } from "./exhibits.ts";
 import type { Bench, Figure } from "./figure.ts";
-import { measureCommand } from "./guard.ts";
+import { measureCommand } from "./measure-command.ts";
 import { childPidsOf } from "./notary-process.ts";
 
 export const benchBusy: Bench = async ({ folder, quick }) => {

@@ -10,6 +10,9 @@ export interface Figure {
 
 export type Bench = (options: { readonly folder: string; readonly quick: boolean }) => Promise<Figure[]>;
 
+/** Loads each benchmark, by its name on the command line. */
+export type BenchParts = Readonly<Record<string, () => Promise<Bench>>>;
+
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;

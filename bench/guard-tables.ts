@@ -2,7 +2,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Bench, Figure } from "./figure.ts";
-import { type CommandCost, measureCommand, openBenchDatabase } from "./guard.ts";
+import { openBenchDatabase } from "./guard.ts";
+import { type CommandCost, measureCommand } from "./measure-command.ts";
 import { startNotary } from "./notary-process.ts";
 
 function createTableSql(number: number): string {

@@ -4,18 +4,15 @@
  *
  * A scan computes about fifteen hashes for each row, and starts that work only after reading the table.
  */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { drivers } from "../packages/cli/src/guard/source-drivers.ts";
 import { openSnapshot } from "../packages/guard/src/sources/open-snapshot.ts";
 import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
 import { type Bench, type Figure, measureSeconds } from "./figure.ts";
+import { type CommandCost, measureCommand } from "./measure-command.ts";
 import { startNotary } from "./notary-process.ts";
-
-const attestry = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
 export interface BenchDatabase {
   readonly kind: string;
@@ -57,30 +54,6 @@ function createTableSql(name: string, rows: number): string {
     INSERT INTO ${name} (id, parcel, owner, street, town, price, area, book, note)
     SELECT i, '02-022-' || i, 'Owner of the parcel ' || i, i % 9000 || ' Orchard Street', 'Town ' || i % 40, i * 1.25,
       i / 7.0, i % 500, 'Subject to the easement that is recorded under the number ' || i FROM n`;
-}
-
-/** Elapsed seconds, processor seconds, and peak resident memory in MB. */
-export interface CommandCost {
-  readonly time: number;
-  readonly processor: number;
-  readonly peakMegabytes: number;
-}
-
-/** Runs a command to its end. */
-export async function measureCommand(args: readonly string[]): Promise<CommandCost> {
-  const child = spawn(attestry, args, { stdio: ["ignore", "ignore", "inherit"] });
-  let peakMegabytes = 0;
-  let processor = 0;
-  const timer = setInterval(() => {
-    const peak = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))?.[1];
-    peakMegabytes = Math.max(peakMegabytes, (Number(peak ?? 0) * 1024) / 1e6);
-    const [user, system] = readFileSync(`/proc/${child.pid}/stat`, "utf8").split(") ")[1]?.split(" ").slice(11) ?? [];
-    processor = (Number(user) + Number(system)) / 100;
-  }, 50);
-  const time = await measureSeconds(() => once(child, "exit"));
-  clearInterval(timer);
-  if (child.exitCode !== 0) throw new Error(`attestry ${args.join(" ")} ended with code ${child.exitCode}`);
-  return { time, processor, peakMegabytes };
 }
 
 async function readAllRows(

@@ -5,13 +5,16 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import { type Bench, type Figure, formatFigure } from "./figure.ts";
+import { type BenchParts, type Figure, formatFigure } from "./figure.ts";
+import { guardParts } from "./guard-parts.ts";
+
+const extensionParts: readonly BenchParts[] = [guardParts];
 
 /**
  * Each part is loaded only when it runs, to keep the heap small. A larger heap costs this process more processor time,
  * which it takes from the program that it measures.
  */
-const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
+const benchmarks: BenchParts = {
   programs: async () => (await import("./programs.ts")).benchPrograms,
   registration: async () => (await import("./registration.ts")).benchRegistration,
   start: async () => (await import("./start.ts")).benchStart,
@@ -42,13 +45,12 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   video: async () => (await import("./video.ts")).benchVideo,
   backup: async () => (await import("./backup.ts")).benchBackup,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
-  guard: async () => (await import("./guard.ts")).benchGuard,
-  "guard-tables": async () => (await import("./guard-tables.ts")).benchGuardTables,
   growth: async () => (await import("./growth.ts")).benchGrowth,
   status: async () => (await import("./status.ts")).benchStatus,
   queries: async () => (await import("./queries.ts")).benchQueries,
   audit: async () => (await import("./queries.ts")).benchAudit,
   portal: async () => (await import("./portal.ts")).benchPortal,
+  ...Object.fromEntries(extensionParts.flatMap((parts) => Object.entries(parts))),
 };
 
 const quick = process.argv.includes("--quick");

@@ -28,6 +28,13 @@ export interface CommandModule {
   configure(command: Command): void;
 }
 
+export interface CommandEntry {
+  readonly name: string;
+  readonly alias?: string;
+  readonly summary: string;
+  load(): Promise<CommandModule>;
+}
+
 type Positional = string | readonly string[] | undefined;
 
 const contextOverrides = new WeakMap<Command, { readonly context: CommandContext; onExit(code: ExitCode): void }>();

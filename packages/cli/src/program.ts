@@ -5,7 +5,8 @@
 
 import { AttestryError } from "@attestry/core/errors";
 import { Command, CommanderError, Help } from "commander";
-import type { CommandModule } from "./command.ts";
+import type { CommandEntry } from "./command.ts";
+import { extensions } from "./extensions.ts";
 import { asAttestryError } from "./file-errors.ts";
 import { shortenHelp, summarizeSubcommands } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
@@ -14,13 +15,6 @@ import { addPreviewHelp } from "./preview-help.ts";
 import { createOutput, printError, sanitize, writeStdout } from "./terminal/output.ts";
 import { program as running } from "./terminal/program-output.ts";
 import { checkNoSingleQuotes } from "./terminal/single-quotes.ts";
-
-interface CommandEntry {
-  readonly name: string;
-  readonly alias?: string;
-  readonly summary: string;
-  load(): Promise<CommandModule>;
-}
 
 export const commands: readonly CommandEntry[] = [
   {
@@ -82,7 +76,11 @@ export const commands: readonly CommandEntry[] = [
     load: () => import("./commands/trust.ts"),
   },
   { name: "renew", summary: "renew proofs before their algorithms weaken", load: () => import("./commands/renew.ts") },
-  { name: "status", summary: "show the server's status", load: () => import("./commands/status.ts") },
+  {
+    name: "status",
+    summary: "show the server's status",
+    load: async () => (await import("./commands/status.ts")).createStatusCommand(extensions),
+  },
   { name: "doctor", summary: "diagnose problems, and suggest fixes", load: () => import("./commands/doctor.ts") },
   { name: "notices", summary: "test the notices to the staff on duty", load: () => import("./commands/notices.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
@@ -108,11 +106,7 @@ export const commands: readonly CommandEntry[] = [
     summary: "notarize the records in a nightly export (preview)",
     load: () => import("./commands/feed.ts"),
   },
-  {
-    name: "guard",
-    summary: "detect changes in an existing database (preview)",
-    load: () => import("./commands/guard.ts"),
-  },
+  ...extensions.flatMap((extension) => extension.commands),
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
   {
     name: "export",

@@ -27,9 +27,9 @@ import { testPdf } from "../../core/test-kit/pdf.ts";
 import { framesOf, signVideo, videoOf } from "../../core/test-kit/video.ts";
 import { dataFolder } from "../../server/src/platform/folder/data-folder.ts";
 import { openOrCreateSigner } from "../../server/src/platform/keys/file-signer.ts";
-import { inventRowProof } from "../../server/test-kit/guard.ts";
 import type { VaultServer } from "../../server/test-kit/http/vault.ts";
 import { scan } from "../../server/test-kit/scan.ts";
+import { createRowProof } from "./row-proof.ts";
 
 export interface Stage {
   readonly server: VaultServer;
@@ -155,7 +155,7 @@ export const kinds: Readonly<Record<string, (stage: Stage) => Promise<Made>>> = 
   },
   async row({ server, fate, now }) {
     const statement = (claims?: Partial<StatementClaims>) => server.issuer.statement({ issuedAt: now(), ...claims });
-    const text = await inventRowProof(
+    const text = await createRowProof(
       { ...server, issuer: { ...server.issuer, statement } },
       { id: "7", owner: "Ana" },
     );

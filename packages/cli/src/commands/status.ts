@@ -6,9 +6,7 @@ import {
   type AnchorTargetSummary,
   type CheckItem,
   createAccessClient,
-  createGuardClient,
   createNotaryClient,
-  type GuardState,
   type NotaryStatus,
   reachNotary,
   type WitnessSummary,
@@ -16,8 +14,8 @@ import {
 import { describeMirrorAge } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { textByTakeover } from "../backup/describe-review.ts";
-import { type CommandContext, type ExitCode, setAction } from "../command.ts";
-import { formatGuardLines } from "../guard/format-guard-status.ts";
+import { type CommandContext, type CommandModule, type ExitCode, setAction } from "../command.ts";
+import type { CommandExtension } from "../command-extension.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { describeForTools, findBuiltInChain } from "../ledger/chain-for-tools.ts";
 import {
@@ -42,7 +40,11 @@ const notes: readonly string[] = [
     "was restored from an old copy (docs/operate/restore.md#when-lost-entries-turn-up), or two servers use the same log name.",
 ];
 
-export function configure(command: Command): void {
+export function createStatusCommand(extensions: readonly CommandExtension[]): CommandModule {
+  return { configure: (command) => configure(command, extensions) };
+}
+
+function configure(command: Command, extensions: readonly CommandExtension[]): void {
   addAdministratorOptions(command)
     .description("Shows a server's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
     .option(
@@ -56,10 +58,14 @@ export function configure(command: Command): void {
     .option("--json", "print the server's status as one JSON object");
   addExamplesHelp(command, { "attestry status": "of the server on this machine" });
   addNotesHelp(command, notes);
-  setAction<Options>(command, showStatus);
+  setAction<Options>(command, (context, options) => showStatus(context, options, extensions));
 }
 
-async function showStatus({ output }: CommandContext, options: Options): Promise<ExitCode> {
+async function showStatus(
+  { output }: CommandContext,
+  options: Options,
+  extensions: readonly CommandExtension[],
+): Promise<ExitCode> {
   const url = serverUrl(options.server);
   const notary = createNotaryClient({ url });
   const publicStatus = await notary.status();
@@ -70,17 +76,18 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
   const status =
     token === undefined || !hasDetails ? publicStatus : await createNotaryClient({ url, ...tokenOptions }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
-  const guards = status.guardAlarm && token !== undefined ? await fetchAlarmedGuards(url, tokenOptions) : undefined;
+  const context = { url, tokenOptions, status, style: output.style };
+  const parts = await Promise.all(extensions.flatMap((extension) => extension.readStatus?.(context) ?? []));
   const failures = options.check === true ? await fetchFailures(url, tokenOptions) : undefined;
   const fingerprint = fingerprintOf(status.verifierKeys);
-  output.printJson({ ...status, fingerprint, guards: guards === "unknown" ? undefined : guards, problem, failures });
+  output.printJson(Object.assign({ ...status, fingerprint }, ...parts.map(({ json }) => json), { problem, failures }));
   for (const [name, text] of formatStatusLines(status, output)) output.line(`${name.padEnd(10)}${text}`);
   output.line(`keys      fingerprint ${fingerprint}, for a witness to compare`);
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${sanitize(problem)}`);
   if (status.takeover !== undefined) output.line(output.style("yellow", textByTakeover[status.takeover]));
   if (status.repairNeeded) showAlarms(status, output);
-  if (status.guardAlarm) showGuards(guards, output);
+  for (const line of parts.flatMap(({ lines }) => lines)) output.line(line);
   if (status.backupAlarm)
     output.line(`${output.style(["red", "bold"], "Backups are failing.")} attestry doctor says why.`);
   const hasAlarm = status.repairNeeded || status.guardAlarm || status.backupAlarm || problem !== undefined;
@@ -116,32 +123,6 @@ async function showMirror(url: string, { check }: Options, output: Output): Prom
   output.line(`entries   ${formatNumber(status.treeSize)}`);
   output.line(mirror === undefined ? problem : `${problem} ${describeMirrorAge(mirror.asOf)}`);
   return check === true ? 1 : 0;
-}
-
-/** The guards that have open alarms; undefined if the token is not allowed to list guards. */
-async function fetchAlarmedGuards(
-  url: string,
-  tokenOptions: TokenOptions,
-): Promise<GuardState[] | "unknown" | undefined> {
-  try {
-    return (await createGuardClient({ url, ...tokenOptions }).list()).filter(({ openAlarms }) => openAlarms > 0);
-  } catch (error) {
-    if (isAttestryError(error) && ["POLICY_UNAUTHORISED", "POLICY_FORBIDDEN"].includes(error.code)) return undefined;
-    if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return "unknown";
-    throw error;
-  }
-}
-
-function showGuards(guards: readonly GuardState[] | "unknown" | undefined, output: Output): void {
-  if (guards === "unknown") {
-    output.line(output.style(["red", "bold"], "A guard may have raised an alarm. The repair will show it."));
-    return;
-  }
-  const heading = output.style(["red", "bold"], "A guard has raised an alarm.");
-  output.line(`${heading} An officer must investigate, and then run attestry guard acknowledge.`);
-  if (guards === undefined)
-    output.line("  Registrars, auditors and administrators can see the details: --token-file FILE.");
-  for (const line of guards?.flatMap(formatGuardLines) ?? []) output.line(`  ${line}`);
 }
 
 const maxAlarmsShown = 20;

@@ -6,13 +6,7 @@ import { request } from "node:http";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { encodePemCertificates, sha256 } from "@attestry/core";
-import {
-  createAccessClient,
-  createDeviceClient,
-  createGuardClient,
-  createNotaryClient,
-  createVaultClient,
-} from "@attestry/core/client";
+import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 import { openSqliteAnchorStore } from "@attestry/ledger";
 import { timeStampAuthority } from "@attestry/server";
@@ -24,7 +18,6 @@ import { createBrowser } from "../../../server/test-kit/access/browser.ts";
 import { startOpenId } from "../../../server/test-kit/access/open-id.ts";
 import { storedAnchor } from "../../../server/test-kit/anchoring.ts";
 import { findingsOf, startCopy } from "../../../server/test-kit/backup.ts";
-import { changedOwner, inventGuard } from "../../../server/test-kit/guard.ts";
 import { startMailServer } from "../../../server/test-kit/mail.ts";
 import { createIssuer, refusal, startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
@@ -174,22 +167,6 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     const id = await vault.beginUpload({ size: content.length, recordClass: "brief" });
     for (const at of [0, 100]) await vault.append(id, at, content.subarray(at, at + 100));
     await vault.commit(id, await statement({ digest: sha256(content) }), "filing");
-  });
-
-  await t.test("a guard's reports and alarms are the same on all notaries", async () => {
-    const scan = inventGuard("county", one.issuer);
-    for (const found of [{}, { alarms: [changedOwner] }, {}]) {
-      const report = await scan(one, found);
-      assert.equal(await createNotaryClient({ url }).reportScans([report]), report.entry);
-    }
-    const guards = createGuardClient(contact);
-    const seen = (await thrice(guards.list)).flat();
-    assert.deepEqual(
-      seen.map(({ scans, openAlarms }) => `${scans.length} ${openAlarms}`),
-      ["3 1", "3 1", "3 1"],
-    );
-    await guards.acknowledge(seen[0]?.alarms.map(({ id }) => id) ?? [], "a correction");
-    for (const [guard] of await thrice(guards.list)) assert.equal(guard?.openAlarms, 0);
   });
 
   const isStampedEverywhere = async (): Promise<boolean> =>

@@ -7,8 +7,8 @@ import { test } from "node:test";
 import * as core from "@attestry/core";
 import { withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { edit } from "../../../server/test-kit/tampering.ts";
 import { loadRunnableCommands } from "../../test-kit/command-names.ts";
-import { sqliteIn } from "../../test-kit/guard.ts";
 import { startLosingProxy, type Traffic } from "../../test-kit/lost/proxy.ts";
 import { repeating, scenarios } from "../../test-kit/lost/scenarios.ts";
 import { openOffice } from "../../test-kit/lost/trial.ts";
@@ -26,6 +26,7 @@ await office.must(`register import land ${office.write("known.csv", "number,hold
 await office.local(`ledger account --data ${data}`);
 office.write("notary/device.token", "of-a-device");
 office.write("notary/device.server", office.url);
+edit(join(home, "added.db"), "CREATE TABLE deeds (id INTEGER PRIMARY KEY, owner TEXT)");
 
 const ledger = `--ledger ${server} --contract 0x${"1".repeat(40)}`;
 
@@ -48,7 +49,7 @@ const argsByCommand: Readonly<Record<string, string>> = {
   "ledger approve-rules": `land --ledger ${server}`,
   "ledger connect": "connection",
   "witness add": server,
-  "guard add": `added ${sqliteIn(home, data).deeds("added", 1).join(" ")} --vault general`,
+  "guard add": "added --source sqlite:added.db --table deeds --vault general",
   "register show": "land 1",
   "register find": "land Ana",
   "register day-book": "land",

@@ -5,17 +5,15 @@
 import { below } from "../lost/scenarios.ts";
 import { approvalCalls } from "./approvals.ts";
 import { downloadCalls } from "./downloads.ts";
+import { guardCalls } from "./guard.ts";
 import { statementCalls } from "./statements.ts";
 import type { CallScenario } from "./trial.ts";
 import { voteCalls } from "./votes.ts";
 
 /** By command, function, or method of a client. Words after a comma tell several scenarios apart. */
-export const calls: Readonly<Record<string, CallScenario>> = {
-  ...downloadCalls,
-  ...approvalCalls,
-  ...statementCalls,
-  ...voteCalls,
-};
+export const calls: Readonly<Record<string, CallScenario>> = Object.fromEntries(
+  [downloadCalls, guardCalls, approvalCalls, statementCalls, voteCalls].flatMap((group) => Object.entries(group)),
+);
 
 /** They sign and save through the code of another call, which has a scenario. */
 export const triedThrough: Readonly<Record<string, string>> = {

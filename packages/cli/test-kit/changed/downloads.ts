@@ -6,8 +6,6 @@ import { join } from "node:path";
 import { openSealedPdf, parseProofFile, parseTrustFile, sha256, verify } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { isInLog } from "@attestry/core/client/judge";
-import { readRowProof } from "@attestry/core/row";
-import { changed } from "../lost/guard.ts";
 import { birth, certifiedBirth, imported, sale, title } from "../lost/register.ts";
 import type { Office } from "../lost/trial.ts";
 import { stored } from "../lost/vault.ts";
@@ -207,18 +205,6 @@ export const downloadCalls: Readonly<Record<string, CallScenario>> = {
       run: `proof refresh ${id}`,
       reset: () => writeFileSync(path, proof),
       check: () => assertProves(office, readFileSync(path), sha256(Buffer.from(id))),
-    };
-  },
-
-  async "guard prove"(office, id) {
-    await changed(office, id);
-    return {
-      run: `guard prove ${id} deeds 2 --out out/a`,
-      async check({ isSuccess, files }) {
-        if (!isSuccess) return assert.equal(files.size, 0, "it fails, but leaves a file");
-        const { proof, digest } = readRowProof(String(files.get("a")));
-        await assertProves(office, proof, digest);
-      },
     };
   },
 };

@@ -9,15 +9,17 @@ import type { Scenario } from "./trial.ts";
 import { vaultScenarios } from "./vault.ts";
 
 /** By command; options that choose another path through it may follow its name. */
-export const scenarios: Readonly<Record<string, Scenario>> = {
-  ...logScenarios,
-  ...accessScenarios,
-  ...staffScenarios,
-  ...vaultScenarios,
-  ...feedScenarios,
-  ...guardScenarios,
-  ...registerScenarios,
-};
+export const scenarios: Readonly<Record<string, Scenario>> = Object.fromEntries(
+  [
+    logScenarios,
+    accessScenarios,
+    staffScenarios,
+    vaultScenarios,
+    feedScenarios,
+    guardScenarios,
+    registerScenarios,
+  ].flatMap((group) => Object.entries(group)),
+);
 
 /** Services that never end with a result, and the command whose work each repeats. */
 export const repeating: Readonly<Record<string, string>> = { "guard run": "guard scan" };

@@ -1,6 +1,5 @@
 /** What the tour's first screen does not need: the staff, their morning's work, and the work that waits for them. */
 
-import { DatabaseSync } from "node:sqlite";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
@@ -9,7 +8,6 @@ import type { OfficeTask } from "../stage/office-filling.ts";
 import { reportDevices } from "./county-devices.ts";
 import { makeRecoveryKeys, setCertifyingSentences } from "./county-offices.ts";
 import { type CharacterRole, characterNames, staffRoles } from "./county-people.ts";
-import { parcels } from "./county-survey.ts";
 import { fillBirths } from "./fill-births.ts";
 import { fileCrashCase, fileSmallCases, recordMoreEvidence } from "./fill-cases.ts";
 import { fillCourt } from "./fill-court.ts";
@@ -18,6 +16,7 @@ import { findWaitingSale } from "./lot-sales.ts";
 import { setUpAnnex } from "./nightly-export.ts";
 import { signIn } from "./passkeys.ts";
 import { runAudit } from "./run-audit.ts";
+import { guardTaxPayments } from "./tax-payments.ts";
 
 export function listOfficeTasks(context: DemoContext): OfficeTask[] {
   const tasks = [
@@ -53,19 +52,6 @@ async function hireStaff(context: DemoContext): Promise<void> {
 async function lodgeSales(context: DemoContext): Promise<void> {
   await findWaitingSale(context, "registrar");
   await findWaitingSale(context, "maria");
-}
-
-async function guardTaxPayments({ resolvePath, runOrThrow }: DemoContext): Promise<void> {
-  const file = "files/treasurer.db";
-  {
-    using db = new DatabaseSync(resolvePath(file));
-    db.exec("BEGIN; CREATE TABLE payments (parcel INTEGER PRIMARY KEY, dollars INTEGER)");
-    const insert = db.prepare("INSERT INTO payments VALUES (?, ?)");
-    for (const { number, area } of parcels) insert.run(Number(number), 3 * area);
-    db.exec("COMMIT");
-  }
-  await runOrThrow("guard", "add", "treasurer", "--source", `sqlite:${file}`, "--table", "payments");
-  await runOrThrow("guard", "scan", "treasurer", "--every", String(365 * 86_400));
 }
 
 /** The items that an office can complete on one computer. */

@@ -1,0 +1,7 @@
+/** The guard's benchmarks. */
+import type { BenchParts } from "./figure.ts";
+
+export const guardParts: BenchParts = {
+  guard: async () => (await import("./guard.ts")).benchGuard,
+  "guard-tables": async () => (await import("./guard-tables.ts")).benchGuardTables,
+};

@@ -1,0 +1,13 @@
+/** What the guard adds to the command. */
+import type { CommandExtension } from "../command-extension.ts";
+
+export const guardCommands: CommandExtension = {
+  commands: [
+    {
+      name: "guard",
+      summary: "detect changes in an existing database (preview)",
+      load: () => import("./guard.ts"),
+    },
+  ],
+  readStatus: async (context) => (await import("../guard/read-status-part.ts")).readStatusPart(context),
+};
