@@ -5,10 +5,11 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
+import { feedParts } from "./feed-parts.ts";
 import { type BenchParts, type Figure, formatFigure } from "./figure.ts";
 import { guardParts } from "./guard-parts.ts";
 
-const extensionParts: readonly BenchParts[] = [guardParts];
+const extensionParts: readonly BenchParts[] = [feedParts, guardParts];
 
 /**
  * Each part is loaded only when it runs, to keep the heap small. A larger heap costs this process more processor time,
@@ -32,7 +33,6 @@ const benchmarks: BenchParts = {
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
   papers: async () => (await import("./papers.ts")).benchPapers,
   counter: async () => (await import("./counter.ts")).benchCounter,
-  feed: async () => (await import("./feed.ts")).benchFeed,
   cases: async () => (await import("./office-size.ts")).benchCases,
   alerts: async () => (await import("./office-size.ts")).benchAlerts,
   waits: async () => (await import("./waits.ts")).benchWaits,

@@ -101,11 +101,6 @@ export const commands: readonly CommandEntry[] = [
     summary: "manage land, birth and court registers",
     load: () => import("./commands/register.ts"),
   },
-  {
-    name: "feed",
-    summary: "notarize the records in a nightly export (preview)",
-    load: () => import("./commands/feed.ts"),
-  },
   ...extensions.flatMap((extension) => extension.commands),
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
   {

@@ -1,13 +1,20 @@
 import assert from "node:assert/strict";
-import { globSync } from "node:fs";
+import { globSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { writeExport } from "../../../server/test-kit/feeds.ts";
 import { temporaryHome } from "../../test-kit/program.ts";
 import { sortOutEarlierFiles } from "./earlier-files.ts";
 
 const record = "registers/land/records/aa/7.json";
 const about = "vault/files/01/01.about.json";
 const image = "vault/files/01/01.tif";
+
+function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+}
 
 test("an earlier file is kept until the notary hands it out again, or says that it is erased", (t) => {
   const root = temporaryHome(t);
@@ -16,10 +23,10 @@ test("an earlier file is kept until the notary hands it out again, or says that 
     globSync("**/*.*", { cwd: root })
       .map((path) => path.replaceAll("\\", "/"))
       .sort();
-  writeExport(root, { [record]: "record", [about]: "about", [image]: "image" });
+  writeFiles(root, { [record]: "record", [about]: "about", [image]: "image" });
   for (const _twice of [1, 2]) assert.deepEqual(runWith(), { removedCount: 0, keptCount: 3 });
 
-  writeExport(root, { [record]: "repaired", [about]: "repaired" });
+  writeFiles(root, { [record]: "repaired", [about]: "repaired" });
   runWith(record, about, image);
   assert.deepEqual(listFiles(), [`earlier/${image}`, record, about], "the image's download has failed");
 
