@@ -1,9 +1,9 @@
 /** What a check finds, and how a group of checks is run. */
 
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import type { CheckOutcome, CodeDefinition, Facts } from "../../features/code-definition.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type BackupLockCode, backupLockCodes } from "./codes/backup-lock-codes.ts";
-import type { CheckOutcome, CodeDefinition, Facts } from "./codes/code-definition.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
 import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";

@@ -4,7 +4,7 @@
  */
 import { type Schema, v } from "@attestry/core/internal/schema";
 import type { Notice } from "../../access/notices/notices.ts";
-import type { CodeDefinition } from "./codes/code-definition.ts";
+import type { CodeDefinition } from "../../features/code-definition.ts";
 import { daySeconds } from "./expiry.ts";
 import { type CheckItem, definitionByCode } from "./finding.ts";
 import { type HeldNotice, releaseNotices } from "./gather-notices.ts";

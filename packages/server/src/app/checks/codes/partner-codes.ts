@@ -1,6 +1,7 @@
 /** The codes of the check of paired offices. */
+
+import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "../../../features/code-definition.ts";
 import type { PartnerHealth } from "../../../features/pairing/partner-watch.ts";
-import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "./code-definition.ts";
 
 export type PartnerCode = `partner-${PartnerHealth["condition"] | "ended"}`;
 

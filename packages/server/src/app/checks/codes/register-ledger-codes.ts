@@ -1,6 +1,7 @@
 /** The codes of the check of registers' ledgers. */
+
+import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "../../../features/code-definition.ts";
 import type { LedgerCondition } from "../../../features/registers/ledger/ledger-health.ts";
-import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "./code-definition.ts";
 
 export type RegisterLedgerCode = `register-ledger-${LedgerCondition["code"]}`;
 

@@ -1,6 +1,15 @@
 /** The codes of the checks of the running notary, and of the services that it depends on. */
+
+import {
+  afterHalfAnHour,
+  type CodeDefinition,
+  fail,
+  pass,
+  toDo,
+  unknown,
+  warn,
+} from "../../../features/code-definition.ts";
 import { confirmClockHint } from "../../../log/unconfirmed-time.ts";
-import { afterHalfAnHour, type CodeDefinition, fail, pass, toDo, unknown, warn } from "./code-definition.ts";
 
 export type ServiceCode =
   | "not-checked"

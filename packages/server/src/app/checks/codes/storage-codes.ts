@@ -1,7 +1,8 @@
 /** The codes of the checks of what is stored: keys, settings, disks, backups and audits. */
+
+import { type CodeDefinition, type Facts, fail, pass, toDo, unknown, warn } from "../../../features/code-definition.ts";
 import { registersKeyMissingMessage, vaultKeyMissingMessage } from "../../../features/vault/keyring-status.ts";
 import { snapshotsOffProblem, snapshotsOffRemedy } from "../../../platform/db/sqlserver/snapshot-options.ts";
-import { type CodeDefinition, type Facts, fail, pass, toDo, unknown, warn } from "./code-definition.ts";
 
 export type StorageCode =
   | `permissions-${"private" | "open" | "foreign"}`

@@ -1,5 +1,5 @@
 /** The codes of the checks of erasures, and of stored files' owners. */
-import { type CodeDefinition, fail, warn } from "./code-definition.ts";
+import { type CodeDefinition, fail, warn } from "../../../features/code-definition.ts";
 
 export type StoredFileCode =
   | `erasure-${"held" | "in-case" | "copy-kept" | "part-kept" | "failed"}`

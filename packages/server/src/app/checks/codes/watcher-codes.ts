@@ -1,6 +1,7 @@
 /** The codes of the checks of guards and devices. */
+
+import { afterHalfAnHour, type CodeDefinition, pass, stalled, unknown } from "../../../features/code-definition.ts";
 import type { GuardProblem } from "../../../features/guards/guard-problems.ts";
-import { afterHalfAnHour, type CodeDefinition, pass, stalled, unknown } from "./code-definition.ts";
 
 export type WatcherCode =
   | `guard-${"working" | GuardProblem}`
