@@ -9,8 +9,6 @@ import { exportFeature } from "../features/export/export-routes.ts";
 import type { Feature } from "../features/feature.ts";
 import { feedsFeature } from "../features/feeds/feeds-feature.ts";
 import type { FeedRouteContext } from "../features/feeds/routes/feed-routes.ts";
-import type { GuardRouteContext } from "../features/guards/guard-routes.ts";
-import { guardsFeature } from "../features/guards/guards-feature.ts";
 import { pairingFeature } from "../features/pairing/pairing-feature.ts";
 import type { PairingRouteContext } from "../features/pairing/pairing-routes.ts";
 import { registersFeature } from "../features/registers/registers-feature.ts";
@@ -26,21 +24,24 @@ export interface FeatureRouteContext
     DeviceRouteContext,
     DisclosureRouteContext,
     RegisterRouteContext,
-    GuardRouteContext,
     FeedRouteContext,
     WalletRouteContext,
     PairingRouteContext,
     ApiClientRouteContext {}
 
-/** The audit and the repair take the features' collections in this order. */
-export const allFeatures: readonly Feature<FeatureRouteContext>[] = [
-  apiClientsFeature,
-  guardsFeature,
-  staffFeature,
-  vaultFeature,
-  registersFeature,
-  evidenceFeature,
-  pairingFeature,
-  feedsFeature,
-  exportFeature,
-];
+/** The audit and the repair take the features' collections in this order. The routes' headings follow it too. */
+export function listFeaturesWith<Extension>(
+  extensions: readonly Extension[],
+): readonly (Feature<FeatureRouteContext> | Extension)[] {
+  return [
+    apiClientsFeature,
+    staffFeature,
+    vaultFeature,
+    registersFeature,
+    evidenceFeature,
+    pairingFeature,
+    feedsFeature,
+    ...extensions,
+    exportFeature,
+  ];
+}

@@ -12,9 +12,9 @@ import type { ApiClients } from "../features/api-clients/api-clients.ts";
 import type { Devices } from "../features/evidence/devices/devices.ts";
 import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import type { Feeds } from "../features/feeds/feeds.ts";
-import type { Guards } from "../features/guards/guards.ts";
 import type { Pairings } from "../features/pairing/pairings.ts";
 import type { Registers } from "../features/registers/registers.ts";
+import type { OpenExtension } from "../features/registers/server-extension.ts";
 import type { Wallets } from "../features/registers/wallets/wallets.ts";
 import type { Vault } from "../features/vault/vault.ts";
 import type { Notary } from "../notary/notary.ts";
@@ -107,8 +107,8 @@ export interface AppOptions extends AppSettings {
   readonly alarms?: Alarms;
   /** The recording devices; without it their routes do not exist. */
   readonly devices?: Devices;
-  /** The guards that report to this notary; without it their routes do not exist. */
-  readonly guards?: Guards;
+  /** The opened extensions; without them their routes do not exist. */
+  readonly extensions?: readonly OpenExtension[];
   /** The feeds from offices' own systems; without it their routes do not exist. */
   readonly feeds?: Feeds | undefined;
   /** The offices that this one is paired with; without it the notary is no witness. */
@@ -141,7 +141,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     isStopping,
     alarmsFor: ({ principal }) => ({
       ...options.alarms?.statusFor(principal),
-      ...(options.guards?.hasPendingAlarm() && { guardAlarm: true }),
+      ...(options.extensions?.some((extension) => extension.hasPendingAlarm?.()) && { guardAlarm: true }),
       ...(options.backups?.failureMessage() !== undefined && { backupAlarm: true }),
       ...(options.checks?.hasFailure() && { checkAlarm: true }),
       ...(principal && options.notices && isDeliveryFailing(options.notices) && { noticeAlarm: true }),

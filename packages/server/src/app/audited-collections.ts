@@ -6,13 +6,14 @@ import { accessCollections } from "../access/collections/index.ts";
 import type { AccessSources } from "../access/collections/recorded-actions.ts";
 import { requestKeyRows } from "../access/request-keys.ts";
 import { sharedValueRows } from "../access/shared-values.ts";
+import { extensions } from "../extensions.ts";
 import type { Collection } from "../log/state/collection.ts";
 import { peerCollections } from "../notary/peers/peer-collections.ts";
-import { allFeatures } from "./all-features.ts";
+import { listFeaturesWith } from "./all-features.ts";
 
 export const auditedCollections: readonly Collection<object, AccessSources>[] = [
   ...accessCollections,
-  ...allFeatures.flatMap(({ collections }) => collections),
+  ...listFeaturesWith(extensions).flatMap(({ collections }) => collections),
   requestKeyRows,
   sharedValueRows,
   ...peerCollections,

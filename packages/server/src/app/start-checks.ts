@@ -29,7 +29,10 @@ import type { Features } from "./start-features.ts";
 
 export interface CheckDeps
   extends BaseServices,
-    Pick<Features, "access" | "devices" | "guards" | "feeds" | "pairings" | "registers" | "vault" | "ownersUpgrade"> {
+    Pick<
+      Features,
+      "access" | "devices" | "extensions" | "feeds" | "pairings" | "registers" | "vault" | "ownersUpgrade"
+    > {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   readonly servedTls: ServedTls;
@@ -40,7 +43,12 @@ export interface CheckDeps
 const costlyIntervalSeconds = 2400;
 
 export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch {
-  const { folder, notary, notices, alarms, backups, guards, logger } = deps;
+  const { folder, notary, notices, alarms, backups, extensions, logger } = deps;
+  const unattendedChecks: typeof watcherChecks = Object.assign(
+    {},
+    ...extensions.map(({ checks }) => checks),
+    watcherChecks,
+  );
   let costly: { readonly time: number; readonly items: readonly CheckItem[] } | undefined;
   let mailTriedAt = 0;
 
@@ -69,7 +77,8 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       backupIntervalSeconds: options.backups?.intervalSeconds,
       auditIntervalSeconds: options.auditEvery,
     };
-    const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm: guards.hasPendingAlarm() };
+    const guardAlarm = extensions.some((extension) => extension.hasPendingAlarm?.());
+    const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm };
     const processItems = await run(processChecks, describeProcess(options, deps, now));
     // A copy that only serves, or awaits the decision on its restore, connects to no ledger.
     const registerLedgerItems =
@@ -83,7 +92,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...registerLedgerItems,
       ...(hasNamedNodes ? [] : await run(ledgerNodeChecks, notary.status.anchoring.places)),
       ...(await run(partnerChecks, { listPairings: deps.pairings.list, now })),
-      ...(await run(watcherChecks, deps)),
+      ...(await run(unattendedChecks, deps)),
       ...(await run(storedFileChecks, deps)),
       ...processItems,
       ...(await run(predecessorChecks, deps)),
@@ -96,7 +105,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
 
   return watchChecks({
     runList,
-    runQuickList: () => runChecks(watcherChecks, deps, notary.timeZone),
+    runQuickList: () => runChecks(unattendedChecks, deps, notary.timeZone),
     notices,
     path: folder.toldFindings,
     peers: notary.peers,

@@ -4,6 +4,7 @@ import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
 import { createSharedValues } from "../access/shared-values.ts";
+import { extensions } from "../extensions.ts";
 import { createApiClients } from "../features/api-clients/api-clients.ts";
 import { loadDevices } from "../features/evidence/devices/devices.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
@@ -11,9 +12,9 @@ import { createFeeds } from "../features/feeds/feeds.ts";
 import { checkFeedsFolder } from "../features/feeds/sources/find-exports.ts";
 import { createFeedFacts } from "../features/feeds/store/feed-facts.ts";
 import { createFeedStore } from "../features/feeds/store/feed-store.ts";
-import { loadGuards } from "../features/guards/guards.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
 import { openRegisters } from "../features/registers/open-registers.ts";
+import type { OpenExtension } from "../features/registers/server-extension.ts";
 import { createWallets } from "../features/registers/wallets/wallets.ts";
 import type { VaultComponents } from "../features/vault/create-vault.ts";
 import { openVault } from "../features/vault/open-vault.ts";
@@ -39,7 +40,9 @@ import { registersUpgrade } from "./upgrade/registers/index.ts";
 
 /** What the routes get of each feature. */
 export interface Features
-  extends Required<Pick<AppOptions, "devices" | "guards" | "feeds" | "pairings" | "vault" | "registers" | "wallets">> {
+  extends Required<
+    Pick<AppOptions, "devices" | "extensions" | "feeds" | "pairings" | "vault" | "registers" | "wallets">
+  > {
   readonly access: AccessControl;
   readonly disclosureService: DisclosureService;
   readonly apiClients: ReturnType<typeof createApiClients>;
@@ -90,16 +93,6 @@ export async function startFeatures(
     logger,
   });
   const upgradeAccess = await findAccessUpgrade({ access, notary, movedCredentials, now, logger });
-  const guards = await loadGuards({
-    summariesPath: folder.guardReports,
-    notary,
-    access,
-    notices,
-    serveOnly,
-    now,
-    logger,
-  });
-  cleanup.defer(guards.close);
   const devices = loadDevices({
     access,
     issuers: notary.issuers,
@@ -231,11 +224,18 @@ export async function startFeatures(
       logger,
     });
   if (feeds !== undefined) cleanup.defer(feeds.close);
+  const openExtensions: OpenExtension[] = [];
+  for (const extension of extensions) {
+    const opened = await extension.open({ options, folder, notary, access, notices, vault, registers, now, logger });
+    if (opened === undefined) continue;
+    cleanup.defer(opened.close);
+    openExtensions.push(opened);
+  }
   return {
     access,
     devices,
     feeds,
-    guards,
+    extensions: openExtensions,
     pairings,
     apiClients,
     vault,

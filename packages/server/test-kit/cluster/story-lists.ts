@@ -7,7 +7,8 @@
 export const furtherStories: Readonly<Record<string, "all" | readonly string[]>> = {
   "access/open-id.full.test.ts": ["a provider's user is on the staff"],
   "access/routes/session-routes.test.ts": ["only the data folder's token"],
-  "app/checks/watcher-checks.full.test.ts": ["devices are judged", "a guard that is not watching"],
+  "app/checks/watcher-checks.full.test.ts": ["devices are judged"],
+  "features/guards/guard-check.full.test.ts": "all",
   "app/public-time-stamps.test.ts": ["an administrator's choice"],
   "app/routes/introduction-routes.test.ts": "all",
   "app/routes/next-request.full.test.ts": "all",

@@ -1,6 +1,7 @@
 /** What a check finds, and how a group of checks is run. */
 
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import { type ExtensionCode, extensions } from "../../extensions.ts";
 import type { CheckOutcome, CodeDefinition, Facts } from "../../features/code-definition.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type BackupLockCode, backupLockCodes } from "./codes/backup-lock-codes.ts";
@@ -17,6 +18,7 @@ import { type WatcherCode, watcherCodes } from "./codes/watcher-codes.ts";
 
 export type FindingCode =
   | ExpiryCode
+  | ExtensionCode
   | FeedCode
   | OfficeCode
   | PartnerCode
@@ -28,6 +30,11 @@ export type FindingCode =
   | StoredFileCode
   | WatcherCode;
 
+const extensionCodes: Readonly<Record<ExtensionCode, CodeDefinition>> = Object.assign(
+  {},
+  ...extensions.map(({ codes }) => codes),
+);
+
 export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...officeCodes,
   ...serviceCodes,
@@ -35,6 +42,7 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...proxyCodes,
   ...registerLedgerCodes,
   ...feedCodes,
+  ...extensionCodes,
   ...watcherCodes,
   ...storageCodes,
   ...backupLockCodes,

@@ -1,17 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createAccessClient, createDeviceClient, createGuardClient, createNotaryClient } from "@attestry/core/client";
+import { createAccessClient, createDeviceClient, createNotaryClient } from "@attestry/core/client";
 import { wellReport } from "../../../test-kit/device-report.ts";
-import { inventGuard } from "../../../test-kit/guard.ts";
-import { createIssuer, startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { listFindings } from "../../../test-kit/list-findings.ts";
+import { createIssuer, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { runChecks } from "./finding.ts";
 
 const hourMs = 3_600_000;
-
-async function listFindings(server: TestServer, name: string): Promise<string[]> {
-  const { items } = await createAccessClient({ url: server.url, token: server.token }).checks();
-  return items.filter(({ check }) => check === name).map(({ code, about, count }) => `${code} ${about ?? count}`);
-}
 
 test("devices are judged by their reports and their silence, also after a restart, until they are revoked", async (t) => {
   let aheadMs = 0;
@@ -82,30 +77,6 @@ test("a restart of a recorder or of the notary hides no dead camera", async (t) 
     "device-silent stopped",
     "device-failing looping",
   ]);
-});
-
-test("a guard that is not watching warns until it is mended or retired", async (t) => {
-  let aheadMs = 0;
-  const server = await startTestServer(t, { registers: [], clock: () => Date.now() + aheadMs });
-  const notary = createNotaryClient({ url: server.url });
-  const guards = createGuardClient({ url: server.url, token: server.token });
-  const scan = inventGuard("county", server.issuer);
-  const unreadable = { reason: "table-unreadable", table: "liens", columns: [], rows: 0 };
-  await notary.reportScans([await scan(server, { notices: [unreadable] })]);
-  assert.deepEqual(await listFindings(server, "guards"), ["guard-unreadable county"]);
-  aheadMs = 37 * hourMs;
-  assert.deepEqual(await listFindings(server, "guards"), ["guard-unscheduled county", "guard-unreadable county"]);
-  await notary.reportScans([await scan(server, { every: 3600 })]);
-  assert.deepEqual(await listFindings(server, "guards"), ["guard-working county"]);
-
-  aheadMs += 2 * hourMs;
-  const [county] = await guards.list();
-  assert.ok(county);
-  const alarmIds = county.alarms.map(({ id }) => id);
-  await guards.acknowledge(alarmIds, "DBA is informed");
-  assert.deepEqual(await listFindings(server, "guards"), ["guard-overdue county"]);
-  assert.equal((await guards.retire(county, "shut down")).retired?.reason, "shut down");
-  assert.deepEqual(await listFindings(server, "guards"), []);
 });
 
 test("a check that throws or hangs fails the status", async (t) => {

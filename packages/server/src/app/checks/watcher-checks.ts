@@ -1,22 +1,17 @@
-/** The checks of what works unattended: feeds, guards and devices. None passes without a recent success. */
-import type { GuardState } from "@attestry/core/client";
+/** The checks of what works unattended: feeds and devices. None passes without a recent success. */
 import type { Device, Devices } from "../../features/evidence/devices/devices.ts";
 import { listConditions } from "../../features/feeds/describe-feed.ts";
 import type { Feeds } from "../../features/feeds/feeds.ts";
-import type { Guards } from "../../features/guards/guards.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export interface WatcherSubject {
   readonly feeds: Pick<Feeds, "list"> | undefined;
-  readonly guards: Pick<Guards, "listKnown">;
   readonly devices: Pick<Devices, "list">;
 }
 
 export const watcherChecks: Checks<WatcherSubject> = {
   feeds: ({ feeds }) => checkFeeds(feeds),
-
-  guards: async ({ guards }) => (await guards.listKnown()).flatMap(checkGuard),
 
   async devices({ devices }) {
     const all = await devices.list();
@@ -32,18 +27,6 @@ export async function checkFeeds(feeds: WatcherSubject["feeds"]): Promise<CheckR
       ({ condition, ...facts }): CheckResult => ({ code: `feed-${condition}`, about: feed.name, ...facts }),
     ),
   );
-}
-
-function checkGuard({ name: about, problems = [], retired, scans, unreadableTables }: GuardState): CheckResult[] {
-  if (retired !== undefined) return [];
-  const time = scans.findLast(({ kind }) => kind === "scan")?.time;
-  const facts = { about, ...(time !== undefined && { time }) };
-  if (problems.length === 0) return [{ code: "guard-working", ...facts }];
-  return problems.map((problem) => ({
-    code: `guard-${problem}`,
-    ...facts,
-    ...(problem === "unreadable" && { count: unreadableTables ?? 0 }),
-  }));
 }
 
 function checkDevice({ credential, health, lastSeenAt, lastReport }: Device): CheckResult[] {

@@ -18,7 +18,7 @@ import { searchRoutes } from "../../notary/routes/search-routes.ts";
 import { statusProofRoutes } from "../../notary/routes/status-proof-routes.ts";
 import { statusRoutes } from "../../notary/routes/status-routes.ts";
 import { timeStampRoutes } from "../../platform/tsa/time-stamp-routes.ts";
-import { allFeatures } from "../all-features.ts";
+import { listFeaturesWith } from "../all-features.ts";
 import { auditRoutes } from "./audit-routes.ts";
 import { backupRoutes } from "./backup-routes.ts";
 import { checklistRoutes } from "./checklist-routes.ts";
@@ -71,7 +71,8 @@ const firstHeadings = [
 ];
 
 export async function addApiRoutes(app: FastifyInstance, context: RouteContext): Promise<void> {
-  const tables = [...allFeatures.map(({ routes }) => routes), baseRoutes];
+  const features = listFeaturesWith(context.extensions ?? []);
+  const tables: RoutesByHeading<RouteContext>[] = [...features.map(({ routes }) => routes), baseRoutes];
   const headings = new Set([...firstHeadings, ...tables.flatMap((table) => Object.keys(table))]);
   for (const heading of headings)
     for (const routes of tables.flatMap((table) => table[heading] ?? []))

@@ -1,6 +1,7 @@
 /** The combined context of all groups of routes. */
 
 import type { NoticeRouteContext } from "../../access/notices/notice-routes.ts";
+import type { OpenExtension } from "../../features/registers/server-extension.ts";
 import type { StatusRouteContext } from "../../notary/routes/status-routes.ts";
 import type { NotaryAuthority } from "../../platform/tsa/notary-authority.ts";
 import type { FeatureRouteContext } from "../all-features.ts";
@@ -22,6 +23,7 @@ export interface RouteContext extends FeatureRouteContext, StatusRouteContext, N
   readonly checks?: CheckWatch | undefined;
   readonly timeStamps?: PublicTimeStamps | undefined;
   readonly succession?: Succession | undefined;
+  readonly extensions?: readonly OpenExtension[] | undefined;
   /** Plans ledger networks. */
   readonly networks?: Networks | undefined;
 }

@@ -6,10 +6,6 @@ import { guardLimits } from "./guard-limits.ts";
 import { guardProblems } from "./guard-problems.ts";
 import { type Guards, maxListedAlarms } from "./guards.ts";
 
-export interface GuardRouteContext {
-  readonly guards?: Guards | undefined;
-}
-
 const strict = { additionalProperties: false } as const;
 const countSchema = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const timeSchema = Type.String({ description: "ISO 8601, by the notary's clock" });
@@ -87,8 +83,7 @@ const guardSchema = defineResource("GuardState", "A guard that has reported to t
   }),
 });
 
-export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteContext): Promise<void> {
-  if (guards === undefined) return;
+export async function guardRoutes(app: FastifyInstance, guards: Guards): Promise<void> {
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
   app.get("/v1/guards", {

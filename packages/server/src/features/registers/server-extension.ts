@@ -1,0 +1,44 @@
+/** What an optional part gives to the server as one value. The server's `extensions.ts` lists these values. */
+import type { Logger } from "pino";
+import type { AccessControl } from "../../access/access-control.ts";
+import type { Notices } from "../../access/notices/notices.ts";
+import type { Notary } from "../../notary/notary.ts";
+import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import type { CodeDefinition, Facts } from "../code-definition.ts";
+import type { Feature, RoutesByHeading } from "../feature.ts";
+import type { Vault } from "../vault/vault.ts";
+import type { Registers } from "./registers.ts";
+
+export interface ServerExtension<Code extends string = string> extends Pick<Feature<unknown>, "collections"> {
+  /** What the findings of its checks mean. */
+  readonly codes: Readonly<Record<Code, CodeDefinition>>;
+  /** Runs after all features have opened. Returns undefined if it cannot work on this notary. */
+  open(deps: ExtensionDeps): Promise<OpenExtension<Code> | undefined>;
+}
+
+export interface ExtensionDeps {
+  readonly options: { readonly serveOnly?: boolean | undefined };
+  readonly folder: DataFolder;
+  readonly notary: Notary;
+  readonly access: AccessControl;
+  readonly notices: Notices;
+  readonly vault: Vault;
+  /** Undefined if the notary runs without registers. */
+  readonly registers: Registers | undefined;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Logger;
+}
+
+export interface Finding<Code extends string> extends Facts {
+  readonly code: Code;
+}
+
+export interface OpenExtension<Code extends string = string> {
+  readonly routes: RoutesByHeading<unknown>;
+  /** By their names. They also run while the server starts, so they must be quick. */
+  readonly checks: Readonly<Record<string, () => Promise<Finding<Code>[]>>>;
+  /** The status shows it as `guardAlarm`. */
+  hasPendingAlarm?(): boolean;
+  close(): Promise<void>;
+}
