@@ -7,8 +7,6 @@ import type { DisclosureRouteContext } from "../features/evidence/disclosure/rou
 import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
 import { exportFeature } from "../features/export/export-routes.ts";
 import type { Feature } from "../features/feature.ts";
-import { feedsFeature } from "../features/feeds/feeds-feature.ts";
-import type { FeedRouteContext } from "../features/feeds/routes/feed-routes.ts";
 import { pairingFeature } from "../features/pairing/pairing-feature.ts";
 import type { PairingRouteContext } from "../features/pairing/pairing-routes.ts";
 import { registersFeature } from "../features/registers/registers-feature.ts";
@@ -24,7 +22,6 @@ export interface FeatureRouteContext
     DeviceRouteContext,
     DisclosureRouteContext,
     RegisterRouteContext,
-    FeedRouteContext,
     WalletRouteContext,
     PairingRouteContext,
     ApiClientRouteContext {}
@@ -40,7 +37,6 @@ export function listFeaturesWith<Extension>(
     registersFeature,
     evidenceFeature,
     pairingFeature,
-    feedsFeature,
     ...extensions,
     exportFeature,
   ];

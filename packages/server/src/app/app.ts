@@ -11,7 +11,6 @@ import { slowFailedSignIns } from "../access/slow-failed-sign-ins.ts";
 import type { ApiClients } from "../features/api-clients/api-clients.ts";
 import type { Devices } from "../features/evidence/devices/devices.ts";
 import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
-import type { Feeds } from "../features/feeds/feeds.ts";
 import type { Pairings } from "../features/pairing/pairings.ts";
 import type { Registers } from "../features/registers/registers.ts";
 import type { OpenExtension } from "../features/registers/server-extension.ts";
@@ -109,8 +108,6 @@ export interface AppOptions extends AppSettings {
   readonly devices?: Devices;
   /** The opened extensions; without them their routes do not exist. */
   readonly extensions?: readonly OpenExtension[];
-  /** The feeds from offices' own systems; without it their routes do not exist. */
-  readonly feeds?: Feeds | undefined;
   /** The offices that this one is paired with; without it the notary is no witness. */
   readonly pairings?: Pairings;
   /** The programs that the notary signs for; without it their routes do not exist. */

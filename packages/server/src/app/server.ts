@@ -161,7 +161,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
       serveOnly || apiClients.start(),
       serveOnly || features.disclosureService.start(),
     ]);
-    if (!serveOnly) features.feeds?.start();
+    if (!serveOnly) for (const extension of features.extensions) extension.start?.();
   };
   if (isWaiting)
     notary.pause.onDecided(async () => {

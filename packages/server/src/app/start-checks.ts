@@ -29,10 +29,7 @@ import type { Features } from "./start-features.ts";
 
 export interface CheckDeps
   extends BaseServices,
-    Pick<
-      Features,
-      "access" | "devices" | "extensions" | "feeds" | "pairings" | "registers" | "vault" | "ownersUpgrade"
-    > {
+    Pick<Features, "access" | "devices" | "extensions" | "pairings" | "registers" | "vault" | "ownersUpgrade"> {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   readonly servedTls: ServedTls;

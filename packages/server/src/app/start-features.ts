@@ -8,10 +8,6 @@ import { extensions } from "../extensions.ts";
 import { createApiClients } from "../features/api-clients/api-clients.ts";
 import { loadDevices } from "../features/evidence/devices/devices.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
-import { createFeeds } from "../features/feeds/feeds.ts";
-import { checkFeedsFolder } from "../features/feeds/sources/find-exports.ts";
-import { createFeedFacts } from "../features/feeds/store/feed-facts.ts";
-import { createFeedStore } from "../features/feeds/store/feed-store.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
 import { openRegisters } from "../features/registers/open-registers.ts";
 import type { OpenExtension } from "../features/registers/server-extension.ts";
@@ -40,9 +36,7 @@ import { registersUpgrade } from "./upgrade/registers/index.ts";
 
 /** What the routes get of each feature. */
 export interface Features
-  extends Required<
-    Pick<AppOptions, "devices" | "extensions" | "feeds" | "pairings" | "vault" | "registers" | "wallets">
-  > {
+  extends Required<Pick<AppOptions, "devices" | "extensions" | "pairings" | "vault" | "registers" | "wallets">> {
   readonly access: AccessControl;
   readonly disclosureService: DisclosureService;
   readonly apiClients: ReturnType<typeof createApiClients>;
@@ -154,7 +148,7 @@ export async function startFeatures(
     endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
     alertNetworks: options.alertNetworks,
     createFeedFacts: (deriveSecret) =>
-      createFeedFacts(createFeedStore({ access, deriveSecret, readLogSize: () => notary.status.head.size })),
+      extensions.find(({ createFeedFacts }) => createFeedFacts)?.createFeedFacts?.({ notary, access }, deriveSecret),
     mail: notices.publicMail,
     strangerLimits: options.strangerLimits,
     upgrade: {
@@ -209,21 +203,6 @@ export async function startFeatures(
       issuerName: agency?.name ?? notary.origin,
       now,
     });
-  if (options.feedsFolder !== undefined) checkFeedsFolder(options.feedsFolder, folder.folder);
-  const feeds =
-    registers &&
-    createFeeds({
-      folder: options.feedsFolder,
-      cacheFolder: folder.feedCache,
-      notary,
-      access,
-      notices,
-      registers,
-      vault,
-      now,
-      logger,
-    });
-  if (feeds !== undefined) cleanup.defer(feeds.close);
   const openExtensions: OpenExtension[] = [];
   for (const extension of extensions) {
     const opened = await extension.open({ options, folder, notary, access, notices, vault, registers, now, logger });
@@ -234,7 +213,6 @@ export async function startFeatures(
   return {
     access,
     devices,
-    feeds,
     extensions: openExtensions,
     pairings,
     apiClients,

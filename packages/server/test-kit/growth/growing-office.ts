@@ -15,6 +15,9 @@ import { inventName } from "../registers/name-pairs.ts";
 import { postponeJobs } from "./postpone-jobs.ts";
 import { type SignOnProvider, startSignOnProvider } from "./sign-on-provider.ts";
 
+/** The register that gets a night again and again. Its feed has the same name. */
+export const fedRegister = "archive";
+
 /** Work that can be repeated, by its name. It throws if the notary refuses it. */
 export type Tasks = Readonly<Record<string, () => Promise<unknown>>>;
 

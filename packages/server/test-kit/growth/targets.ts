@@ -4,8 +4,7 @@ import { wishFor } from "../disclosure.ts";
 import { randomContent } from "../http/vault.ts";
 import { inventName } from "../registers/name-pairs.ts";
 import type { Parameters } from "../simulation/withdrawals/world.ts";
-import type { GrowingOffice, Tasks } from "./growing-office.ts";
-import { fedRegister } from "./tasks/feeds.ts";
+import { fedRegister, type GrowingOffice, type Tasks } from "./growing-office.ts";
 
 export interface Targets {
   /** Values for a route's parameters and members, by their names. */

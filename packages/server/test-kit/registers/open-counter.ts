@@ -5,10 +5,10 @@ import type { PublicMailMessage } from "../../src/access/notices/notice-channels
 import type { ServerOptions } from "../../src/app/server.ts";
 import { startBaseServices } from "../../src/app/start-base-services.ts";
 import { startFeatures } from "../../src/app/start-features.ts";
-import type { Feeds } from "../../src/features/feeds/feeds.ts";
 import type { Counter, CounterRequest } from "../../src/features/registers/counter/counter.ts";
 import { anonymousViewer, registrarViewer } from "../../src/features/registers/records/audience/viewer.ts";
 import type { Registers } from "../../src/features/registers/registers.ts";
+import type { OpenExtension } from "../../src/features/registers/server-extension.ts";
 import type { Vault } from "../../src/features/vault/vault.ts";
 import type { Notary } from "../../src/notary/notary.ts";
 import { temporaryFolder } from "../notary.ts";
@@ -19,7 +19,7 @@ export interface TestCounter {
   readonly notary: Notary;
   readonly access: AccessControl;
   readonly vault: Vault;
-  readonly feeds: Feeds;
+  readonly extensions: readonly OpenExtension[];
   /** The mail to the public. */
   readonly letters: readonly PublicMailMessage[];
   /** The fields of a record, as a registrar sees them. */
@@ -39,11 +39,10 @@ export async function openCounter(t: TestContext, settings: Partial<ServerOption
   const letters: PublicMailMessage[] = [];
   const publicMail = { isEnabled: () => true, send: async (letter: PublicMailMessage) => void letters.push(letter) };
   const notices = { ...base.notices, publicMail };
-  const { registers, vault, access, feeds } = await startFeatures(options, { ...base, notices }, opening, {
+  const { registers, vault, access, extensions } = await startFeatures(options, { ...base, notices }, opening, {
     reportProgress() {},
   });
-  if (registers === undefined || vault === undefined || feeds === undefined)
-    throw new Error("The notary has no registers, or no vault.");
+  if (registers === undefined || vault === undefined) throw new Error("The notary has no registers, or no vault.");
   const counter = registers.createCounter(vault);
   opening.defer(counter.close);
   return {
@@ -51,7 +50,7 @@ export async function openCounter(t: TestContext, settings: Partial<ServerOption
     registers,
     vault,
     access,
-    feeds,
+    extensions,
     letters,
     notary: base.notary,
     async fieldsOf(number) {

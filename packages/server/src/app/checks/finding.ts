@@ -6,7 +6,6 @@ import type { CheckOutcome, CodeDefinition, Facts } from "../../features/code-de
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type BackupLockCode, backupLockCodes } from "./codes/backup-lock-codes.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
-import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
 import { type PartnerCode, partnerCodes } from "./codes/partner-codes.ts";
 import { type ProxyCode, proxyCodes } from "./codes/proxy-codes.ts";
@@ -19,7 +18,6 @@ import { type WatcherCode, watcherCodes } from "./codes/watcher-codes.ts";
 export type FindingCode =
   | ExpiryCode
   | ExtensionCode
-  | FeedCode
   | OfficeCode
   | PartnerCode
   | ProxyCode
@@ -41,7 +39,6 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...partnerCodes,
   ...proxyCodes,
   ...registerLedgerCodes,
-  ...feedCodes,
   ...extensionCodes,
   ...watcherCodes,
   ...storageCodes,

@@ -1,18 +1,13 @@
-/** The checks of what works unattended: feeds and devices. None passes without a recent success. */
+/** The check of devices, which work unattended. None passes without a recent success. */
 import type { Device, Devices } from "../../features/evidence/devices/devices.ts";
-import { listConditions } from "../../features/feeds/describe-feed.ts";
-import type { Feeds } from "../../features/feeds/feeds.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export interface WatcherSubject {
-  readonly feeds: Pick<Feeds, "list"> | undefined;
   readonly devices: Pick<Devices, "list">;
 }
 
 export const watcherChecks: Checks<WatcherSubject> = {
-  feeds: ({ feeds }) => checkFeeds(feeds),
-
   async devices({ devices }) {
     const all = await devices.list();
     const count = all.filter(({ health }) => health === "working").length;
@@ -20,14 +15,6 @@ export const watcherChecks: Checks<WatcherSubject> = {
     return [...all.flatMap(checkDevice), ...(count > 0 ? [{ code: "devices-working", count, names } as const] : [])];
   },
 };
-
-export async function checkFeeds(feeds: WatcherSubject["feeds"]): Promise<CheckResult[]> {
-  return ((await feeds?.list()) ?? []).flatMap((feed) =>
-    listConditions(feed).map(
-      ({ condition, ...facts }): CheckResult => ({ code: `feed-${condition}`, about: feed.name, ...facts }),
-    ),
-  );
-}
 
 function checkDevice({ credential, health, lastSeenAt, lastReport }: Device): CheckResult[] {
   const facts = { about: credential.name, time: toIsoTime(lastSeenAt ?? credential.addedAt) };

@@ -184,7 +184,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       if (notary.pause.isUndecided()) await findTakeoverCode(); // a rehearsal must not keep the old log
       await notary.pause.keepOldLog();
       await registers?.numberGaps.skipLostNumbers(principalOf(request));
-      await context.feeds?.noteRestore();
+      for (const extension of context.extensions ?? []) await extension.noteRestore?.();
       // Only the administrator's own word says that the lost acts were repeated.
       const gaps = request.body.scope === "all" ? (await notary.readGaps()).filter((gap) => !gap.isRepeated) : [];
       const statedFacts = [...restores.prepareConfirmation(scope), ...gaps.map((gap) => createRepeatedFact(gap.index))];

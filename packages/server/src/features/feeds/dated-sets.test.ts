@@ -6,6 +6,7 @@ import { type TestContext, test } from "node:test";
 import type { FeedMapping } from "@attestry/intake/feed";
 import { zipSync } from "fflate";
 import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
+import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -16,7 +17,6 @@ import {
   writeExport,
 } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { openCounter } from "../../../test-kit/registers/open-counter.ts";
 import { localPrincipal } from "../../access/roles.ts";
 import type { StoredNight } from "./store/feed-store.ts";
 import { findMergedState } from "./take-sets.ts";
@@ -31,7 +31,7 @@ function setOf(day: number, documents: readonly BrowardDocument[]): ExportFiles 
 async function start(t: TestContext) {
   const feedsFolder = temporaryFolder(t);
   const clock = { aheadMs: 0 };
-  const { feeds } = await openCounter(t, { feedsFolder, clock: () => Date.now() + clock.aheadMs });
+  const { feeds } = await openFeedCounter(t, { feedsFolder, clock: () => Date.now() + clock.aheadMs });
   const folder = join(feedsFolder, "daily");
   const setUp = (scope: FeedMapping["scope"]) =>
     feeds.propose(localPrincipal, register, {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
+import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -14,7 +15,6 @@ import {
 } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
-import { openCounter } from "../../../test-kit/registers/open-counter.ts";
 import { createLocalPrincipal, localPrincipal } from "../../access/roles.ts";
 import { createFeedStore } from "./store/feed-store.ts";
 
@@ -140,7 +140,7 @@ test("an export that is taken again brings back nothing that a later one has set
   skip: skipUnlessRelease(),
 }, async (t) => {
   const feedsFolder = temporaryFolder(t);
-  const { feeds } = await openCounter(t, { feedsFolder });
+  const { feeds } = await openFeedCounter(t, { feedsFolder });
   const mapping = { ...browardMapping, scope: "changes" } as const;
   await feeds.propose(localPrincipal, register, { target: "register", folder: "daily", mapping });
   const listOpen = () => feeds.listAlarms(localPrincipal, register, { state: "open" });
@@ -170,7 +170,7 @@ test("a group of recordings is carried out although the notary failed in the mid
   skip: skipUnlessRelease(),
 }, async (t) => {
   const feedsFolder = temporaryFolder(t);
-  const { feeds, vault } = await openCounter(t, { feedsFolder });
+  const { feeds, vault } = await openFeedCounter(t, { feedsFolder });
   const table = { file: "a.csv", number: "{no}", fields: { case: "26-1" }, files: ["{no}.mp4"] };
   const settings = { target: "cases", folder: "cases", mapping: { scope: "full", tables: [table] } } as const;
   const { proposed } = await feeds.propose(localPrincipal, "cases", settings);
@@ -192,7 +192,7 @@ test("a group of recordings is carried out although the notary failed in the mid
 
 test("accepting a group of version 0.5.0 asks for an alarm for each", { skip: skipUnlessRelease() }, async (t) => {
   const feedsFolder = temporaryFolder(t);
-  const { feeds, access, notary } = await openCounter(t, { feedsFolder });
+  const { feeds, access, notary } = await openFeedCounter(t, { feedsFolder });
   await feeds.propose(localPrincipal, register, { target: "register", folder: "daily", mapping: browardMapping });
   async function deliver(night: string): Promise<void> {
     const documents = numbers.map((number) => ({ number, price: `${night}${number}.00` }));

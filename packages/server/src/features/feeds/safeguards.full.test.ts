@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createCounterClient, createRegisterDataClient } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
+import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -15,11 +16,10 @@ import {
   writeExport,
 } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { openCounter } from "../../../test-kit/registers/open-counter.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { localPrincipal } from "../../access/roles.ts";
 import { runChecks } from "../../app/checks/finding.ts";
-import { checkFeeds } from "../../app/checks/watcher-checks.ts";
+import { checkFeeds } from "./feeds-extension.ts";
 
 const register = "instruments";
 
@@ -73,7 +73,7 @@ test("a feed reads nothing outside its export", async (t) => {
 
 test("the folder for feeds cannot hold the notary's own", async (t) => {
   const feedsFolder = temporaryFolder(t);
-  await assert.rejects(openCounter(t, { feedsFolder, data: join(feedsFolder, "notary") }), /holds the data folder/);
+  await assert.rejects(openFeedCounter(t, { feedsFolder, data: join(feedsFolder, "notary") }), /holds the data folder/);
 });
 
 test("withheld kinds, protected names and erasures hold", async (t) => {
@@ -194,7 +194,7 @@ test("a correction reaches subscribers, and its mark cannot bring an earlier ver
 test("unattended, a half-written export waits, a whole one is taken once, and a missing one is a warning", async (t) => {
   let aheadMs = 0;
   const root = temporaryFolder(t);
-  const { feeds } = await openCounter(t, { feedsFolder: root, clock: () => Date.now() + aheadMs });
+  const { feeds } = await openFeedCounter(t, { feedsFolder: root, clock: () => Date.now() + aheadMs });
   const folder = join(root, "recorder");
   const setUp = (mapping: FeedMapping) =>
     feeds.propose(localPrincipal, register, { target: "register", publishes: "proofs", folder: "recorder", mapping });

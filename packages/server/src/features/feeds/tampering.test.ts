@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
+import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
 import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { mappingWith, type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
-import { openCounter } from "../../../test-kit/registers/open-counter.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { localPrincipal } from "../../access/roles.ts";
 import { findRecordedUnderName } from "../registers/alerts/name-alerts.ts";
@@ -64,7 +64,7 @@ test("a protected name that is added, or reached by a respelling, waits for a pe
 
 test("a mail that is sent after a respelling still reaches whoever follows the first spelling", async (t) => {
   const feedsFolder = temporaryFolder(t);
-  const { feeds, registers, vault } = await openCounter(t, { feedsFolder });
+  const { feeds, registers, vault } = await openFeedCounter(t, { feedsFolder });
   const { context } = registers.keeper;
   const mapping = { ...browardMapping, isFileOptional: true };
   await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping });

@@ -6,10 +6,11 @@ import { tidyText } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, partyField } from "@attestry/core/register";
+import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
 import { browardExport, browardMapping, tiffOf, writeExport } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { mappingWith, type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
-import { clerk as clerkRequest, openCounter } from "../../../test-kit/registers/open-counter.ts";
+import { clerk as clerkRequest } from "../../../test-kit/registers/open-counter.ts";
 import { localPrincipal } from "../../access/roles.ts";
 import type { ExportPart } from "../export/export-page.ts";
 import { applyAsNotary } from "../registers/applications/application-actions.ts";
@@ -100,7 +101,7 @@ test("an extract of land is outdated when the public loses sight of a lien", asy
 
 test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image until a clerk releases it", async (t) => {
   const feedsFolder = temporaryFolder(t);
-  const { feeds, registers, counter } = await openCounter(t, { feedsFolder });
+  const { feeds, registers, counter } = await openFeedCounter(t, { feedsFolder });
   const { context } = registers.keeper;
   await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping: browardMapping });
   writeExport(join(feedsFolder, "a", "1"), browardExport([{ number: "1" }]));

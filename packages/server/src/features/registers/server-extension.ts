@@ -8,16 +8,22 @@ import type { CodeDefinition, Facts } from "../code-definition.ts";
 import type { Feature, RoutesByHeading } from "../feature.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { Registers } from "./registers.ts";
+import type { FeedFacts } from "./store/state/register-context.ts";
 
 export interface ServerExtension<Code extends string = string> extends Pick<Feature<unknown>, "collections"> {
   /** What the findings of its checks mean. */
   readonly codes: Readonly<Record<Code, CodeDefinition>>;
+  /** Runs while the registers open. Without it, they withhold every record of a register that was ever fed. */
+  createFeedFacts?(
+    deps: Pick<ExtensionDeps, "notary" | "access">,
+    deriveSecret: (purpose: string) => Promise<string>,
+  ): FeedFacts;
   /** Runs after all features have opened. Returns undefined if it cannot work on this notary. */
   open(deps: ExtensionDeps): Promise<OpenExtension<Code> | undefined>;
 }
 
 export interface ExtensionDeps {
-  readonly options: { readonly serveOnly?: boolean | undefined };
+  readonly options: { readonly serveOnly?: boolean | undefined; readonly feedsFolder?: string | undefined };
   readonly folder: DataFolder;
   readonly notary: Notary;
   readonly access: AccessControl;
@@ -40,5 +46,9 @@ export interface OpenExtension<Code extends string = string> {
   readonly checks: Readonly<Record<string, () => Promise<Finding<Code>[]>>>;
   /** The status shows it as `guardAlarm`. */
   hasPendingAlarm?(): boolean;
+  /** Begins its own work, once the notary may write. */
+  start?(): void;
+  /** Runs before a restore is confirmed. Must be safe to repeat. */
+  noteRestore?(): Promise<void>;
   close(): Promise<void>;
 }

@@ -5,10 +5,7 @@ import { createAccessClient, createFeedClient } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
 import { browardExport, browardMapping, writeExport } from "../../feeds.ts";
 import { uncounted } from "../count-reads.ts";
-import { type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
-
-/** The register that gets a night again and again. Its feed has the same name. */
-export const fedRegister = "archive";
+import { fedRegister, type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
 
 /** It names no images. Each night would look for those that are still missing, up to the limit on waiting rows. */
 const mapping: FeedMapping = {

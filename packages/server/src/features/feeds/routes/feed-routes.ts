@@ -13,16 +13,11 @@ import {
   strict,
 } from "./feed-schemas.ts";
 
-export interface FeedRouteContext {
-  readonly feeds?: Feeds | undefined;
-}
-
 const reading = { permission: "feed:read" } as const;
 const settingUp = { permission: "register:appoint" } as const;
 const beforeSchema = Type.Optional(Type.String({ description: "The id of the last one of the page before" }));
 
-export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteContext): Promise<void> {
-  if (feeds === undefined) return;
+export async function feedRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
   app.get("/v1/feeds", {

@@ -2,13 +2,12 @@
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
-import type { FeedRouteContext } from "./feed-routes.ts";
+import type { Feeds } from "../feeds.ts";
 import { feedParams, feedSchema, refusalPageSchema, strict } from "./feed-schemas.ts";
 
 const optionalText = (description: string) => Type.Optional(Type.String({ maxLength: 64, description }));
 
-export async function refusalRoutes(app: FastifyInstance, { feeds }: FeedRouteContext): Promise<void> {
-  if (feeds === undefined) return;
+export async function refusalRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
   app.get("/v1/feeds/:feed/refusals", {

@@ -5,8 +5,8 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import { streamBody } from "../../../platform/http/raw-body.ts";
+import type { Feeds } from "../feeds.ts";
 import { receiveExport } from "../sources/sent-export.ts";
-import type { FeedRouteContext } from "./feed-routes.ts";
 import { feedParams, settingsSchema, strict } from "./feed-schemas.ts";
 
 const exportType = "application/vnd.attestry.feed-export";
@@ -14,8 +14,7 @@ const config = { permission: "object:store" } as const;
 /** Proxies close a connection that is silent for a minute. */
 const keepAliveMs = 10_000;
 
-export async function sentExportRoutes(app: FastifyInstance, { feeds }: FeedRouteContext): Promise<void> {
-  if (feeds === undefined) return;
+export async function sentExportRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser(exportType, (_request, payload, done) => done(null, payload));
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));

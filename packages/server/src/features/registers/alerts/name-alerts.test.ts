@@ -1,18 +1,13 @@
 // Searches, alerts and the alphabet share one comparison of names.
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { IndexLine } from "@attestry/core/client";
 import fc from "fast-check";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { runs } from "../../../../../core/test-kit/runs.ts";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { writeExport } from "../../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { mappingWith, usual } from "../../../../test-kit/publishing-office.ts";
 import { personArbitrary } from "../../../../test-kit/registers/name-pairs.ts";
 import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../../access/roles.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;
@@ -75,30 +70,6 @@ test("a new scan alerts those who follow one of the instrument's names", async (
     30_000,
   );
   assert.match(JSON.stringify(alert), new RegExp(number));
-});
-
-test("an instrument that loses its restricted kind alerts those who follow its names, typed or fed", async (t) => {
-  const feedsFolder = temporaryFolder(t);
-  const { counter, registers, feeds, letters } = await openCounter(t, { feedsFolder });
-  const follower = { address: "mona@example.org", language: "en", name: "Mona Alder" } as const;
-  await registers.mailAlerts.request(register, follower, anonymousViewer);
-  await registers.mailAlerts.confirm(/#confirm=([\w:-]+)/.exec(JSON.stringify(letters.at(-1)))?.[1] ?? "");
-  const { scan } = await counter.uploadScan(clerk, testPdf("A lien"));
-  const values = { kind: "military-discharge" };
-  const { number } = await counter.recordInstrument(clerk, { scan, values, lines: [line(usual.name)] });
-  await counter.correctIndex(clerk, number, { version: 1, note: "Mistyped", values: { kind: "lien" } });
-
-  const mapping = { ...mappingWith(), isFileOptional: true };
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping });
-  for (const [night, code] of ["DD214", "L"].entries()) {
-    const index = `no|code|name|parcel|day|refers|mark\n96001|${code}|${usual.name}||1/5/2026||`;
-    writeExport(join(feedsFolder, "a", String(night)), { "index.txt": index });
-    await feeds.takeNow(register);
-  }
-  const [alarm = assert.fail()] = await feeds.listAlarms(localPrincipal, register, {});
-  await feeds.decide(localPrincipal, register, alarm.id, { state: "accepted", reason: "Mistyped" });
-  const listAlerts = () => letters.slice(1).map((letter) => /records\/([\d-]+)/.exec(JSON.stringify(letter))?.[1]);
-  assert.deepEqual((await eventually(listAlerts, ({ length }) => length > 1, 30_000)).sort(), [number, "96001"]);
 });
 
 test("a recorder's index", async (t) => {

@@ -29,7 +29,9 @@ export async function listAlarmSubjects(
   { register, number }: RecordName,
 ): Promise<string[]> {
   if (!wasEverFed(context, register)) return [];
-  const papers = (await context.feedFacts?.listAlarmPapers(register, number)) ?? [];
+  if (context.feedFacts === undefined)
+    throw new AttestryError("POLICY_FORBIDDEN", `This server has no feeds, so it cannot find all files of ${number}.`);
+  const papers = await context.feedFacts.listAlarmPapers(register, number);
   return Array.fromAsync(papers, async (paper) => ("id" in paper ? await vault.readObject(paper.id) : paper).subject);
 }
 

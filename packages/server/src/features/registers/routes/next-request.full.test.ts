@@ -2,17 +2,10 @@
 // or look into the data folder. This story uses only HTTP, so `three-notaries.full.test.ts` can run it too.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  createAccessClient,
-  createCounterClient,
-  createFeedClient,
-  createNotaryClient,
-  createRegisterClient,
-} from "@attestry/core/client";
+import { createCounterClient, createNotaryClient, createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { askThrice, contactOf, textOf } from "../../../../test-kit/cluster/ask.ts";
-import { browardMapping } from "../../../../test-kit/feeds.ts";
 import { startVaultServer } from "../../../../test-kit/http/vault.ts";
 import { type Mail, startMailServer } from "../../../../test-kit/mail.ts";
 import { temporaryFolder } from "../../../../test-kit/notary.ts";
@@ -82,18 +75,6 @@ test("the next request to a register", async (t) => {
     await stage.apply({ record: "2", name: "transfer", change: [sale] }, owner);
     await anybody.stopMail(tokenIn(await mail.mailTo("ida@example.org", /#stop=/)));
     assert.equal(await countSubscriptions(), 0);
-  });
-
-  await t.test("a feed is listed until it is stopped", async () => {
-    const feeds = createFeedClient(contactOf(server));
-    const sender = await createAccessClient(contactOf(server)).addToken({ name: "Exporter", roles: ["creator"] });
-    await feeds.propose("instruments", { target: "register", sender: sender.id, mapping: browardMapping });
-    assert.match(JSON.stringify(await askThrice(feeds.list)), /"name":"instruments"/);
-    assert.deepEqual(await askThrice(() => feeds.listNights("instruments")), []);
-    const askForSettings = () => server.ask("GET", "/v1/feeds/instruments/settings", { token: sender.token ?? "" });
-    await textOf(askForSettings());
-    await feeds.stop("instruments");
-    assert.equal(await askThrice(async () => (await askForSettings()).ok), false);
   });
 
   await t.test("a certificate is previewed", async () => {

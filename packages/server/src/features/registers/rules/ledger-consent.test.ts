@@ -1,9 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createFeedClient } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
-import { browardMapping } from "../../../../test-kit/feeds.ts";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
+import { startTestServer } from "../../../../test-kit/notary.ts";
 import { countyAt, createPeople } from "../../../../test-kit/registers/county.ts";
 
 const ledger = { chainId: 1337, contract: `0x${"1".repeat(40)}` };
@@ -11,7 +9,7 @@ const lacksApprovers = { code: "POLICY_LEDGER", message: /first appoint: / };
 
 test("a rule file that names a first ledger", async (t) => {
   const registers = ["land", "births", "court-orders", "instruments"];
-  const server = await startTestServer(t, { registers, feedsFolder: temporaryFolder(t) });
+  const server = await startTestServer(t, { registers });
   const { admin } = countyAt(server);
   const { officer, senior } = createPeople();
   const offices = { officer: [officer.party], senior: [senior.party] };
@@ -46,17 +44,6 @@ test("a rule file that names a first ledger", async (t) => {
   await t.test("waits for the recorder, since a counter shields and withholds", async () => {
     await admin.proposeOfficials("instruments", { recorder: [officer.party] });
     assert.deepEqual((await proposeLedger("instruments")).proposal?.missing, [{ as: "recorder" }]);
-  });
-
-  await t.test("needs officers in a public register that has a feed, which removes records", async () => {
-    const { steps, ...instruments } = await readRules("instruments");
-    const plain = { ...instruments, register: "fed", officials: { keeper: [], recorder: [] } };
-    const { shield: _shield, ...otherSteps } = steps;
-    await admin.proposeRules("fed", JSON.stringify({ ...plain, steps: otherSteps }));
-    const tables = browardMapping.tables.map(({ files: _, ...table }) => table);
-    const settings = { target: "register", folder: "fed", mapping: { ...browardMapping, tables } } as const;
-    await createFeedClient({ url: server.url, token: server.token }).propose("fed", settings);
-    await assert.rejects(proposeLedger("fed"), lacksApprovers);
   });
 
   await t.test("needs officers if rules that hide come with the ledger, or after it", async () => {

@@ -47,7 +47,7 @@ export function toNumberOnly(grants: Grants): Grants {
 export async function isUnderReview(context: ReadContext, record: RecordState): Promise<boolean> {
   const { register, number } = record;
   if (!wasEverFed(context, register) || isRemoved(context, record)) return false;
-  return (await context.feedFacts?.hasOpenAlarm(register, number)) === true;
+  return (await context.feedFacts?.hasOpenAlarm(register, number)) !== false;
 }
 
 /** The standing of a record under review. Earlier verifiers know only `incomplete`. */
@@ -90,7 +90,8 @@ async function hasGuessedKind(
   };
   const read = (field: string) => readValueSetBy(context, record, history, field);
   return (
-    (await feedFacts?.isKindGuessed(grounds, { kind: await read("kind"), "old-kind": await read("old-kind") })) === true
+    (await feedFacts?.isKindGuessed(grounds, { kind: await read("kind"), "old-kind": await read("old-kind") })) !==
+    false
   );
 }
 
@@ -143,7 +144,8 @@ async function hasUntakenChange(
   { register, number }: RecordState,
   history: readonly HistoryStep[],
 ): Promise<boolean> {
-  const logSize = await feedFacts?.findImageWithheldAt(register, number);
+  if (feedFacts === undefined) return true;
+  const logSize = await feedFacts.findImageWithheldAt(register, number);
   if (logSize === undefined) return false;
   return !history.some((step) => step.entry >= logSize && fieldsSetBy([step]).some(({ name }) => name === "copy"));
 }

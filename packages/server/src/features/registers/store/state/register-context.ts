@@ -28,7 +28,7 @@ export interface ReadContext {
   readonly duplicateIndex: DuplicateIndex;
   readonly pendingIndex: PendingIndex;
   readonly followedNames: FollowedNames;
-  /** Undefined if the registers are opened without feeds. */
+  /** Undefined if the registers are opened without feeds. Every record of a fed register is then under review. */
   readonly feedFacts: FeedFacts | undefined;
   readonly ruleBook: RuleBook;
   readonly profiles: ProfileStore;

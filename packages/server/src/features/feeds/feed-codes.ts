@@ -1,7 +1,7 @@
 /** The codes of the check of feeds. */
 
-import { type CodeDefinition, fail, pass, stalled, toDo, unknown, warn } from "../../../features/code-definition.ts";
-import type { FeedCondition } from "../../../features/feeds/describe-feed.ts";
+import { type CodeDefinition, fail, pass, stalled, toDo, unknown, warn } from "../code-definition.ts";
+import type { FeedCondition } from "./describe-feed.ts";
 
 export type FeedCode = `feed-${FeedCondition}`;
 

@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
+import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { localPrincipal } from "../../access/roles.ts";
+import { listAlarmSubjects } from "../registers/papers/record-papers.ts";
+import { isUnderReview, needsRelease } from "../registers/records/audience/withdrawals.ts";
+
+test("registers that are opened without feeds withhold what was fed, and erase none of it by halves", async (t) => {
+  const [feedsFolder, register] = [temporaryFolder(t), "instruments"];
+  const { feeds, registers, vault } = await openFeedCounter(t, { feedsFolder });
+  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping: browardMapping });
+  writeExport(join(feedsFolder, "a", "night"), browardExport([{ number: "101" }]));
+  await feeds.takeNow(register);
+  const { context } = registers.keeper;
+  const record = (await context.reader.readRecord(register, "101")) ?? assert.fail("It was not fed.");
+  assert.deepEqual([await isUnderReview(context, record), await needsRelease(context, record)], [false, false]);
+
+  const bare = { ...context, feedFacts: undefined };
+  assert.deepEqual([await isUnderReview(bare, record), await needsRelease(bare, record)], [true, true]);
+  await assert.rejects(listAlarmSubjects(bare, vault, record), { code: "POLICY_FORBIDDEN" });
+});
