@@ -1,7 +1,8 @@
 /** What a check finds, and how a group of checks is run. */
 
+import type { CheckItem as ApiCheckItem } from "@attestry/core/client";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { type ExtensionCode, extensions } from "../../extensions.ts";
+import { extensions } from "../../extensions.ts";
 import type { CheckOutcome, CodeDefinition, Facts } from "../../features/code-definition.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type BackupLockCode, backupLockCodes } from "./codes/backup-lock-codes.ts";
@@ -15,9 +16,8 @@ import { type StorageCode, storageCodes } from "./codes/storage-codes.ts";
 import { type StoredFileCode, storedFileCodes } from "./codes/stored-file-codes.ts";
 import { type WatcherCode, watcherCodes } from "./codes/watcher-codes.ts";
 
-export type FindingCode =
+type OwnCode =
   | ExpiryCode
-  | ExtensionCode
   | OfficeCode
   | PartnerCode
   | ProxyCode
@@ -27,6 +27,11 @@ export type FindingCode =
   | BackupLockCode
   | StoredFileCode
   | WatcherCode;
+
+/** The API's types name these codes even if their extension is removed. */
+type ExtensionCode = Exclude<ApiCheckItem["code"], OwnCode>;
+
+export type FindingCode = OwnCode | ExtensionCode;
 
 const extensionCodes: Readonly<Record<ExtensionCode, CodeDefinition>> = Object.assign(
   {},
