@@ -29,7 +29,13 @@ export const viteConfig: InlineConfig & { readonly root: string } = {
 /** Hash of everything that `dist/` is built from. */
 function sourcesStamp(): string {
   const hash = createHash("sha256");
-  const patterns = ["packages/portal/{src,public}/**/*", "packages/portal/*.ts", "packages/{core,intake}/src/**/*.ts"];
+  const patterns = [
+    "packages/portal/{src,public}/**/*",
+    "packages/portal/*.ts",
+    "packages/{core,intake}/src/**/*.ts",
+    "extensions/*/src/portal.ts",
+    "extensions/*/src/{pages,style,words}/**/*",
+  ];
   const single = ["packages/portal/index.html", "package-lock.json"];
   const files = globSync(patterns, { cwd: root, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.name.endsWith(".test.ts"))

@@ -4,10 +4,13 @@
  */
 import { globSync } from "node:fs";
 import { join, normalize } from "node:path";
+import { pathToFileURL } from "node:url";
 import { compileString } from "sass";
 import type { Plugin } from "vite";
 
 const folder = join(import.meta.dirname, "src/style");
+/** An extension's sheets use the partials in `folder` too. */
+const sheetPatterns = ["src/style/[!_]*.scss", "../../extensions/*/src/style/[!_]*.scss"];
 const designSystem = join(import.meta.dirname, "../../node_modules/@uswds/uswds/packages");
 const separator = "/* next sheet */";
 
@@ -32,9 +35,9 @@ export function styleSheets(): Plugin {
 
 /** The CSS of each sheet, by its path. */
 function compileAll(): Map<string, string | undefined> {
-  const names = globSync("[!_]*.scss", { cwd: folder });
-  const source = `@use "sass:meta";\n${names.map((name) => `${separator}\n@include meta.load-css("${name}");\n`).join("")}`;
+  const paths = globSync(sheetPatterns, { cwd: import.meta.dirname }).map((path) => join(import.meta.dirname, path));
+  const source = `@use "sass:meta";\n${paths.map((path) => `${separator}\n@include meta.load-css("${pathToFileURL(path)}");\n`).join("")}`;
   const { css } = compileString(source, { loadPaths: [folder, designSystem], quietDeps: true });
   const [, ...sheets] = css.split(separator);
-  return new Map(names.map((name, at) => [join(folder, name), sheets[at]]));
+  return new Map(paths.map((path, at) => [path, sheets[at]]));
 }

@@ -2,10 +2,11 @@
 
 import { Fragment, type VNode } from "preact";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import { frontPage, type LoadedPage, type PageEntry } from "./define-page.ts";
+import { frontPage } from "./define-page.ts";
 import { focusErrorAfterSubmit } from "./form-errors.ts";
 import { chooseLanguage, currentLanguage, type Language } from "./language.ts";
 import { isMirror } from "./mirror.ts";
+import type { LoadedPage, PageEntry } from "./page-entry.ts";
 import type { Route } from "./page-props.ts";
 import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";

@@ -1,24 +1,12 @@
 /** What a page is: its address, and how its code and texts are loaded. */
-import { type ComponentChildren, h, type VNode } from "preact";
+import { h, type VNode } from "preact";
 import type { Language } from "./language.ts";
-import type { PageProps, Route } from "./page-props.ts";
+import type { PageEntry } from "./page-entry.ts";
+import type { PageProps } from "./page-props.ts";
 
 interface PageWords {
   /** The title of the browser's tab, until the page has a heading. */
   readonly title: string;
-}
-
-export interface LoadedPage {
-  readonly title: string;
-  readonly content: ComponentChildren;
-}
-
-export interface PageEntry {
-  readonly name: string;
-  readonly path: RegExp;
-  /** Whether the page answers for that query. Default: for any. */
-  accepts?(query: URLSearchParams): boolean;
-  load(language: Language, route: Route): Promise<LoadedPage>;
 }
 
 export function definePage<Words extends PageWords>(

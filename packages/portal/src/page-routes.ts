@@ -2,8 +2,12 @@
  * The pages: each one's address, code and texts, loaded when it is opened. A page is a folder in `pages/` that exports
  * `Page`, and a dictionary for each language in `words/`.
  */
-import { definePage, frontPage, type PageEntry } from "./define-page.ts";
+import { h } from "preact";
+import { definePage, frontPage } from "./define-page.ts";
+import { extensions } from "./extensions.ts";
+import type { PageEntry } from "./page-entry.ts";
 import type { Route } from "./page-props.ts";
+import { ExtensionsContext } from "./portal-extension.ts";
 
 const registerWords = {
   en: () => import("./words/en/registers.ts"),
@@ -30,8 +34,7 @@ const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<numb
 const copyPath = /^\/registers\/(?<register>[^/]+)\/copies\/(?<number>[^/]+)$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
 
-export const pages: readonly PageEntry[] = [
-  frontPage,
+const innerPages: readonly PageEntry[] = [
   definePage("entry", /^\/entry\/(?<index>0|[1-9]\d{0,15})$/, () => import("./pages/entry/index.tsx"), {
     en: () => import("./words/en/entry.ts"),
     es: () => import("./words/es/entry.ts"),
@@ -192,10 +195,6 @@ export const pages: readonly PageEntry[] = [
     en: () => import("./words/en/receive.ts"),
     es: () => import("./words/es/receive.ts"),
   }),
-  definePage("guards", /^\/guards$/, () => import("./pages/guards/index.tsx"), {
-    en: () => import("./words/en/guards.ts"),
-    es: () => import("./words/es/guards.ts"),
-  }),
   definePage("staff", /^\/staff$/, () => import("./pages/staff/index.tsx"), staffWords),
   definePage("staff", /^\/staff\/work$/, () => import("./pages/staff/work.tsx"), staffWords),
   definePage("staff", /^\/staff\/invitation$/, () => import("./pages/staff/invitation.tsx"), staffWords),
@@ -213,6 +212,7 @@ export const pages: readonly PageEntry[] = [
     () => import("./pages/registers/feeds/set-up/index.tsx"),
     feedWords,
   ),
+  ...extensions.flatMap((extension) => extension.pages),
   definePage("admin", /^\/admin\/registers$/, () => import("./pages/registers/design/index.tsx"), {
     en: () => import("./words/en/register-design.ts"),
     es: () => import("./words/es/register-design.ts"),
@@ -222,6 +222,19 @@ export const pages: readonly PageEntry[] = [
     es: () => import("./words/es/admin.ts"),
   }),
 ];
+
+/** Gives the page's components the extensions. */
+function withExtensions(page: PageEntry): PageEntry {
+  return {
+    ...page,
+    async load(language, route) {
+      const { title, content } = await page.load(language, route);
+      return { title, content: h(ExtensionsContext.Provider, { value: extensions }, content) };
+    },
+  };
+}
+
+export const pages: readonly PageEntry[] = [frontPage, ...innerPages.map(withExtensions)];
 
 /** For every other address. */
 export const notFoundPage: PageEntry = definePage("missing", /^/, () => import("./pages/missing/index.tsx"), {

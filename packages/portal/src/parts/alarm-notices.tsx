@@ -1,24 +1,33 @@
 /**
- * Warnings in the header, shown to staff and on the status page: stored data needs repair, a guard has an open alarm, or
+ * Warnings in the header, shown to staff and on the status page: stored data needs repair, an extension has an alarm, or
  * backups or mail fail.
  * The notary decides who sees the list of what is damaged.
  */
 import type { Alarm } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { fetchStatus } from "../session.ts";
+import type { PortalExtension } from "../portal-extension.ts";
+import { fetchStatus, type Session } from "../session.ts";
 import { useShell } from "../shell.ts";
 import { useRemote } from "../use-remote.ts";
 import { Alert } from "./alert.tsx";
 
 const maxShownAlarms = 20;
 
-export function AlarmNotices({ showsGuards }: { readonly showsGuards: boolean }): VNode {
-  const { words, pageName } = useShell();
+interface AlarmNoticesProps {
+  readonly session: Session | undefined;
+  readonly extensions: readonly PortalExtension[];
+}
+
+export function AlarmNotices({ session, extensions }: AlarmNoticesProps): VNode {
+  const { words, pageName, language, url } = useShell();
   const { value: status } = useRemote(fetchStatus, pageName); // not on a timer, which would keep an idle session alive
+  const alarmLinks = extensions
+    .flatMap((extension) => (status && session && extension.findAlarm?.(status, session)) ?? [])
+    .filter(({ href }) => href !== url.pathname);
   return (
     <>
       {status?.repairNeeded === true && <RepairNotice alarms={status.alarms} />}
-      {status?.guardAlarm === true && showsGuards && renderLinkAlert("/guards", words.guardAlarm)}
+      {alarmLinks.map(({ href, label }) => renderLinkAlert(href, label[language]))}
       {status?.backupAlarm === true && renderLinkAlert("/admin", words.backupAlarm)}
       {status?.noticeAlarm === true && <Alert tone="error" isSlim text={words.noticeAlarm} />}
     </>
@@ -26,7 +35,7 @@ export function AlarmNotices({ showsGuards }: { readonly showsGuards: boolean })
 }
 
 const renderLinkAlert = (href: string, text: string): VNode => (
-  <Alert tone="error" isSlim text={<a href={href}>{text}</a>} />
+  <Alert key={href} tone="error" isSlim text={<a href={href}>{text}</a>} />
 );
 
 function RepairNotice({ alarms }: { readonly alarms: readonly Alarm[] | undefined }): VNode {

@@ -4,31 +4,39 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
-import { findCurrentItem, listMenuItems, type MenuItem } from "../menu.ts";
+import { findCurrentItem, listPublicMenu, type MenuItem, type MenuRegisters, menuLabelOf } from "../menu.ts";
 import { isMirror } from "../mirror.ts";
+import type { PortalExtension } from "../portal-extension.ts";
 import type { Session } from "../session.ts";
 import { useHasSessionEnded } from "../session-events.ts";
 import { useShell } from "../shell.ts";
 import { useRemote } from "../use-remote.ts";
 import { publicRegisters, useViewer } from "../use-viewer.ts";
 import { AgencyContact } from "./agency-contact.tsx";
+import type { HeaderNoticesProps } from "./header-notices.tsx";
 import { Icon } from "./icons.tsx";
 import { NotarizeProgress } from "./notarize-progress.tsx";
 
 const homeHref = isMirror ? location.pathname : "/";
 
 /** None until it is known who is looking, so that staff are not shown the public's menu first. */
-function listItems({ value: viewer, problem }: ReturnType<typeof useViewer>): MenuItem[] {
+function listItems(
+  { value: viewer, problem }: ReturnType<typeof useViewer>,
+  sessionParts: SessionParts | false | undefined,
+): MenuItem[] {
   if (isMirror) return [{ name: "verify", href: homeHref }];
   if (viewer === undefined && problem === undefined) return [];
-  return listMenuItems(viewer?.session, viewer?.registers ?? publicRegisters);
+  if (viewer?.session.signedIn !== true) return listPublicMenu(viewer?.registers ?? publicRegisters);
+  return sessionParts ? sessionParts.listStaffMenu(viewer.session, viewer.registers, sessionParts.extensions) : [];
 }
 
 /** The code for sessions and notices, which a visitor of the front page does not need. */
 interface SessionParts {
+  readonly extensions: readonly PortalExtension[];
+  listStaffMenu(session: Session, registers: MenuRegisters, extensions: readonly PortalExtension[]): MenuItem[];
   SessionNotices(): VNode;
   UserMenu(props: { readonly session: Session; readonly hasEnded: boolean }): VNode;
-  HeaderNotices(props: { readonly session: Session | undefined; readonly hasEnded: boolean }): VNode;
+  HeaderNotices(props: HeaderNoticesProps): VNode;
 }
 
 export function Header({ loadSessionParts }: { readonly loadSessionParts: () => Promise<SessionParts> }): VNode {
@@ -38,7 +46,7 @@ export function Header({ loadSessionParts }: { readonly loadSessionParts: () => 
   const hasEnded = useHasSessionEnded();
   const needsSessionParts = session?.signedIn === true || pageName !== "verify";
   const sessionParts = useRemote(async () => needsSessionParts && loadSessionParts(), String(needsSessionParts)).value;
-  const items = listItems(viewer);
+  const items = listItems(viewer, sessionParts);
   const currentItem = findCurrentItem(items, location.pathname);
   const [isOpen, setOpen] = useState(false); // whether the menu for small screens is open
   useEffect(() => setOpen(false), [pageName]);
@@ -81,14 +89,14 @@ export function Header({ loadSessionParts }: { readonly loadSessionParts: () => 
         </div>
         <div id="site-menu" class="sheet site-header__menu" data-open={isOpen}>
           <nav class="site-header__nav" aria-label={words.navigation}>
-            {items.map(({ name, href }) => (
+            {items.map((item) => (
               <a
-                key={name}
-                href={href}
-                aria-current={name === currentItem?.name ? "page" : undefined}
+                key={item.href}
+                href={item.href}
+                aria-current={item === currentItem ? "page" : undefined}
                 onClick={() => setOpen(false)}
               >
-                {words.pages[name]}
+                {menuLabelOf(item, { words, language })}
               </a>
             ))}
           </nav>
@@ -102,7 +110,9 @@ export function Header({ loadSessionParts }: { readonly loadSessionParts: () => 
           )}
         </div>
         <NotarizeProgress />
-        {sessionParts && <sessionParts.HeaderNotices session={session} hasEnded={hasEnded} />}
+        {sessionParts && (
+          <sessionParts.HeaderNotices session={session} hasEnded={hasEnded} extensions={sessionParts.extensions} />
+        )}
       </header>
       {sessionParts && <sessionParts.SessionNotices />}
     </>

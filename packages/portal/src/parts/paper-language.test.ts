@@ -4,7 +4,10 @@ import { globSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
 const folder = new URL("../", import.meta.url);
-const sources = globSync("**/*.{ts,tsx}", { cwd: folder, exclude: ["**/*.test.ts"] }).map((path) => ({
+const sources = globSync(["**/*.{ts,tsx}", "../../../extensions/*/src/pages/**/*.{ts,tsx}"], {
+  cwd: folder,
+  exclude: ["**/*.test.ts"],
+}).map((path) => ({
   path,
   text: readFileSync(new URL(path, folder), "utf8"),
 }));

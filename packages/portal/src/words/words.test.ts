@@ -1,6 +1,7 @@
 /** Checks the vocabulary of the portal, the papers, the mails, the demo and the guides. docs/reference/glossary.md has the choices. */
 import assert from "node:assert/strict";
-import { globSync, readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { test } from "node:test";
 import { en } from "../../../server/src/pdf/words/en.ts";
 import { es } from "../../../server/src/pdf/words/es.ts";
@@ -14,9 +15,16 @@ function textsOf(value: unknown, key: string): [key: string, text: string][] {
   return [[key, literals.join(" ").replaceAll(/\$\{[^}"]*\}/g, "")]];
 }
 
+const repository = new URL("../../../../", import.meta.url);
+
+/** The pattern for the dictionaries of the portal and of its extensions. */
+const dictionariesOf = (language: "en" | "es"): string => `{packages/portal,extensions/*}/src/words/${language}/*.ts`;
+
 async function read(language: "en" | "es"): Promise<Map<string, string>> {
-  const files = readdirSync(new URL(language, import.meta.url));
-  const pages = await Promise.all(files.map(async (file) => textsOf(await import(`./${language}/${file}`), file)));
+  const files = globSync(dictionariesOf(language), { cwd: repository });
+  const pages = await Promise.all(
+    files.map(async (file) => textsOf(await import(new URL(file, repository).href), basename(file))),
+  );
   return new Map([...pages.flat(), ...textsOf({ en, es }[language], "certificate")]);
 }
 
@@ -75,8 +83,6 @@ test("the Spanish texts avoid 'notario', which means a lawyer, and never call th
   );
 });
 
-const repository = new URL("../../../../", import.meta.url);
-
 /** Each line of the files that match, by "path:line". Tests and released profiles keep the words that they have. */
 function readLines(...patterns: string[]): Map<string, string> {
   const paths = globSync(patterns, { cwd: repository }).filter((path) => !/\.test\.|[\\/]released[\\/]/.test(path));
@@ -116,7 +122,7 @@ const retiredEverywhere: RetiredWords = [
 
 test("pages, papers, mails and profiles use none of the retired English words", () => {
   const sources = readLines(
-    "packages/portal/src/words/en/*.ts",
+    dictionariesOf("en"),
     "packages/demo/src/page/**/*.{ts,tsx}",
     "packages/server/src/pdf/*.ts",
     "packages/server/src/pdf/words/en.ts",
@@ -136,7 +142,7 @@ test("pages, papers, mails and profiles use none of the retired English words", 
 
 test("the portal, the emails and the server's checks use the glossary's vocabulary", () => {
   const sources = readLines(
-    "packages/portal/src/words/en/*.ts",
+    dictionariesOf("en"),
     "packages/server/src/app/checks/codes/*.ts",
     "packages/server/src/features/guards/alarm-notices.ts",
     "packages/server/src/features/staff/recovery-recorder.ts",
@@ -197,6 +203,7 @@ test("the Spanish is that of the United States", () => {
   ];
   const sources = readLines(
     "packages/{portal,server,demo}/src/**/*.{ts,tsx}",
+    "extensions/*/src/{server,pages,words}/**/*.{ts,tsx}",
     "packages/core/src/{text,register}/**/*.ts",
     "packages/server/templates/*/*.json",
   );
@@ -208,7 +215,7 @@ test("the Spanish is that of the United States", () => {
 });
 
 test("pages format numbers and days for the United States, since the bare language 'es' means Spain", () => {
-  const sources = readLines("packages/{portal,demo}/src/**/*.{ts,tsx}");
+  const sources = readLines("packages/{portal,demo}/src/**/*.{ts,tsx}", "extensions/*/src/{pages,words}/**/*.{ts,tsx}");
   const bareLanguage = /(toLocale\w*String|Intl\.(Number|DateTime|RelativeTime)Format)\((language\b|"es")/;
   assert.deepEqual(findRetired(sources, [[bareLanguage, "localeOf(language)"]]), []);
 });

@@ -2,10 +2,10 @@
 import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import { adminPermissions } from "../../menu.ts";
 import type { PageProps, Route } from "../../page-props.ts";
 import { ForbiddenNotice, StaffOnly } from "../../parts/staff-only.tsx";
 import { fetchAs, hasPermission, type Session } from "../../session.ts";
+import { adminPermissions } from "../../staff-menu.ts";
 import { ActionsSection } from "./actions-section.tsx";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 import { AnchoringSection } from "./anchoring-section.tsx";

@@ -61,7 +61,14 @@ test("the manual's addresses", async (t) => {
   });
 
   await t.test("the links in the product's pages lead to pages and headings of today", () => {
-    const sources = globSync(["packages/*/src/**/*.tsx", "packages/server/src/app/routes/*-routes.ts"], { cwd: root });
+    const sources = globSync(
+      [
+        "{packages,extensions}/*/src/**/*.tsx",
+        "{packages,extensions}/*/src/**/way-to-begin.ts",
+        "packages/server/src/app/routes/*-routes.ts",
+      ],
+      { cwd: root },
+    );
     const links = sources.flatMap(
       (file) => readFileSync(join(root, file), "utf8").match(/(?<=")\/manual[^"*]*(?=")/g) ?? [],
     );

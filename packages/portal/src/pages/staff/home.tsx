@@ -1,17 +1,12 @@
 /** A member of staff's home. Each of their roles adds its main action, its queues and its totals of today. */
 import type { VNode } from "preact";
-import {
-  hasNoRole,
-  listMenuItems,
-  listOwnCounters,
-  listQueueRegisters,
-  listStaffPages,
-  type MenuRegisters,
-} from "../../menu.ts";
+import { type MenuRegisters, menuLabelOf } from "../../menu.ts";
 import { AttentionList } from "../../parts/attention-list.tsx";
 import { SearchBox } from "../../parts/search-box.tsx";
+import { listStaffLinks, useExtensions } from "../../portal-extension.ts";
 import { hasPermission, hasPermissionIn, type Session } from "../../session.ts";
 import { useShell } from "../../shell.ts";
+import { hasNoRole, listOwnCounters, listQueueRegisters, listStaffMenu, listStaffPages } from "../../staff-menu.ts";
 import { useRegisterTitles } from "../../use-profiles.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { CounterPart } from "../registers/counter/counter-part.tsx";
@@ -45,7 +40,9 @@ interface Link {
 const when = <Item,>(condition: boolean, item: Item): Item[] => (condition ? [item] : []);
 
 export function Home({ words, session, registers }: HomeProps): VNode {
-  const { words: commonWords } = useShell();
+  const shell = useShell();
+  const { words: commonWords, language } = shell;
+  const extensions = useExtensions();
   const titleOf = useRegisterTitles(registers.all);
   const may = (...permissions: readonly string[]): boolean => hasPermission(session, ...permissions);
   const ownCounters = listOwnCounters(session, registers);
@@ -84,9 +81,12 @@ export function Home({ words, session, registers }: HomeProps): VNode {
       })),
     ...when(may("object:read"), { title: words.filesOfToday, href: `/vault?day=${today()}`, load: tallyFilesOfToday }),
   ];
-  const shownHrefs = [...listMenuItems(session, registers), ...actions, ...queues].map(({ href }) => href);
+  const shownHrefs = [...listStaffMenu(session, registers, extensions), ...actions, ...queues].map(({ href }) => href);
   const otherLinks: Link[] = [
-    ...listStaffPages(session, registers).map(({ name, href }) => ({ href, text: commonWords.pages[name] })),
+    ...listStaffPages(session, registers, extensions).map((item) => ({
+      href: item.href,
+      text: menuLabelOf(item, shell),
+    })),
     ...registers.counters
       .filter((register) => hasPermissionIn(session, register, "register:configure"))
       .map((register) => ({ href: `/registers/${register}/fees`, text: words.fees(titleOf(register)) })),
@@ -96,7 +96,7 @@ export function Home({ words, session, registers }: HomeProps): VNode {
     })),
     ...when(may("action:read"), { href: "/admin/actions", text: words.actions }),
     ...when(may("feed:read"), { href: "/staff/feeds", text: words.feeds }),
-    ...when(may("guard:read"), { href: "/guards", text: commonWords.pages.guards }),
+    ...listStaffLinks(extensions, "home", session).map(({ href, label }) => ({ href, text: label[language] })),
     { href: "/notarize", text: commonWords.pages.notarize }, // it takes an enrolled key, and no role
     { href: "/manual", text: commonWords.footer.manual },
   ].filter(

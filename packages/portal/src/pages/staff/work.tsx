@@ -1,11 +1,11 @@
 /** The work queue: the undecided applications of all the registers that this person works in, the oldest first. */
 import type { VNode } from "preact";
-import { listQueueRegisters } from "../../menu.ts";
 import type { PageProps } from "../../page-props.ts";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { SignIn } from "../../parts/sign-in.tsx";
 import { Table } from "../../parts/table.tsx";
 import type { Session } from "../../session.ts";
+import { listQueueRegisters } from "../../staff-menu.ts";
 import { useRegisterTitles } from "../../use-profiles.ts";
 import { useRemote } from "../../use-remote.ts";
 import { useViewer } from "../../use-viewer.ts";

@@ -20,7 +20,6 @@ export const words = {
     cases: "Cases",
     vault: "Stored files",
     notarize: "Certify a file",
-    guards: "Database monitoring",
     admin: "Administration",
   },
   search: {
@@ -70,7 +69,6 @@ export const words = {
   mirror: "This is a mirror of the agency’s site. It has no registrations or revocations made after",
   noticeAlarm: "Emails or warnings cannot be sent. Please tell an administrator, who may not know yet.",
   backupAlarm: "Backups are failing. An administrator must look into it.",
-  guardAlarm: "A guard has raised an alarm.",
   repair: {
     heading: "Stored data needs repair.",
     text: "The system does not show or use data that differs from the audit trail. The agency’s IT staff can fix it.",

@@ -7,11 +7,6 @@ export const words = {
     text: "Staff work as before. Each night’s export gets proofs, and a swapped image raises an alarm.",
     action: "Set up a nightly export",
   },
-  guard: {
-    title: "Guard your database",
-    text: "Staff work as before. A program reads your database, and reports changes that break your rules.",
-    action: "See how to install a guard",
-  },
   keep: {
     title: "Keep the register here",
     text: "Clerks and citizens work in this portal. A record changes only when all required parties have signed.",

@@ -20,7 +20,6 @@ export const words: typeof en = {
     cases: "Casos",
     vault: "Archivos guardados",
     notarize: "Certificar un archivo",
-    guards: "Vigilancia de bases de datos",
     admin: "Administración",
   },
   search: {
@@ -72,7 +71,6 @@ export const words: typeof en = {
   mirror: "Esta es una réplica del sitio de la agencia. No conoce ninguna entrada ni revocación posterior al",
   noticeAlarm: "No se pueden enviar correos o avisos. Dígaselo a un administrador, que quizá no lo sepa.",
   backupAlarm: "Las copias de seguridad fallan. Un administrador debe revisarlo.",
-  guardAlarm: "Un vigilante dio la alarma.",
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",
     text: "Lo que no concuerda con el historial de auditoría no se muestra ni se tramita. Quien opera el sistema puede repararlo.",

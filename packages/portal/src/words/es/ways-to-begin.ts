@@ -9,11 +9,6 @@ export const words: typeof en = {
     text: "El personal trabaja como antes. La exportación de cada noche recibe comprobantes, y una imagen cambiada activa una alarma.",
     action: "Configurar una exportación nocturna",
   },
-  guard: {
-    title: "Vigile su base de datos",
-    text: "El personal trabaja como antes. Un programa lee su base de datos y avisa de los cambios que violan sus reglas.",
-    action: "Ver cómo instalar un vigilante",
-  },
   keep: {
     title: "Lleve el registro aquí",
     text: "El personal y el público usan este portal. Un expediente solo cambia cuando firman todas las partes requeridas.",

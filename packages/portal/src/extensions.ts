@@ -1,0 +1,5 @@
+/** The portal's extensions, in the order of their links. No other file of the portal names one. */
+import { guardPortal } from "./guard-portal.ts";
+import type { PortalExtension } from "./portal-extension.ts";
+
+export const extensions: readonly PortalExtension[] = [guardPortal];
