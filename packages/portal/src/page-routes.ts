@@ -25,10 +25,6 @@ const staffWords = {
   en: () => import("./words/en/staff.ts"),
   es: () => import("./words/es/staff.ts"),
 };
-const feedWords = {
-  en: () => import("./words/en/register-feeds.ts"),
-  es: () => import("./words/es/register-feeds.ts"),
-};
 const recordPath = /^\/registers\/(?<register>[^/]+)\/records\/(?<number>[^/]+)$/;
 const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<number>[1-9]\d{0,15})$/;
 const copyPath = /^\/registers\/(?<register>[^/]+)\/copies\/(?<number>[^/]+)$/;
@@ -199,19 +195,6 @@ const innerPages: readonly PageEntry[] = [
   definePage("staff", /^\/staff\/work$/, () => import("./pages/staff/work.tsx"), staffWords),
   definePage("staff", /^\/staff\/invitation$/, () => import("./pages/staff/invitation.tsx"), staffWords),
   definePage("staff", /^\/staff\/approvals$/, () => import("./pages/staff/approvals.tsx"), staffWords),
-  definePage("staff", /^\/staff\/feeds$/, () => import("./pages/registers/feeds/index.tsx"), feedWords),
-  definePage(
-    "staff",
-    /^\/staff\/feeds\/(?<register>[^/]+)$/,
-    () => import("./pages/registers/feeds/feed-page.tsx"),
-    feedWords,
-  ),
-  definePage(
-    "staff",
-    /^\/staff\/feeds\/(?<register>[^/]+)\/set-up$/,
-    () => import("./pages/registers/feeds/set-up/index.tsx"),
-    feedWords,
-  ),
   ...extensions.flatMap((extension) => extension.pages),
   definePage("admin", /^\/admin\/registers$/, () => import("./pages/registers/design/index.tsx"), {
     en: () => import("./words/en/register-design.ts"),

@@ -1,12 +1,10 @@
 /** A county that has one of everything, for tests that look at the portal as a whole. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { createFeedClient, createVaultClient } from "@attestry/core/client";
+import { createVaultClient } from "@attestry/core/client";
 import type { Page } from "playwright-core";
 import type { Role } from "../../../server/src/access/roles.ts";
-import { browardExport, browardMapping, writeExport } from "../../../server/test-kit/feeds.ts";
 import { startVaultServer, type VaultServer } from "../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
@@ -14,6 +12,7 @@ import { countyAt, createPeople, populate } from "../../../server/test-kit/regis
 import { builtPortal, type OpenOptions, openPage } from "../browser.ts";
 import { register } from "../records.ts";
 import { sessionOf } from "../staff.ts";
+import { startFeed } from "./county-feed.ts";
 
 export interface BusyCounty {
   readonly server: VaultServer;
@@ -35,15 +34,8 @@ function zoneOfNoon(): string {
   return `Etc/GMT${hoursWest < 0 ? "" : "+"}${hoursWest}`;
 }
 
-/** Two nights of the recorder's own system. The second has another image. */
-async function startFeed({ url, token }: VaultServer, root: string): Promise<void> {
-  const feeds = createFeedClient({ url, token });
-  await feeds.propose("instruments", { target: "register", folder: "recorder", mapping: browardMapping });
-  for (const image of ["first", "second"]) {
-    writeExport(join(root, "recorder", image), browardExport([{ number: "1001", image }]));
-    await feeds.takeNow("instruments");
-  }
-}
+/** What the extensions add to the county. */
+const extensionSteps: readonly ((server: VaultServer, feedsFolder: string) => Promise<void>)[] = [startFeed];
 
 export async function startBusyCounty(t: TestContext): Promise<BusyCounty> {
   const agency = { name: "Larkspur County", phone: "(616) 555-0100" };
@@ -61,7 +53,7 @@ export async function startBusyCounty(t: TestContext): Promise<BusyCounty> {
   await county.admin.extract("land", "1");
   const counter = officeAt(server.url, await startInstruments(server));
   const { number } = await counter.record(await paper("Mortgage"), "mortgage", "ABBOTT, ADA", "LARKSPUR SAVINGS");
-  await startFeed(server, feedsFolder);
+  for (const addToCounty of extensionSteps) await addToCounty(server, feedsFolder);
   const records = [await county.admin.record("land", "1"), await counter.staff.record("instruments", number)];
   const permit = await register(server, { claims: { subject: "Permit 4711" } });
   const vault = createVaultClient({ url: server.url, token: server.token });

@@ -4,7 +4,9 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import type { PageProps, Route } from "../../page-props.ts";
 import { ForbiddenNotice, StaffOnly } from "../../parts/staff-only.tsx";
+import { listStaffLinks, useExtensions } from "../../portal-extension.ts";
 import { fetchAs, hasPermission, type Session } from "../../session.ts";
+import { useShell } from "../../shell.ts";
 import { adminPermissions } from "../../staff-menu.ts";
 import { ActionsSection } from "./actions-section.tsx";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
@@ -63,6 +65,8 @@ interface SectionsProps {
 }
 
 function Sections({ words, route, session }: SectionsProps): VNode {
+  const { language } = useShell();
+  const extensionLinks = listStaffLinks(useExtensions(), "admin", session);
   const clients = useMemo(() => {
     const options = { url: location.origin, fetch: fetchAs(session) };
     return {
@@ -94,7 +98,11 @@ function Sections({ words, route, session }: SectionsProps): VNode {
             </a>
           ))}
           {hasPermission(session, "register:appoint") && <a href="/admin/registers">{words.registers}</a>}
-          {hasPermission(session, "feed:read") && <a href="/staff/feeds">{words.feeds}</a>}
+          {extensionLinks.map(({ href, label }) => (
+            <a key={href} href={href}>
+              {label[language]}
+            </a>
+          ))}
         </nav>
         {!sections.some(({ name }) => name === requestedName) && <p>{words.noSection}</p>}
         {sections.some(({ name }) => name === requestedName) && activeSection === undefined && (

@@ -1,34 +1,37 @@
 /** Feeds' open alarms and refused rows, as queues of those who decide them. */
 
 import { officeRegisters } from "../../office.ts";
+import type { ExtensionQueue } from "../../portal-extension.ts";
 import { hasPermissionIn, type Session } from "../../session.ts";
-import { useRegisterTitles } from "../../use-profiles.ts";
-import { useRemote } from "../../use-remote.ts";
-import type { words as en } from "../../words/en/staff.ts";
-import { createFeedsClient, feedPageHref, feedsHref, listOwnFeeds } from "../registers/feeds/feed-client.ts";
-import type { TallySource } from "./tallies.tsx";
+import { words as en } from "../../words/en/feed-links.ts";
+import { words as es } from "../../words/es/feed-links.ts";
+import { createFeedsClient, listOwnFeeds } from "../registers/feeds/feed-client.ts";
+import { feedPageHref } from "../registers/feeds/feed-hrefs.ts";
 
-export function useFeedQueues(words: typeof en, session: Session): TallySource[] {
-  const titleOf = useRegisterTitles(officeRegisters);
-  const { value: feeds = [], problem } = useRemote(() => listOwnFeeds(session, "feed:decide"), "feeds");
-  // Alarms that cannot be counted must not look like none.
-  if (problem !== undefined) return [{ title: words.feeds, href: feedsHref, load: () => Promise.reject(problem) }];
+function createTitle(kind: "alarms" | "refusals", name: string): ExtensionQueue["titleIn"] {
+  return (language, registerTitleOf) => {
+    const words = language === "es" ? es : en;
+    return words[kind](officeRegisters.includes(name) ? registerTitleOf(name) : words.cases);
+  };
+}
+
+export async function listFeedQueues(session: Session): Promise<ExtensionQueue[]> {
+  const feeds = await listOwnFeeds(session, "feed:decide");
   const isOwn = (name: string): boolean =>
     officeRegisters.includes(name)
       ? hasPermissionIn(session, name, "register:decide")
       : hasPermissionIn(session, undefined, "object:erase");
-  const nameOf = (name: string): string => (officeRegisters.includes(name) ? titleOf(name) : words.feedOfCases);
   const refusalQueues = feeds
     .filter(({ name, settings, openRefusals }) => isOwn(name) && settings !== undefined && openRefusals !== undefined)
     .map(({ name, openRefusals: count = 0 }) => ({
-      title: words.feedRefusals(nameOf(name)),
+      titleIn: createTitle("refusals", name),
       href: feedPageHref(name),
       load: async () => ({ count, hasMore: false, oldest: undefined }),
     }));
   const alarmQueues = feeds
     .filter(({ name, settings, openAlarms }) => isOwn(name) && (settings !== undefined || openAlarms > 0))
     .map(({ name, openAlarms: count }) => ({
-      title: words.feedAlarms(nameOf(name)),
+      titleIn: createTitle("alarms", name),
       href: feedPageHref(name),
       async load() {
         const newest = count === 0 ? [] : await createFeedsClient().listAlarms(name, { state: "open" });

@@ -11,7 +11,7 @@ import { useRegisterTitles } from "../../use-profiles.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { CounterPart } from "../registers/counter/counter-part.tsx";
 import { dayBookHref, workHref } from "../registers/register-hrefs.ts";
-import { useFeedQueues } from "./feed-queues.ts";
+import { useExtensionQueues } from "./extension-queues.ts";
 import { HeldOffices } from "./held-offices.tsx";
 import {
   tallyDueFiles,
@@ -62,7 +62,7 @@ export function Home({ words, session, registers }: HomeProps): VNode {
     ...when(may("audit:run") && !may("access:manage"), { href: "/admin/audit", text: words.audit }),
   ];
   const queues: TallySource[] = [
-    ...useFeedQueues(words, session),
+    ...useExtensionQueues(session).flatMap(({ sources }) => sources),
     ...queueRegisters.map((register) => ({
       title: titleOf(register),
       href: workHref(register),
@@ -95,7 +95,6 @@ export function Home({ words, session, registers }: HomeProps): VNode {
       text: words.sentences(titleOf(register)),
     })),
     ...when(may("action:read"), { href: "/admin/actions", text: words.actions }),
-    ...when(may("feed:read"), { href: "/staff/feeds", text: words.feeds }),
     ...listStaffLinks(extensions, "home", session).map(({ href, label }) => ({ href, text: label[language] })),
     { href: "/notarize", text: commonWords.pages.notarize }, // it takes an enrolled key, and no role
     { href: "/manual", text: commonWords.footer.manual },

@@ -2,17 +2,10 @@
 import { type ApplicationSummary, createVaultClient, type ObjectQuery } from "@attestry/core/client";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { inputTimeZone } from "../../office.ts";
+import type { Tally } from "../../tally.ts";
 import { registers } from "../registers/register-client.ts";
 import { hasNextSteps } from "../registers/terms.ts";
 import { countOwnSteps } from "./count-own-steps.ts";
-
-export interface Tally {
-  readonly count: number;
-  /** There are more than were counted, and older ones. */
-  readonly hasMore: boolean;
-  /** Since when the oldest of those counted has waited, in ISO 8601. */
-  readonly oldest?: string | undefined;
-}
 
 /** How many pages of a list are counted. */
 const maxPages = 10;

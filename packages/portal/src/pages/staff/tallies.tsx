@@ -4,9 +4,9 @@ import type { VNode } from "preact";
 import { Card } from "../../parts/card.tsx";
 import { Table } from "../../parts/table.tsx";
 import { useShell } from "../../shell.ts";
+import type { Tally } from "../../tally.ts";
 import { type Remote, useRemote } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/staff.ts";
-import type { Tally } from "./queues.ts";
 
 type Words = typeof en;
 

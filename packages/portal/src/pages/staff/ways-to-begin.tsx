@@ -12,7 +12,6 @@ import type { Session } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { readStored, writeStored } from "../../storage.ts";
 import { useRemote } from "../../use-remote.ts";
-import { feedsHref, listOwnFeeds } from "../registers/feeds/feed-client.ts";
 
 /** An office that only stores or certifies files takes none of the ways. */
 const hiddenKey = "attestry.ways-hidden";
@@ -22,7 +21,7 @@ async function loadOtherWays(
   extensions: readonly PortalExtension[],
   session: Session,
 ): Promise<WayToBegin[] | undefined> {
-  if (staffedRegisters.length > 0 || (await listOwnFeeds(session, "feed:read")).length > 0) return undefined;
+  if (staffedRegisters.length > 0) return undefined;
 
   const ways = await Promise.all(extensions.map((extension) => extension.loadWayToBegin()));
   const areTaken = await Promise.all(ways.map((way) => way.isTaken(session)));
@@ -47,7 +46,6 @@ export function WaysToBegin({ session }: { readonly session: Session }): VNode |
   // Previews come last.
   const ways = [
     { ...words.keep, href: "/admin/registers", preview: undefined },
-    { ...words.follow, href: feedsHref, preview: "feeds" as const },
     ...otherWays.map((way) => ({ ...way.words[language], href: way.href, preview: way.preview })),
   ];
   const hide = (): void => {

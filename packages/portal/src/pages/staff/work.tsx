@@ -1,5 +1,5 @@
 /** The work queue: the undecided applications of all the registers that this person works in, the oldest first. */
-import type { VNode } from "preact";
+import { Fragment, type VNode } from "preact";
 import type { PageProps } from "../../page-props.ts";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { SignIn } from "../../parts/sign-in.tsx";
@@ -13,7 +13,7 @@ import type { words as en } from "../../words/en/staff.ts";
 import { DeclaredRecords } from "../registers/declared-records.tsx";
 import { applicationHref, workHref } from "../registers/register-hrefs.ts";
 import { formatTerm, withRegisterTerms } from "../registers/terms.ts";
-import { useFeedQueues } from "./feed-queues.ts";
+import { useExtensionQueues } from "./extension-queues.ts";
 import { listUndecided } from "./queues.ts";
 import { Age, QueueTable } from "./tallies.tsx";
 import "../../style/registers.scss";
@@ -46,7 +46,7 @@ interface WorkQueueProps {
 }
 
 function WorkQueue({ words, session, registers }: WorkQueueProps): VNode {
-  const feedQueues = useFeedQueues(words, session);
+  const extensionQueues = useExtensionQueues(session);
   const titleOf = useRegisterTitles(registers);
   const { value: lists, problem } = useRemote(
     () => Promise.all(registers.map(async (register) => ({ register, ...(await listUndecided(register)) }))),
@@ -83,12 +83,12 @@ function WorkQueue({ words, session, registers }: WorkQueueProps): VNode {
         </Table>
       )}
       <DeclaredRecords terms={words.work.terms} />
-      {feedQueues.length > 0 && (
-        <>
-          <h2>{words.feeds}</h2>
-          <QueueTable words={words} sources={feedQueues} />
-        </>
-      )}
+      {extensionQueues.map(({ heading, sources }) => (
+        <Fragment key={heading}>
+          <h2>{heading}</h2>
+          <QueueTable words={words} sources={sources} />
+        </Fragment>
+      ))}
       <h2>{words.byRegister}</h2>
       <ul class="home__links">
         {registers.map((register) => (

@@ -20,7 +20,6 @@ export const words = {
   restore: restore as typeof restore,
   partners: partners as typeof partners,
   registers: "Registers and their forms",
-  feeds: "Nightly exports",
   sections: {
     checklist: "Checklist",
     restore: "After a restore",

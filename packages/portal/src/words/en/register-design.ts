@@ -132,7 +132,6 @@ export const words = {
   stampHint: "The words in braces are placeholders for the document’s details.",
   line: (number: number): string => `Line ${number}`,
   feesLater: "Once the register is created, set its fees under “Fees and withholding”.",
-  setUpFeed: "Fill it from a nightly export",
   openFees: "Set the fees, and what is withheld",
   preview: {
     submit: "See the form and the certificate",

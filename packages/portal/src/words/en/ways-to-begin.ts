@@ -2,11 +2,6 @@
 export const words = {
   heading: "Three ways to begin",
   intro: "You can combine them.",
-  follow: {
-    title: "Follow your current system",
-    text: "Staff work as before. Each night’s export gets proofs, and a swapped image raises an alarm.",
-    action: "Set up a nightly export",
-  },
   keep: {
     title: "Keep the register here",
     text: "Clerks and citizens work in this portal. A record changes only when all required parties have signed.",

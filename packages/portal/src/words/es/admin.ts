@@ -21,7 +21,6 @@ export const words: typeof en = {
   restore,
   partners,
   registers: "Los registros y sus formularios",
-  feeds: "Exportaciones nocturnas",
   sections: {
     checklist: "Lista de tareas",
     restore: "Tras una restauración",

@@ -133,7 +133,6 @@ export const words: typeof en = {
   stampHint: "El sistema pone los datos en lugar de las palabras entre llaves.",
   line: (number) => `Línea ${number}`,
   feesLater: "Una vez creado, fije sus cuotas en “Cuotas y reserva”.",
-  setUpFeed: "Llenarlo con una exportación nocturna",
   openFees: "Fijar las cuotas, y lo que se reserva",
   preview: {
     submit: "Ver el formulario y el certificado",

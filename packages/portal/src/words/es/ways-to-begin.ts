@@ -4,11 +4,6 @@ import type { words as en } from "../en/ways-to-begin.ts";
 export const words: typeof en = {
   heading: "Tres maneras de empezar",
   intro: "Puede combinarlas.",
-  follow: {
-    title: "Siga su sistema actual",
-    text: "El personal trabaja como antes. La exportación de cada noche recibe comprobantes, y una imagen cambiada activa una alarma.",
-    action: "Configurar una exportación nocturna",
-  },
   keep: {
     title: "Lleve el registro aquí",
     text: "El personal y el público usan este portal. Un expediente solo cambia cuando firman todas las partes requeridas.",

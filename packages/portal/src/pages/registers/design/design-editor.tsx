@@ -9,12 +9,13 @@ import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { TextField } from "../../../parts/field.tsx";
+import { useExtensions } from "../../../portal-extension.ts";
 import { setProfile } from "../../../profiles.ts";
 import type { Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { AddedFields } from "../added-fields.tsx";
-import { setUpHref } from "../feeds/feed-client.ts";
 import { createRegistersClient, registers } from "../register-client.ts";
 import { applyHref } from "../register-hrefs.ts";
 import { toUniqueName } from "../unique-name.ts";
@@ -95,6 +96,10 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
     offices: Object.keys(officials).filter((office) => office !== "keeper"),
     entries: Object.keys(entries),
   };
+  const { language } = useShell();
+  const extensionLinks = useExtensions().flatMap(
+    (extension) => extension.linkForNewRegister?.(design.rules.register) ?? [],
+  );
   const isCounter = hasCounter(design.profile);
   const nextSteps = isNew && isCounter ? words.counter.next : labels.next;
   const props = { words, design, isNew, rulesInForce, editDesign };
@@ -135,11 +140,12 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
                 {isCounter ? words.counter.invite : words.appoint}
               </a>
             )}
-            {isNew && (
-              <a class="usa-button usa-button--outline" href={setUpHref(design.rules.register)}>
-                {words.setUpFeed}
-              </a>
-            )}
+            {isNew &&
+              extensionLinks.map(({ href, label }) => (
+                <a key={href} class="usa-button usa-button--outline" href={href}>
+                  {label[language]}
+                </a>
+              ))}
             {isProposed && (
               <a class="usa-button" href="/staff/approvals">
                 {words.openApprovals}

@@ -7,11 +7,11 @@ import { ScanViewer, type ShownPage } from "../../../parts/scan-viewer.tsx";
 import { Table } from "../../../parts/table.tsx";
 import { useRemote } from "../../../use-remote.ts";
 import { pageUrlOf, recordedPagesOf } from "../counter/page-arrangement.ts";
+import type { MappingTarget } from "../mapping/mapping-target.ts";
 import { registers } from "../register-client.ts";
 import { recordHref } from "../register-hrefs.ts";
 import { useDifferenceMarks } from "./difference-marks.tsx";
 import type { FeedContext, FeedWords } from "./feed-frame.tsx";
-import type { MappingTarget } from "./mapping-target.ts";
 
 type AlarmProps = FeedContext & { readonly alarm: FeedAlarm };
 

@@ -1,14 +1,10 @@
-/** The pages' client for feeds, and the addresses of their pages. */
+/** The pages' client for feeds. */
 import { createFeedClient, type FeedClient, type FeedState } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { fetchAs, type Session } from "../../../session.ts";
 
 /** The name of the feed that fills the vault's cases. A register's feed has the register's name. */
 export const casesFeed = "cases";
-
-export const feedsHref = "/staff/feeds";
-export const feedPageHref = (feed: string): string => `${feedsHref}/${encodeURIComponent(feed)}`;
-export const setUpHref = (feed: string): string => `${feedPageHref(feed)}/set-up`;
 
 /** @param session needed for changes, but not for reading */
 export function createFeedsClient(session?: Session): FeedClient {

@@ -9,9 +9,10 @@ import { fetchSession, hasPermissionIn, type Session } from "../../../session.ts
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { words as en } from "../../../words/en/register-feeds.ts";
+import type { MappingTarget } from "../mapping/mapping-target.ts";
 import { readRoute } from "../register-hrefs.ts";
-import { feedsHref } from "./feed-client.ts";
-import { loadTarget, type MappingTarget } from "./mapping-target.ts";
+import { feedsHref } from "./feed-hrefs.ts";
+import { loadTarget } from "./feed-target.ts";
 import "../../../style/registers.scss";
 import "../../../style/feeds.scss";
 

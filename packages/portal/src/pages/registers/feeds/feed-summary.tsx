@@ -11,10 +11,10 @@ import {
 } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { KeyText, LabeledRows } from "../../../parts/labeled-rows.tsx";
+import { nameColumn } from "../mapping/column-field.tsx";
+import type { MappingTarget } from "../mapping/mapping-target.ts";
+import { nameFormat } from "../mapping/template-fields.tsx";
 import type { FeedWords } from "./feed-frame.tsx";
-import { nameColumn } from "./mapping/column-field.tsx";
-import { nameFormat } from "./mapping/template-fields.tsx";
-import type { MappingTarget } from "./mapping-target.ts";
 import "../../../style/feeds.scss";
 
 interface FeedSummaryProps {

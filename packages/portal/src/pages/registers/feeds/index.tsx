@@ -12,9 +12,10 @@ import { fetchSession } from "../../../session.ts";
 import { useRegisterTitles } from "../../../use-profiles.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { DeedsOffer } from "./deeds-offer.tsx";
-import { casesFeed, feedPageHref, listOwnFeeds, setUpHref } from "./feed-client.ts";
+import { casesFeed, listOwnFeeds } from "./feed-client.ts";
 import { type FeedWords, Refusal } from "./feed-frame.tsx";
-import { casesTitleOf } from "./mapping-target.ts";
+import { feedPageHref, setUpHref } from "./feed-hrefs.ts";
+import { casesTitleOf } from "./feed-target.ts";
 
 function describeState({ states, refusal }: FeedWords, feed: FeedState): string {
   const { settings, proposed, openAlarms, openRefusals, unread, waiting, awaitedRecords, overdueSince, lastNight } =

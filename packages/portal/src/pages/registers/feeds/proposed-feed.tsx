@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { currentLanguage } from "../../../language.ts";
 import { findFeed } from "./feed-client.ts";
 import { FeedSummary } from "./feed-summary.tsx";
-import { loadTarget } from "./mapping-target.ts";
+import { loadTarget } from "./feed-target.ts";
 
 const dictionaries = {
   en: () => import("../../../words/en/register-feeds.ts"),

@@ -10,9 +10,9 @@ import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { hasPermissionIn } from "../../../session.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
+import { describePlace } from "../mapping/record-preview.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import type { FeedContext } from "./feed-frame.tsx";
-import { describePlace } from "./mapping/record-preview.tsx";
 import { usePages } from "./use-pages.ts";
 
 interface RefusalsProps extends FeedContext {

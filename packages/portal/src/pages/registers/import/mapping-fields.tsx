@@ -11,9 +11,9 @@ import { useShell } from "../../../shell.ts";
 import { mappingWords as en } from "../../../words/en/register-mapping.ts";
 import { mappingWords as es } from "../../../words/es/register-mapping.ts";
 import type { ImportWords } from "../display-context.ts";
-import { DatePatternFields } from "../feeds/mapping/date-pattern-fields.tsx";
-import { EmptyFields } from "../feeds/mapping/empty-fields.tsx";
-import { PositionsField } from "../feeds/mapping/positions-field.tsx";
+import { DatePatternFields } from "../mapping/date-pattern-fields.tsx";
+import { EmptyFields } from "../mapping/empty-fields.tsx";
+import { PositionsField } from "../mapping/positions-field.tsx";
 import { formatTerm } from "../terms.ts";
 import {
   columnsIn,

@@ -14,10 +14,10 @@ import {
 } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Button } from "../../../../parts/button.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { Button } from "../../../parts/button.tsx";
 import { CodeFields, MarkFields } from "./code-fields.tsx";
 import { ColumnField } from "./column-field.tsx";
+import type { MappingWords } from "./mapping-target.ts";
 import { TemplateFields } from "./template-fields.tsx";
 
 interface AssignmentFieldsProps {

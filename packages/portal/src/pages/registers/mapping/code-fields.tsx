@@ -2,10 +2,10 @@
 import { type FeedValue, listCodes, type Meaning, type TableSample, templateOf } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
-import { Button } from "../../../../parts/button.tsx";
-import { Checkbox } from "../../../../parts/checkbox.tsx";
-import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { Button } from "../../../parts/button.tsx";
+import { Checkbox } from "../../../parts/checkbox.tsx";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import type { MappingWords } from "./mapping-target.ts";
 
 interface MarkFieldsProps {
   readonly words: MappingWords;

@@ -2,8 +2,8 @@
 import { findColumn, isUsableColumn, type TableSample } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useId } from "preact/hooks";
-import { ChoiceField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { ChoiceField } from "../../../parts/field.tsx";
+import type { MappingWords } from "./mapping-target.ts";
 
 interface ColumnFieldProps {
   readonly words: MappingWords;

@@ -2,8 +2,8 @@
 import { hasShortYear, usualDatePatterns } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import type { MappingWords } from "./mapping-target.ts";
 
 interface DatePatternFieldsProps {
   readonly id: string;

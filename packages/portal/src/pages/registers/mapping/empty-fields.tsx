@@ -1,9 +1,9 @@
 /** Asks, for each text such as NULL or NA in a column, whether it means that there is no value. */
 import type { PlaceholderChoice } from "@attestry/intake";
 import type { VNode } from "preact";
-import { Checkbox, toggleItem } from "../../../../parts/checkbox.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
 import { nameColumn } from "./column-field.tsx";
+import type { MappingWords } from "./mapping-target.ts";
 
 interface EmptyFieldsProps {
   readonly words: MappingWords;

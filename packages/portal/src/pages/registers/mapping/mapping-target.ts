@@ -1,7 +1,6 @@
 /** What a mapping of columns can fill: a register, or the vault's cases. It says what a column can mean there. */
 
 import type { FeedSettings } from "@attestry/core/client";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
   choiceLabel,
   counterFields,
@@ -19,11 +18,8 @@ import type { Rules } from "@attestry/core/register";
 import type { Meaning } from "@attestry/intake/feed";
 import { currentLanguage } from "../../../language.ts";
 import { formatIsoDate } from "../../../parts/time.tsx";
-import { loadProfiles } from "../../../profiles.ts";
 import type { mappingWords } from "../../../words/en/register-mapping.ts";
-import { fetchRules } from "../register-client.ts";
 import { registerTitleOf } from "../terms.ts";
-import { casesFeed } from "./feed-client.ts";
 
 export type MappingWords = typeof mappingWords;
 
@@ -46,7 +42,7 @@ const generalKeys = ["number", "id", "correction", "deleted", "file"] as const;
 /** Recorders' systems have these, although no form at the counter asks for them. */
 const indexFields = ["price", "legal-description"];
 
-function createTarget(
+export function createTarget(
   words: MappingWords,
   facts: Omit<MappingTarget, "labelOf" | "formatValue">,
   profile?: Profile,
@@ -116,19 +112,4 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
     { name: rules.register, kind: "register", title, hasScans: isCounter, publishable, meanings },
     profile,
   );
-}
-
-/** An office with several camera systems has a feed for each, under a name of its own. */
-export const casesTitleOf = (words: MappingWords, name: string): string =>
-  name === casesFeed ? words.cases : `${words.cases} (${name})`;
-
-/**
- * Loads what the feed fills: the register of that name or, if there is none, the vault's cases.
- * @throws UNAVAILABLE_SERVER
- */
-export async function loadTarget(words: MappingWords, name: string): Promise<MappingTarget> {
-  const rules = await fetchRules(name).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-  if (rules !== undefined) return createRegisterTarget(words, rules, (await loadProfiles([name]))[0]);
-  const meanings = Object.entries(words.caseFields).map(([field, label]) => ({ key: `field ${field}`, label }));
-  return createTarget(words, { name, kind: "cases", title: casesTitleOf(words, name), hasScans: false, meanings });
 }

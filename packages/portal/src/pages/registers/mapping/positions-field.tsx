@@ -2,9 +2,9 @@
 import { type ColumnPositions, formatPositions, parsePositions } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
-import { TextField } from "../../../../parts/field.tsx";
-import { useDraft, useDraftState } from "../../../../use-draft.ts";
-import type { MappingWords } from "../mapping-target.ts";
+import { TextField } from "../../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
+import type { MappingWords } from "./mapping-target.ts";
 
 interface PositionsFieldProps {
   readonly words: MappingWords;

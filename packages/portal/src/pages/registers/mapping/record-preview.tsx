@@ -2,9 +2,9 @@
 import type { OldRecord } from "@attestry/core/client";
 import type { BadRow } from "@attestry/intake/feed";
 import type { VNode } from "preact";
-import { type LabeledRow, LabeledRows } from "../../../../parts/labeled-rows.tsx";
-import type { MappingTarget, MappingWords } from "../mapping-target.ts";
+import { type LabeledRow, LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { nameColumn } from "./column-field.tsx";
+import type { MappingTarget, MappingWords } from "./mapping-target.ts";
 
 interface RecordPreviewProps {
   readonly target: MappingTarget;

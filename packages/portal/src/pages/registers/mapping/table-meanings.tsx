@@ -11,12 +11,12 @@ import {
 } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
-import { Button } from "../../../../parts/button.tsx";
-import { ChoiceField } from "../../../../parts/field.tsx";
-import type { MappingTarget, MappingWords } from "../mapping-target.ts";
+import { Button } from "../../../parts/button.tsx";
+import { ChoiceField } from "../../../parts/field.tsx";
 import { AssignmentFields } from "./assignment-fields.tsx";
 import { nameColumn } from "./column-field.tsx";
-import "../../../../style/feeds.scss";
+import type { MappingTarget, MappingWords } from "./mapping-target.ts";
+import "../../../style/feeds.scss";
 
 interface TableMeaningsProps {
   readonly words: MappingWords;

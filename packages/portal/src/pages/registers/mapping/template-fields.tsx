@@ -2,10 +2,10 @@
 import { encodeTemplate, parseTemplate, type TableSample, type TemplatePart } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { useId } from "preact/hooks";
-import { Button } from "../../../../parts/button.tsx";
-import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { Button } from "../../../parts/button.tsx";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { ColumnField } from "./column-field.tsx";
+import type { MappingWords } from "./mapping-target.ts";
 
 interface TemplateFieldsProps {
   readonly words: MappingWords;

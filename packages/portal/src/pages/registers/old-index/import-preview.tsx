@@ -11,8 +11,8 @@ import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { CounterWords } from "../counter/counter-context.ts";
 import { CounterError } from "../counter/counter-error.tsx";
-import { describePlace, RecordPreview, ShortList } from "../feeds/mapping/record-preview.tsx";
-import type { MappingTarget, MappingWords } from "../feeds/mapping-target.ts";
+import type { MappingTarget, MappingWords } from "../mapping/mapping-target.ts";
+import { describePlace, RecordPreview, ShortList } from "../mapping/record-preview.tsx";
 import { createRegistersClient } from "../register-client.ts";
 import { findEarlierDocuments } from "./find-earlier-documents.ts";
 

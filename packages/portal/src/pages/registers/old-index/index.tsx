@@ -19,8 +19,8 @@ import { mappingWords as en } from "../../../words/en/register-mapping.ts";
 import { mappingWords as es } from "../../../words/es/register-mapping.ts";
 import type { CounterContext, CounterWords } from "../counter/counter-context.ts";
 import { CounterFrame } from "../counter/counter-frame.tsx";
-import { describeUnanswered, TableMeanings, Unanswered } from "../feeds/mapping/table-meanings.tsx";
-import { createRegisterTarget, type MappingTarget, type MappingWords } from "../feeds/mapping-target.ts";
+import { createRegisterTarget, type MappingTarget, type MappingWords } from "../mapping/mapping-target.ts";
+import { describeUnanswered, TableMeanings, Unanswered } from "../mapping/table-meanings.tsx";
 import { ImportPreview } from "./import-preview.tsx";
 import { IndexTableField } from "./index-table-field.tsx";
 

@@ -3,6 +3,7 @@ import { feedStepNameOf } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
+import { useExtensions } from "../../../portal-extension.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 
@@ -18,8 +19,9 @@ export function ProposedFeed({
   readonly register: string;
   readonly proposal: string;
 }): VNode | null {
+  const extension = useExtensions().find(({ describeProposedFeed }) => describeProposedFeed !== undefined);
   const { value, problem } = useRemote(
-    async () => (await import("../feeds/proposed-feed.tsx")).describeProposedFeed(register, proposal),
+    async () => extension?.describeProposedFeed?.(register, proposal),
     `${proposal} ${useShell().language}`,
   );
   return problem ? <ProblemAlert error={problem} /> : (value ?? null);

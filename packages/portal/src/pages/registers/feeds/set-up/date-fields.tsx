@@ -2,8 +2,8 @@
 import { type FeedMapping, hasShortYear, type listDateQuestions, orderOfPattern } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { ChoiceField } from "../../../../parts/field.tsx";
-import { DatePatternFields } from "../mapping/date-pattern-fields.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { DatePatternFields } from "../../mapping/date-pattern-fields.tsx";
+import type { MappingWords } from "../../mapping/mapping-target.ts";
 import type { FeedDraft } from "./feed-draft.ts";
 
 export type DateQuestion = ReturnType<typeof listDateQuestions>[number];

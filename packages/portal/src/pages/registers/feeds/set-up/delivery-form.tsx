@@ -11,9 +11,9 @@ import { ChoiceField } from "../../../../parts/field.tsx";
 import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
 import { fetchAs, type Session } from "../../../../session.ts";
 import { useAction } from "../../../../use-action.ts";
+import type { MappingTarget } from "../../mapping/mapping-target.ts";
 import { createFeedsClient } from "../feed-client.ts";
 import type { FeedWords } from "../feed-frame.tsx";
-import type { MappingTarget } from "../mapping-target.ts";
 import { PublicationField } from "./publication-field.tsx";
 
 export interface SavedFeed {

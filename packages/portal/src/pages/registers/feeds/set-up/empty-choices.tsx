@@ -9,8 +9,8 @@ import {
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { useRemote } from "../../../../use-remote.ts";
-import { EmptyFields } from "../mapping/empty-fields.tsx";
-import type { MappingWords } from "../mapping-target.ts";
+import { EmptyFields } from "../../mapping/empty-fields.tsx";
+import type { MappingWords } from "../../mapping/mapping-target.ts";
 import { readChunks, type SampleFile } from "./sample-night.ts";
 
 interface EmptyChoicesProps {

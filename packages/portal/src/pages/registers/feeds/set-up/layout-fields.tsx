@@ -4,8 +4,8 @@ import type { VNode } from "preact";
 import { useId } from "preact/hooks";
 import { Checkbox } from "../../../../parts/checkbox.tsx";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
+import { PositionsField } from "../../mapping/positions-field.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
-import { PositionsField } from "../mapping/positions-field.tsx";
 import type { SampleFile } from "./sample-night.ts";
 
 interface LayoutFieldsProps {

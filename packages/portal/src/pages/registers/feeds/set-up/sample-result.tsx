@@ -3,9 +3,9 @@ import type { FeedMapping, TableFaultCode } from "@attestry/intake/feed";
 import type { VNode } from "preact";
 import { Alert } from "../../../../parts/alert.tsx";
 import { useRemote } from "../../../../use-remote.ts";
+import type { MappingTarget } from "../../mapping/mapping-target.ts";
+import { describePlace, RecordPreview, ShortList } from "../../mapping/record-preview.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
-import { describePlace, RecordPreview, ShortList } from "../mapping/record-preview.tsx";
-import type { MappingTarget } from "../mapping-target.ts";
 import { previewSample, type SampleNight } from "./sample-night.ts";
 
 interface SampleResultProps {

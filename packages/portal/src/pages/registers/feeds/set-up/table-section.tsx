@@ -3,9 +3,9 @@ import { guessAssignments, type TableDraft, type TableLayout, withWidth } from "
 import type { VNode } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
 import { Button } from "../../../../parts/button.tsx";
+import type { MappingTarget } from "../../mapping/mapping-target.ts";
+import { TableMeanings } from "../../mapping/table-meanings.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
-import { TableMeanings } from "../mapping/table-meanings.tsx";
-import type { MappingTarget } from "../mapping-target.ts";
 import { EmptyChoices } from "./empty-choices.tsx";
 import { type FeedDraft, findSampleFile, sampleOf, textOf } from "./feed-draft.ts";
 import { LayoutFields } from "./layout-fields.tsx";

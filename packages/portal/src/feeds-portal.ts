@@ -1,0 +1,42 @@
+/** What feeds add to the portal. */
+import { definePage } from "./define-page.ts";
+import { feedsHref, setUpHref } from "./pages/registers/feeds/feed-hrefs.ts";
+import type { ExtensionLink, PortalExtension } from "./portal-extension.ts";
+import { words as en } from "./words/en/feed-links.ts";
+import { words as es } from "./words/es/feed-links.ts";
+
+const feedWords = {
+  en: () => import("./words/en/register-feeds.ts"),
+  es: () => import("./words/es/register-feeds.ts"),
+};
+const pageLink: ExtensionLink = { href: feedsHref, label: { en: en.page, es: es.page } };
+
+export const feedsPortal: PortalExtension = {
+  pages: [
+    definePage("staff", /^\/staff\/feeds$/, () => import("./pages/registers/feeds/index.tsx"), feedWords),
+    definePage(
+      "staff",
+      /^\/staff\/feeds\/(?<register>[^/]+)$/,
+      () => import("./pages/registers/feeds/feed-page.tsx"),
+      feedWords,
+    ),
+    definePage(
+      "staff",
+      /^\/staff\/feeds\/(?<register>[^/]+)\/set-up$/,
+      () => import("./pages/registers/feeds/set-up/index.tsx"),
+      feedWords,
+    ),
+  ],
+  links: [
+    { ...pageLink, place: "home", permission: "feed:read" },
+    { ...pageLink, place: "admin", permission: "feed:read" },
+  ],
+  loadWayToBegin: async () => (await import("./pages/registers/feeds/way-to-begin.ts")).wayToBegin,
+  queues: {
+    ...pageLink,
+    list: async (session) => (await import("./pages/staff/feed-queues.ts")).listFeedQueues(session),
+  },
+  linkForNewRegister: (register) => ({ href: setUpHref(register), label: { en: en.setUp, es: es.setUp } }),
+  describeProposedFeed: async (register, proposal) =>
+    (await import("./pages/registers/feeds/proposed-feed.tsx")).describeProposedFeed(register, proposal),
+};

@@ -1,0 +1,15 @@
+/** The busy county's feed. */
+import { join } from "node:path";
+import { createFeedClient } from "@attestry/core/client";
+import { browardExport, browardMapping, writeExport } from "../../../server/test-kit/feeds.ts";
+import type { VaultServer } from "../../../server/test-kit/http/vault.ts";
+
+/** Two nights of the recorder's own system. The second has another image. */
+export async function startFeed({ url, token }: VaultServer, root: string): Promise<void> {
+  const feeds = createFeedClient({ url, token });
+  await feeds.propose("instruments", { target: "register", folder: "recorder", mapping: browardMapping });
+  for (const image of ["first", "second"]) {
+    writeExport(join(root, "recorder", image), browardExport([{ number: "1001", image }]));
+    await feeds.takeNow("instruments");
+  }
+}
