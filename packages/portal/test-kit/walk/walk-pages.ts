@@ -1,6 +1,6 @@
 /** Follows every link of the portal, as one person would, and stops once at each kind of address. */
 import type { Page } from "playwright-core";
-import type { PageEntry } from "../../src/define-page.ts";
+import type { PageEntry } from "../../src/page-entry.ts";
 import { findPage } from "../../src/page-routes.ts";
 
 export interface Stop {
