@@ -4,11 +4,11 @@
  */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { readLastBackupTime } from "../packages/platform/src/folder/last-backup.ts";
 import { backUp } from "../packages/server/src/app/backup/backup.ts";
 import { openIncrementWriter } from "../packages/server/src/app/backup/increments/increment-writer.ts";
 import { readLastIncrement } from "../packages/server/src/app/backup/repository/increment.ts";
 import { openRepository } from "../packages/server/src/app/backup/repository/repository.ts";
-import { readLastBackupTime } from "../packages/server/src/platform/folder/last-backup.ts";
 import { type Bench, type Figure, measureTime, median } from "./figure.ts";
 import {
   childPidsOf,

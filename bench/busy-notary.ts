@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { createRegisterClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
-import { dataFolder } from "../packages/server/src/platform/folder/data-folder.ts";
+import { dataFolder } from "../packages/platform/src/folder/data-folder.ts";
 import { type Figure, measureSeconds, percentile } from "./figure.ts";
 import { type RunningNotary, startNotary } from "./notary-process.ts";
 import { titleOf } from "./register-records.ts";

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createLongScan } from "../packages/server/test-kit/long-scan.ts";
-import { officeAt, secretArea, startInstruments } from "../packages/server/test-kit/registers/counter.ts";
+import { createLongScan } from "../packages/notary/test-kit/long-scan.ts";
+import { officeAt, secretArea, startInstruments } from "../packages/registers/test-kit/counter.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { processorSeconds, startNotary } from "./notary-process.ts";
 

@@ -2,11 +2,11 @@
 import { randomFillSync } from "node:crypto";
 import { join } from "node:path";
 import { defaultSubject, encodeSign1, leafHash, parseSign1, type Sign1 } from "@attestry/core";
-import { createHeadSigner, openLogKeys } from "../packages/server/src/log/head-signer.ts";
-import { lookUpKeys } from "../packages/server/src/log/look-up-keys.ts";
-import { createSequencer } from "../packages/server/src/log/sequencer.ts";
-import type { AdmittedEntry } from "../packages/server/src/log/store/log-store.ts";
-import { openSqliteStore } from "../packages/server/src/log/store/sqlite/sqlite-log-store.ts";
+import { createHeadSigner, openLogKeys } from "../packages/notary/src/log/head-signer.ts";
+import { lookUpKeys } from "../packages/notary/src/log/look-up-keys.ts";
+import { createSequencer } from "../packages/notary/src/log/sequencer.ts";
+import type { AdmittedEntry } from "../packages/notary/src/log/store/log-store.ts";
+import { openSqliteStore } from "../packages/notary/src/log/store/sqlite/sqlite-log-store.ts";
 import type { Bench } from "./figure.ts";
 import { median } from "./figure.ts";
 import { loadLocalSigner, makeStatements, residentMiB, startNotary } from "./notary-process.ts";

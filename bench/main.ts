@@ -5,9 +5,9 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import { feedParts } from "./feed-parts.ts";
+import { feedParts } from "../extensions/feeds/bench/feed-parts.ts";
+import { guardParts } from "../extensions/guard/bench/guard-parts.ts";
 import { type BenchParts, type Figure, formatFigure } from "./figure.ts";
-import { guardParts } from "./guard-parts.ts";
 
 const extensionParts: readonly BenchParts[] = [feedParts, guardParts];
 

@@ -6,14 +6,14 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { testPdf } from "../packages/core/test-kit/pdf.ts";
-import type { PublicMailMessage } from "../packages/server/src/access/notices/notice-channels.ts";
+import type { PublicMailMessage } from "../packages/notary/src/access/notices/notice-channels.ts";
+import { limitCachesForTest } from "../packages/platform/src/system/bounded-cache.ts";
+import { anonymousViewer } from "../packages/registers/src/records/audience/viewer.ts";
+import { defaultStrangerLimits } from "../packages/registers/src/store/state/stranger-quota.ts";
+import { inventName } from "../packages/registers/test-kit/name-pairs.ts";
+import { clerk } from "../packages/registers/test-kit/open-counter.ts";
 import { startBaseServices } from "../packages/server/src/app/start-base-services.ts";
 import { startFeatures } from "../packages/server/src/app/start-features.ts";
-import { anonymousViewer } from "../packages/server/src/features/registers/records/audience/viewer.ts";
-import { defaultStrangerLimits } from "../packages/server/src/features/registers/store/state/stranger-quota.ts";
-import { limitCachesForTest } from "../packages/server/src/platform/system/bounded-cache.ts";
-import { inventName } from "../packages/server/test-kit/registers/name-pairs.ts";
-import { clerk } from "../packages/server/test-kit/registers/open-counter.ts";
 import { type Bench, type Figure, formatFigure, measureTime, median } from "./figure.ts";
 
 const target = { of: "ratio", atMost: 1.5 } as const;

@@ -3,7 +3,7 @@
  */
 import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
+import { startPostgres } from "../packages/platform/test-kit/postgres/server.ts";
 import { type Bench, measureSeconds, median } from "./figure.ts";
 import { loadLocalSigner, makeStatements, type RunningNotary, startNotary } from "./notary-process.ts";
 import { registerBatches } from "./registration.ts";

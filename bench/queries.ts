@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { openCatalogue } from "../packages/server/src/features/vault/catalogue/sql-catalogue.ts";
-import { findEntries } from "../packages/server/src/log/find-entries.ts";
-import { issuerKey, subjectKey } from "../packages/server/src/log/look-up-keys.ts";
-import { entriesPerRun } from "../packages/server/src/log/store/log-store.ts";
-import { openSqliteStore } from "../packages/server/src/log/store/sqlite/sqlite-log-store.ts";
-import { collectAudit, openSequencer, origin, sampleEntry } from "../packages/server/test-kit/log/sample-log.ts";
+import { findEntries } from "../packages/notary/src/log/find-entries.ts";
+import { issuerKey, subjectKey } from "../packages/notary/src/log/look-up-keys.ts";
+import { entriesPerRun } from "../packages/notary/src/log/store/log-store.ts";
+import { openSqliteStore } from "../packages/notary/src/log/store/sqlite/sqlite-log-store.ts";
+import { collectAudit, openSequencer, origin, sampleEntry } from "../packages/notary/test-kit/log/sample-log.ts";
+import { filesIn } from "../packages/notary/test-kit/storage.ts";
 import { createIssuer } from "../packages/server/test-kit/notary.ts";
-import { filesIn } from "../packages/server/test-kit/storage.ts";
+import { openCatalogue } from "../packages/vault/src/catalogue/sql-catalogue.ts";
 import { type Bench, type Figure, measureTime } from "./figure.ts";
 
 export const benchQueries: Bench = async ({ folder, quick }) => [

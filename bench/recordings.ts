@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseProofFile } from "@attestry/core";
 import { collectEntries, createNotaryClient } from "@attestry/core/client";
-import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
+import { findAddOn, loadAddOn } from "@attestry/platform/internal/add-ons";
 import { hasBroker, startBroker } from "../packages/agent/test-kit/broker.ts";
 import { findPort } from "../packages/network/src/free-ports.ts";
 import type { Bench, Figure } from "./figure.ts";

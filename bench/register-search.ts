@@ -9,7 +9,7 @@ import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
-import { dataFolder } from "../packages/server/src/platform/folder/data-folder.ts";
+import { dataFolder } from "../packages/platform/src/folder/data-folder.ts";
 import { type Bench, type Figure, measureSeconds, median } from "./figure.ts";
 import { processorSeconds, startNotary } from "./notary-process.ts";
 

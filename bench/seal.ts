@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { loadKey, seal } from "../packages/cli/src/library/index.ts";
 import { testPdf } from "../packages/core/test-kit/pdf.ts";
-import { createPdfEditor } from "../packages/server/src/pdf/pades/pdf/pdf-editor.ts";
-import { startCertificateAuthority } from "../packages/server/test-kit/certificate-authority.ts";
+import { createPdfEditor } from "../packages/notary/src/pdf/pades/pdf/pdf-editor.ts";
+import { startCertificateAuthority } from "../packages/platform/test-kit/certificate-authority.ts";
 import { type Bench, type Figure, measureTime, median } from "./figure.ts";
 import { startNotary } from "./notary-process.ts";
 

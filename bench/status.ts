@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { keyThumbprint, sha256, signStatement, thumbprintUri, withStatusProof } from "@attestry/core";
-import { rootIntervalSeconds } from "../packages/server/src/log/status/map-roots.ts";
-import { createNotary } from "../packages/server/src/notary/create-notary.ts";
+import { rootIntervalSeconds } from "../packages/notary/src/log/status/map-roots.ts";
+import { createNotary } from "../packages/notary/src/notary/create-notary.ts";
 import type { Bench } from "./figure.ts";
 import { loadLocalSigner, startNotary } from "./notary-process.ts";
 

@@ -3,9 +3,9 @@ import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from "node:chi
 import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { findBinaries } from "../../packages/platform/test-kit/postgres/server.ts";
+import { weedPath } from "../../packages/platform/test-kit/s3/seaweedfs.ts";
 import { cheapestChromiumPath } from "../../packages/portal/test-kit/chromium.ts";
-import { findBinaries } from "../../packages/server/test-kit/postgres/server.ts";
-import { weedPath } from "../../packages/server/test-kit/s3/seaweedfs.ts";
 
 export type Program = "postgres" | "patroni" | "etcd" | "haproxy" | "openssl" | "pgrep" | "chromium" | "weed";
 

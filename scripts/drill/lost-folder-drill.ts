@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type RunningNotary, run, startNotary } from "../../packages/cli/test-kit/program.ts";
-import { postgresMissingMessage, startPostgres } from "../../packages/server/test-kit/postgres/server.ts";
+import { postgresMissingMessage, startPostgres } from "../../packages/platform/test-kit/postgres/server.ts";
 import { type Drill, type DrillContext, logStep, reportGuarantee } from "./drill.ts";
 
 export const lostFolderDrill: Drill = {

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findPort } from "../../packages/network/src/free-ports.ts";
-import { unprivilegedUser } from "../../packages/server/test-kit/postgres/server.ts";
+import { unprivilegedUser } from "../../packages/platform/test-kit/postgres/server.ts";
 import { type DrillContext, waitFor } from "./drill.ts";
 import { fillTemplate, findProgramPath, killProcess, killProcessTree, startLogged } from "./external-programs.ts";
 

@@ -10,8 +10,8 @@ import {
   postgresMissingMessage,
   type RunningPostgres,
   startPostgres,
-} from "../../packages/server/test-kit/postgres/server.ts";
-import { createPerson } from "../../packages/server/test-kit/register.ts";
+} from "../../packages/platform/test-kit/postgres/server.ts";
+import { createPerson } from "../../packages/registers/test-kit/register.ts";
 import { type Drill, type DrillContext, logStep, messageOf, reportGuarantee, waitFor } from "./drill.ts";
 
 interface SharedContext extends DrillContext {

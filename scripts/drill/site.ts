@@ -13,8 +13,8 @@ import {
 } from "../../packages/cli/test-kit/program.ts";
 import { startChain } from "../../packages/ledger/test-kit/chain.ts";
 import { findPort } from "../../packages/network/src/free-ports.ts";
+import { type Seaweed, startSeaweed } from "../../packages/platform/test-kit/s3/seaweedfs.ts";
 import { buildIfNeeded } from "../../packages/portal/build.ts";
-import { type Seaweed, startSeaweed } from "../../packages/server/test-kit/s3/seaweedfs.ts";
 import { type DrillContext, logStep, waitFor } from "./drill.ts";
 import { fillTemplate, findProgramPath, killProcess, startLogged } from "./external-programs.ts";
 import { type DatabaseCluster, startDatabases } from "./patroni.ts";

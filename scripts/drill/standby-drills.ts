@@ -10,8 +10,8 @@ import {
   type RunningPostgres,
   type Standby,
   startPostgres,
-} from "../../packages/server/test-kit/postgres/server.ts";
-import { waitUntil } from "../../packages/server/test-kit/postgres/until.ts";
+} from "../../packages/platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../packages/platform/test-kit/postgres/until.ts";
 import { type Drill, type DrillContext, logStep, reportGuarantee } from "./drill.ts";
 
 interface StandbyContext extends DrillContext {

@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { writeAtomically } from "@attestry/files";
-import { type AddOnName, findAddOn } from "@attestry/server/add-ons";
+import { type AddOnName, findAddOn } from "@attestry/platform/internal/add-ons";
 import { findGeth } from "../../packages/network/src/ethereum/geth.ts";
 import { azureStory, checkBicep } from "./azure.ts";
 import { checkCameraSamples, createCamerasStory } from "./cameras.ts";

@@ -12,7 +12,7 @@ import type { Json } from "../../packages/cli/test-kit/program.ts";
 import { temporaryFolder } from "../../packages/files/test-kit/folder.ts";
 import { noGeth } from "../../packages/ledger/test-kit/geth.ts";
 import { startBesu } from "../../packages/network/test-kit/besu.ts";
-import { postgresForTests } from "../../packages/server/test-kit/postgres/server.ts";
+import { postgresForTests } from "../../packages/platform/test-kit/postgres/server.ts";
 import { checkFaketime, createClockStory } from "./clock.ts";
 import { checkDocker } from "./docker.ts";
 import { besuProduct, fabricProduct, gethStory } from "./ledger-stories.ts";

@@ -25,7 +25,7 @@ const image = "mcr.microsoft.com/mssql/server:2022-latest";
 const testSuites = [
   "packages/server/src/app/databases/sqlserver-contracts.full.test.ts",
   "packages/cli/src/backup/move.full.test.ts",
-  "packages/cli/src/guard/sql-server.full.test.ts",
+  "extensions/guard/src/commands/sql-server.full.test.ts",
 ];
 
 export const sqlServerStory: StoryFunction = async (story) => {

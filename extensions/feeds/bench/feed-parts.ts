@@ -1,5 +1,5 @@
 /** The benchmark of feeds. */
-import type { BenchParts } from "./figure.ts";
+import type { BenchParts } from "../../../bench/figure.ts";
 
 export const feedParts: BenchParts = {
   feed: async () => (await import("./feed.ts")).benchFeed,

@@ -15,9 +15,9 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { createFeedClient, type FeedCounts, type FeedNight } from "@attestry/core/client";
-import { browardExport, browardMapping, writeExport } from "../packages/server/test-kit/feeds.ts";
-import { type Bench, type Figure, measureTime } from "./figure.ts";
-import { childPidsOf, peakMegabytes, processorSeconds, startNotary } from "./notary-process.ts";
+import { type Bench, type Figure, measureTime } from "../../../bench/figure.ts";
+import { childPidsOf, peakMegabytes, processorSeconds, startNotary } from "../../../bench/notary-process.ts";
+import { browardExport, browardMapping, writeExport } from "../test-kit/server/feeds.ts";
 
 const register = "instruments";
 const pageCount = 4;

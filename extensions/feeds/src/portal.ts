@@ -1,7 +1,7 @@
 /** What feeds add to the portal. */
-import { definePage } from "./define-page.ts";
-import { feedsHref, setUpHref } from "./pages/registers/feeds/feed-hrefs.ts";
-import type { ExtensionLink, PortalExtension } from "./portal-extension.ts";
+import { definePage } from "@attestry/portal/internal/define-page";
+import type { ExtensionLink, PortalExtension } from "@attestry/portal/internal/extension";
+import { feedsHref, setUpHref } from "./pages/feed-hrefs.ts";
 import { words as en } from "./words/en/feed-links.ts";
 import { words as es } from "./words/es/feed-links.ts";
 
@@ -13,17 +13,12 @@ const pageLink: ExtensionLink = { href: feedsHref, label: { en: en.page, es: es.
 
 export const feedsPortal: PortalExtension = {
   pages: [
-    definePage("staff", /^\/staff\/feeds$/, () => import("./pages/registers/feeds/index.tsx"), feedWords),
-    definePage(
-      "staff",
-      /^\/staff\/feeds\/(?<register>[^/]+)$/,
-      () => import("./pages/registers/feeds/feed-page.tsx"),
-      feedWords,
-    ),
+    definePage("staff", /^\/staff\/feeds$/, () => import("./pages/index.tsx"), feedWords),
+    definePage("staff", /^\/staff\/feeds\/(?<register>[^/]+)$/, () => import("./pages/feed-page.tsx"), feedWords),
     definePage(
       "staff",
       /^\/staff\/feeds\/(?<register>[^/]+)\/set-up$/,
-      () => import("./pages/registers/feeds/set-up/index.tsx"),
+      () => import("./pages/set-up/index.tsx"),
       feedWords,
     ),
   ],
@@ -31,12 +26,12 @@ export const feedsPortal: PortalExtension = {
     { ...pageLink, place: "home", permission: "feed:read" },
     { ...pageLink, place: "admin", permission: "feed:read" },
   ],
-  loadWayToBegin: async () => (await import("./pages/registers/feeds/way-to-begin.ts")).wayToBegin,
+  loadWayToBegin: async () => (await import("./pages/way-to-begin.ts")).wayToBegin,
   queues: {
     ...pageLink,
-    list: async (session) => (await import("./pages/staff/feed-queues.ts")).listFeedQueues(session),
+    list: async (session) => (await import("./pages/feed-queues.ts")).listFeedQueues(session),
   },
   linkForNewRegister: (register) => ({ href: setUpHref(register), label: { en: en.setUp, es: es.setUp } }),
   describeProposedFeed: async (register, proposal) =>
-    (await import("./pages/registers/feeds/proposed-feed.tsx")).describeProposedFeed(register, proposal),
+    (await import("./pages/proposed-feed.tsx")).describeProposedFeed(register, proposal),
 };

@@ -1,5 +1,5 @@
 /** The guard's benchmarks. */
-import type { BenchParts } from "./figure.ts";
+import type { BenchParts } from "../../../bench/figure.ts";
 
 export const guardParts: BenchParts = {
   guard: async () => (await import("./guard.ts")).benchGuard,

@@ -1,10 +1,10 @@
 /** Times a guard's scans of a whole database of small tables, to show that ten times as many cost ten times as much. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Bench, Figure } from "./figure.ts";
+import type { Bench, Figure } from "../../../bench/figure.ts";
+import { type CommandCost, measureCommand } from "../../../bench/measure-command.ts";
+import { startNotary } from "../../../bench/notary-process.ts";
 import { openBenchDatabase } from "./guard.ts";
-import { type CommandCost, measureCommand } from "./measure-command.ts";
-import { startNotary } from "./notary-process.ts";
 
 function createTableSql(number: number): string {
   return `CREATE TABLE small_${number} (id integer PRIMARY KEY, code text, name text, since integer);

@@ -7,12 +7,12 @@
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { drivers } from "../packages/cli/src/guard/source-drivers.ts";
-import { openSnapshot } from "../packages/guard/src/sources/open-snapshot.ts";
-import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
-import { type Bench, type Figure, measureSeconds } from "./figure.ts";
-import { type CommandCost, measureCommand } from "./measure-command.ts";
-import { startNotary } from "./notary-process.ts";
+import { type Bench, type Figure, measureSeconds } from "../../../bench/figure.ts";
+import { type CommandCost, measureCommand } from "../../../bench/measure-command.ts";
+import { startNotary } from "../../../bench/notary-process.ts";
+import { startPostgres } from "../../../packages/platform/test-kit/postgres/server.ts";
+import { drivers } from "../src/commands/source-drivers.ts";
+import { openSnapshot } from "../src/scanner/sources/open-snapshot.ts";
 
 export interface BenchDatabase {
   readonly kind: string;

@@ -1,6 +1,6 @@
 /** What the guard adds to the portal. */
-import { definePage } from "./define-page.ts";
-import type { ExtensionLink, PortalExtension } from "./portal-extension.ts";
+import { definePage } from "@attestry/portal/internal/define-page";
+import type { ExtensionLink, PortalExtension } from "@attestry/portal/internal/extension";
 import { words as en } from "./words/en/guard-links.ts";
 import { words as es } from "./words/es/guard-links.ts";
 
@@ -9,7 +9,7 @@ const alarmLink: ExtensionLink = { href: "/guards", label: { en: en.alarm, es: e
 
 export const guardPortal: PortalExtension = {
   pages: [
-    definePage("guards", /^\/guards$/, () => import("./pages/guards/index.tsx"), {
+    definePage("guards", /^\/guards$/, () => import("./pages/index.tsx"), {
       en: () => import("./words/en/guards.ts"),
       es: () => import("./words/es/guards.ts"),
     }),
@@ -20,5 +20,5 @@ export const guardPortal: PortalExtension = {
   ],
   findAlarm: ({ guardAlarm }, { permissions }) =>
     guardAlarm === true && permissions.includes("guard:read") ? alarmLink : undefined,
-  loadWayToBegin: async () => (await import("./pages/guards/way-to-begin.ts")).wayToBegin,
+  loadWayToBegin: async () => (await import("./pages/way-to-begin.ts")).wayToBegin,
 };

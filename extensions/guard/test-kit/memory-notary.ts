@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { AttestryError, encodeHex, parseStatement, sha256 } from "@attestry/core";
 import type { EntrySummary, GuardReport, NotaryClient, VaultClient, VaultObject } from "@attestry/core/client";
-import { testSigner } from "../../core/test-kit/log.ts";
-import type { GuardIssuer } from "../src/register-scans.ts";
+import { testSigner } from "../../../packages/core/test-kit/log.ts";
+import type { GuardIssuer } from "../src/scanner/register-scans.ts";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 

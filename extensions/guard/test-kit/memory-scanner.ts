@@ -4,22 +4,22 @@
  */
 import type { TestContext } from "node:test";
 import { encodeScan, encodeScanReport, encodeTableDescription, hashDocument, type Scan } from "@attestry/core/row";
-import { compareCatalogue } from "../src/catalogue/compare-catalogue.ts";
-import { type KnownCatalogue, storeCatalogue } from "../src/catalogue/known-catalogue.ts";
-import type { GuardSettings } from "../src/guard-settings.ts";
-import { createBucketSorter, openScratchFile } from "../src/scan/bucket-sorter.ts";
-import { createReport } from "../src/scan/create-scan-report.ts";
-import { type InspectionResult, inspectTables } from "../src/scan/inspect-tables.ts";
-import type { ScanStep } from "../src/scan/table-step.ts";
-import { dialectOf } from "../src/sources/open-snapshot.ts";
-import type { Snapshot, SourceColumn, SourceTable } from "../src/sources/snapshot.ts";
-import { createKeyHasher } from "../src/state/cells.ts";
-import { createChangeWriter } from "../src/state/change-list.ts";
-import type { GuardState } from "../src/state/guard-state.ts";
-import { type StoredScan, storeScan } from "../src/state/stored-scans.ts";
-import type { StreamCoverage, TableCoverage } from "../src/stream/coverage.ts";
-import type { ChangeMessage, ReplicationStream, StreamResult } from "../src/stream/replication-slot.ts";
-import { openVoucherMatcher } from "../src/vouch/voucher-matcher.ts";
+import { compareCatalogue } from "../src/scanner/catalogue/compare-catalogue.ts";
+import { type KnownCatalogue, storeCatalogue } from "../src/scanner/catalogue/known-catalogue.ts";
+import type { GuardSettings } from "../src/scanner/guard-settings.ts";
+import { createBucketSorter, openScratchFile } from "../src/scanner/scan/bucket-sorter.ts";
+import { createReport } from "../src/scanner/scan/create-scan-report.ts";
+import { type InspectionResult, inspectTables } from "../src/scanner/scan/inspect-tables.ts";
+import type { ScanStep } from "../src/scanner/scan/table-step.ts";
+import { dialectOf } from "../src/scanner/sources/open-snapshot.ts";
+import type { Snapshot, SourceColumn, SourceTable } from "../src/scanner/sources/snapshot.ts";
+import { createKeyHasher } from "../src/scanner/state/cells.ts";
+import { createChangeWriter } from "../src/scanner/state/change-list.ts";
+import type { GuardState } from "../src/scanner/state/guard-state.ts";
+import { type StoredScan, storeScan } from "../src/scanner/state/stored-scans.ts";
+import type { StreamCoverage, TableCoverage } from "../src/scanner/stream/coverage.ts";
+import type { ChangeMessage, ReplicationStream, StreamResult } from "../src/scanner/stream/replication-slot.ts";
+import { openVoucherMatcher } from "../src/scanner/vouch/voucher-matcher.ts";
 import { createScanState, type Outcome, readOutcome, signScanHash } from "./scan-outcome.ts";
 
 export interface MemoryTable extends SourceTable {

@@ -1,10 +1,10 @@
 /** Tables as a source describes them and as a guard pins them, for tests that need no database. */
 import assert from "node:assert/strict";
 import { AttestryError } from "@attestry/core";
-import type { KnownColumn, KnownTable } from "../src/catalogue/known-catalogue.ts";
-import type { LocatedTable } from "../src/catalogue/locate-tables.ts";
-import { buildTableLayout, type TableLayout } from "../src/catalogue/table-layout.ts";
-import type { SourceTable } from "../src/sources/snapshot.ts";
+import type { KnownColumn, KnownTable } from "../src/scanner/catalogue/known-catalogue.ts";
+import type { LocatedTable } from "../src/scanner/catalogue/locate-tables.ts";
+import { buildTableLayout, type TableLayout } from "../src/scanner/catalogue/table-layout.ts";
+import type { SourceTable } from "../src/scanner/sources/snapshot.ts";
 
 /** Each is `NAME`, or `NAME#ID`, and has the type `text` unless it ends in `:TYPE`. */
 export function columnsOf(...columns: readonly string[]): KnownColumn[] {

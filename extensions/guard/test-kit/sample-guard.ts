@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { TestContext } from "node:test";
 import { lockFile } from "@attestry/files/internal/sqlite";
-import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { type AddOptions, type AddResult, addGuard } from "../src/add-guard.ts";
-import { type Guard, openGuard, scanGuard } from "../src/scan-guard.ts";
-import type { ScanResult } from "../src/scan-summary.ts";
-import type { Drivers } from "../src/sources/open-snapshot.ts";
-import type { GuardState } from "../src/state/guard-state.ts";
+import { temporaryFolder } from "../../../packages/files/test-kit/folder.ts";
+import { type AddOptions, type AddResult, addGuard } from "../src/scanner/add-guard.ts";
+import { type Guard, openGuard, scanGuard } from "../src/scanner/scan-guard.ts";
+import type { ScanResult } from "../src/scanner/scan-summary.ts";
+import type { Drivers } from "../src/scanner/sources/open-snapshot.ts";
+import type { GuardState } from "../src/scanner/state/guard-state.ts";
 import { callLimit, createMemoryNotary, type MemoryNotary } from "./memory-notary.ts";
 
 /** A test, or `{ after }` for what a whole file shares. */

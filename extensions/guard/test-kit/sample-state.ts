@@ -8,13 +8,13 @@ import {
   type ScanReport,
   type TableDescription,
 } from "@attestry/core/row";
-import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { type KnownCatalogue, storeCatalogue } from "../src/catalogue/known-catalogue.ts";
-import type { GuardSettings } from "../src/guard-settings.ts";
-import { signScan } from "../src/register-scans.ts";
-import { type Change, createChangeWriter, hashChanges } from "../src/state/change-list.ts";
-import { type GuardState, openGuardState } from "../src/state/guard-state.ts";
-import { readLastScanNumber, storeScan, storeScanEntryIndex } from "../src/state/stored-scans.ts";
+import { temporaryFolder } from "../../../packages/files/test-kit/folder.ts";
+import { type KnownCatalogue, storeCatalogue } from "../src/scanner/catalogue/known-catalogue.ts";
+import type { GuardSettings } from "../src/scanner/guard-settings.ts";
+import { signScan } from "../src/scanner/register-scans.ts";
+import { type Change, createChangeWriter, hashChanges } from "../src/scanner/state/change-list.ts";
+import { type GuardState, openGuardState } from "../src/scanner/state/guard-state.ts";
+import { readLastScanNumber, storeScan, storeScanEntryIndex } from "../src/scanner/state/stored-scans.ts";
 import { createMemoryNotary } from "./memory-notary.ts";
 
 export function createState(t: TestContext, settings: Partial<GuardSettings> = {}): GuardState {

@@ -4,14 +4,14 @@ import type { TestContext } from "node:test";
 import { decodeHex, type Signer, signStatement } from "@attestry/core";
 import { isRowReason } from "@attestry/core/internal/findings";
 import type { ScanFinding } from "@attestry/core/row";
-import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { publicKeyOf } from "../../server/src/platform/keys/pkcs8.ts";
-import { type GuardRule, parseRule } from "../src/guard-settings.ts";
-import { type Change, readChanges } from "../src/state/change-list.ts";
-import { type GuardState, openGuardState } from "../src/state/guard-state.ts";
-import { readLastScan, type StoredScan } from "../src/state/stored-scans.ts";
-import type { Voucher } from "../src/vouch/voucher.ts";
-import { openVoucherInbox } from "../src/vouch/voucher-inbox.ts";
+import { temporaryFolder } from "../../../packages/files/test-kit/folder.ts";
+import { publicKeyOf } from "../../../packages/platform/src/keys/pkcs8.ts";
+import { type GuardRule, parseRule } from "../src/scanner/guard-settings.ts";
+import { type Change, readChanges } from "../src/scanner/state/change-list.ts";
+import { type GuardState, openGuardState } from "../src/scanner/state/guard-state.ts";
+import { readLastScan, type StoredScan } from "../src/scanner/state/stored-scans.ts";
+import type { Voucher } from "../src/scanner/vouch/voucher.ts";
+import { openVoucherInbox } from "../src/scanner/vouch/voucher-inbox.ts";
 
 export interface Outcome {
   readonly scan: StoredScan;

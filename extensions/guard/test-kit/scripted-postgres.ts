@@ -3,8 +3,8 @@
  * no SQL: the queries themselves are tested on a real server, in the full tier. By default it is a sound server with
  * the table `deeds (id, owner)`, whose object id is 1, in the publication `deeds`.
  */
-import type { Drivers } from "../src/sources/open-snapshot.ts";
-import type { Row, SnapshotPosition } from "../src/sources/snapshot.ts";
+import type { Drivers } from "../src/scanner/sources/open-snapshot.ts";
+import type { Row, SnapshotPosition } from "../src/scanner/sources/snapshot.ts";
 import { callLimit } from "./memory-notary.ts";
 
 export interface PostgresFacts {

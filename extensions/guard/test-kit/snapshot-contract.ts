@@ -1,7 +1,7 @@
 /** What every driver of the `Snapshot` port must do. Its SQL is understood by all of the servers. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { ChooseRelations, Row, Snapshot, SourceTable } from "../src/sources/snapshot.ts";
+import type { ChooseRelations, Row, Snapshot, SourceTable } from "../src/scanner/sources/snapshot.ts";
 
 export interface TestSource {
   open(choose: ChooseRelations): Promise<Snapshot>;

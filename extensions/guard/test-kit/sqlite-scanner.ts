@@ -2,11 +2,11 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { TestContext } from "node:test";
-import type { GuardSettings } from "../src/guard-settings.ts";
-import { runStep, type StepOptions } from "../src/scan/run-step.ts";
-import type { Drivers } from "../src/sources/open-snapshot.ts";
-import type { GuardState } from "../src/state/guard-state.ts";
-import { readLastScan } from "../src/state/stored-scans.ts";
+import type { GuardSettings } from "../src/scanner/guard-settings.ts";
+import { runStep, type StepOptions } from "../src/scanner/scan/run-step.ts";
+import type { Drivers } from "../src/scanner/sources/open-snapshot.ts";
+import type { GuardState } from "../src/scanner/state/guard-state.ts";
+import { readLastScan } from "../src/scanner/state/stored-scans.ts";
 import { createScanState, type Outcome, readOutcome, signScanHash } from "./scan-outcome.ts";
 
 export interface SqliteScanner {

@@ -1,14 +1,14 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { after, before, test } from "node:test";
-import type { ObjectStore } from "@attestry/server/vault";
+import type { ObjectStore } from "@attestry/vault/internal/ports";
 import type * as Cosmos from "@azure/cosmos";
 import type * as Blobs from "@azure/storage-blob";
-import { catalogueSchema } from "../../server/src/features/vault/catalogue/catalogue-schema.ts";
-import { openCatalogue } from "../../server/src/features/vault/catalogue/sql-catalogue.ts";
-import { createSqliteTables } from "../../server/src/platform/db/sqlite/sqlite-tables.ts";
-import { filesIn } from "../../server/test-kit/storage.ts";
-import { type TamperFixture, testTampering } from "../../server/test-kit/vault/tampering.contract.ts";
+import { filesIn } from "../../notary/test-kit/storage.ts";
+import { createSqliteTables } from "../../platform/src/db/sqlite/sqlite-tables.ts";
+import { catalogueSchema } from "../../vault/src/catalogue/catalogue-schema.ts";
+import { openCatalogue } from "../../vault/src/catalogue/sql-catalogue.ts";
+import { type TamperFixture, testTampering } from "../../vault/test-kit/tampering.contract.ts";
 import {
   blobFixture,
   cosmosFixture,

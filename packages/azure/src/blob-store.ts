@@ -13,7 +13,7 @@ import {
   type ObjectState,
   type ObjectStore,
   wholeObject,
-} from "@attestry/server/vault";
+} from "@attestry/vault/internal/ports";
 import type * as Blobs from "@azure/storage-blob";
 import { type AccountOptions, checkAddress, createEntraCredential, failureOf, forEachConcurrently } from "./account.ts";
 import { type ContainerRequests, createContainerRequests, isImmutable } from "./blob-container.ts";

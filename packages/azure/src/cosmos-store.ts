@@ -15,7 +15,7 @@ import {
   type ObjectState,
   type ObjectStore,
   wholeObject,
-} from "@attestry/server/vault";
+} from "@attestry/vault/internal/ports";
 import type * as Pipeline from "@azure/core-rest-pipeline";
 import type * as Cosmos from "@azure/cosmos";
 import { type AccountOptions, checkAddress, createEntraCredential, failureOf, forEachConcurrently } from "./account.ts";

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { ConnectSqlServer } from "@attestry/server/sqlserver";
-import type { AzureDrivers } from "@attestry/server/vault";
-import { newObjectId } from "../../server/src/features/vault/objects/object-store.ts";
-import { openVaultStorage } from "../../server/src/features/vault/open-vault.ts";
-import { dataFolder } from "../../server/src/platform/folder/data-folder.ts";
-import { filesIn } from "../../server/test-kit/storage.ts";
-import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
+import type { ConnectSqlServer } from "@attestry/platform/internal/sqlserver-driver";
+import type { AzureDrivers } from "@attestry/vault/internal/ports";
+import { filesIn } from "../../notary/test-kit/storage.ts";
+import { dataFolder } from "../../platform/src/folder/data-folder.ts";
+import { newObjectId } from "../../vault/src/objects/object-store.ts";
+import { openVaultStorage } from "../../vault/src/open-vault.ts";
+import { randomSegment, storeObject } from "../../vault/test-kit/segments.ts";
 import {
   blobFixture,
   cosmosFixture,

@@ -17,7 +17,7 @@ import {
   type KeyWrapper,
   missingKey,
   parseWrapped,
-} from "@attestry/server/vault";
+} from "@attestry/vault/internal/ports";
 import type { TokenCredential } from "@azure/identity";
 import type * as Keys from "@azure/keyvault-keys";
 import { checkAddress, createEntraCredential, describeFailure, failureOf } from "./account.ts";

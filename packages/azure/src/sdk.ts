@@ -3,7 +3,7 @@
  *
  * They are not bundled, because they are larger than all of Attestry's other parts together.
  */
-import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
+import { findAddOn, loadAddOn } from "@attestry/platform/internal/add-ons";
 
 /**
  * Loads a library, and casts it to `T`.

@@ -9,7 +9,7 @@ import type {
   StatementResult,
   StreamingConnection,
   TableParameter,
-} from "@attestry/server/sqlserver";
+} from "@attestry/platform/internal/sqlserver-driver";
 import type * as Tedious from "tedious";
 import { createEntraCredential } from "./account.ts";
 import { loadSdk } from "./sdk.ts";

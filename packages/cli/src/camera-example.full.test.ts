@@ -11,7 +11,7 @@ import { lacksTpm, startTpm } from "../../agent/test-kit/tpm.ts";
 import { cosmosFixture, missing, startCosmosEmulator } from "../../azure/test-kit/emulators.ts";
 import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { postgresForTests } from "../../server/test-kit/postgres/server.ts";
+import { postgresForTests } from "../../platform/test-kit/postgres/server.ts";
 import {
   checkCameraStory,
   copyCameraExample,

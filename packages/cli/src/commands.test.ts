@@ -7,13 +7,15 @@ import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { anvilAccountKey, startAnvil } from "@attestry/ledger";
+import { awaitLedger, sellTitle } from "../../registers/test-kit/register-sale.ts";
 import { startTestServer } from "../../server/test-kit/notary.ts";
-import { awaitLedger, sellTitle } from "../../server/test-kit/register-sale.ts";
 import { type Json, launch, nextLine, run, runEach, runJson, startNotary, temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 
 test("each command is run by a test of the quick tier, except install, which downloads", () => {
-  const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["**/*.{full,release}.test.ts"] })
+  const patterns = ["**/*.test.ts", "../../../extensions/*/src/commands/**/*.test.ts"];
+  const sources = globSync(patterns, { cwd: import.meta.dirname })
+    .filter((file) => !/\.(full|release)\.test\.ts$/.test(file))
     .map((file) => readFileSync(join(import.meta.dirname, file), "utf8"))
     .filter((source) => source.includes("test-kit/program.ts"));
   const isRun = (name: string): boolean =>

@@ -8,7 +8,7 @@ import { commands } from "./program.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const files = globSync(
-  ["*.md", "Dockerfile", "{.ci,bench,contributing,deploy,docs,examples,packages,scripts,vectors}/**"],
+  ["*.md", "Dockerfile", "{.ci,bench,contributing,deploy,docs,examples,extensions,packages,scripts,vectors}/**"],
   {
     cwd: root,
     exclude: (path) => ["node_modules", "dist", "out", "target", "artifacts"].includes(basename(path)),
@@ -114,7 +114,7 @@ test("every package has the version that heads the upgrade notes", () => {
   const [, newest] = /^## (.+)$/m.exec(read("CHANGELOG.md")) ?? [];
   const { version } = JSON.parse(read("package.json")) as { version: string };
   assert.equal(version.replace(/-.*/, ""), newest); // 1.2.3-dev leads to 1.2.3
-  for (const manifest of globSync("packages/*/package.json", { cwd: root }))
+  for (const manifest of globSync("{packages,extensions}/*/package.json", { cwd: root }))
     assert.equal(JSON.parse(read(manifest)).version, version, manifest);
 });
 

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { parseTrustFile, verify as verifyProof } from "@attestry/core";
 import { createNotaryClient, reachNotaryForMany } from "@attestry/core/client";
 import { fetchNotaryEntryStatus } from "../../core/src/client/record-status.ts";
-import { readVaultConfig } from "../../server/src/features/vault/vault-config.ts";
+import { readVaultConfig } from "../../vault/src/vault-config.ts";
 import { serve } from "../test-kit/http.ts";
 import { enrol } from "../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../test-kit/program.ts";

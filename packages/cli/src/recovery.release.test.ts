@@ -6,7 +6,7 @@ import { encodeUtf8, sha256, signStatement } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { startAnvil } from "@attestry/ledger";
 import { testSigner } from "../../core/test-kit/log.ts";
-import { postgresForTests } from "../../server/test-kit/postgres/server.ts";
+import { postgresForTests } from "../../platform/test-kit/postgres/server.ts";
 import { covered, deployFor } from "../test-kit/anchors.ts";
 import { firstLine, type RunningNotary, run, runJson, start, startNotary, temporaryHome } from "../test-kit/program.ts";
 

@@ -25,10 +25,10 @@ import { parsePaper } from "../../core/src/register/paper-facts.ts";
 import { testMail, testZip } from "../../core/test-kit/containers.ts";
 import { testPdf } from "../../core/test-kit/pdf.ts";
 import { framesOf, signVideo, videoOf } from "../../core/test-kit/video.ts";
-import { dataFolder } from "../../server/src/platform/folder/data-folder.ts";
-import { openOrCreateSigner } from "../../server/src/platform/keys/file-signer.ts";
+import { scan } from "../../notary/test-kit/scan.ts";
+import { dataFolder } from "../../platform/src/folder/data-folder.ts";
+import { openOrCreateSigner } from "../../platform/src/keys/file-signer.ts";
 import type { VaultServer } from "../../server/test-kit/http/vault.ts";
-import { scan } from "../../server/test-kit/scan.ts";
 import { createRowProof } from "./row-proof.ts";
 
 export interface Stage {

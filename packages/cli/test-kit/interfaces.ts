@@ -1,5 +1,6 @@
 /** Lists the public interfaces of a clone: exports, commands with their options, routes, and errors' exit codes. */
 import { globSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Command } from "commander";
 
@@ -20,7 +21,7 @@ export async function readInterfaces(root: string, url: string): Promise<Interfa
 }
 
 function readExports(root: string): Interfaces {
-  const entries = globSync(join(root, "packages/*/package.json")).flatMap((manifest) => {
+  const entries = globSync(join(root, "{packages,extensions}/*/package.json")).flatMap((manifest) => {
     const { name, exports = {} } = JSON.parse(readFileSync(manifest, "utf8"));
     return Object.entries<string>(exports).map(([entry, file]) => [
       name + entry.slice(1),
@@ -40,7 +41,7 @@ export function exportsOf(file: string): string[] {
   return [
     ...found(/^export (?:type )?\{([^}]*)\}/gm).flatMap((list) => list.match(/\w+(?=\s*(?:,|$))/g) ?? []),
     ...found(/^export (?:async )?(?:function\*?|const|class|interface|type) (\w+)/gm),
-    ...found(/^export (?:type )?\* from "(\.[^"]+)"/gm).flatMap((other) => exportsOf(join(dirname(file), other))),
+    ...found(/^export (?:type )?\* from "([^"]+)"/gm).flatMap((other) => exportsOf(createRequire(file).resolve(other))),
   ];
 }
 

@@ -8,9 +8,9 @@ import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure
 import { testSigner } from "../../core/test-kit/log.ts";
 import { noOpenssl } from "../../core/test-kit/openssl.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { startCertificateAuthority } from "../../server/test-kit/certificate-authority.ts";
-import { type Office, officeAt, paper, secretArea, startInstruments } from "../../server/test-kit/registers/counter.ts";
-import { daysAgo } from "../../server/test-kit/registers/vital.ts";
+import { startCertificateAuthority } from "../../platform/test-kit/certificate-authority.ts";
+import { type Office, officeAt, paper, secretArea, startInstruments } from "../../registers/test-kit/counter.ts";
+import { daysAgo } from "../../registers/test-kit/vital.ts";
 import { type Json, type RunningNotary, runJson, type Scope } from "./program.ts";
 
 export interface IssuedDocuments {

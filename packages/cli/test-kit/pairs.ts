@@ -11,8 +11,8 @@ import { randomUUID } from "node:crypto";
 import { beginsLikePdf, openSealedPdf, parseProofFile, sealPdf, sha256, type Verdict } from "@attestry/core";
 import { testMail, testZip } from "../../core/test-kit/containers.ts";
 import { pdfWithAttachments, testPdf } from "../../core/test-kit/pdf.ts";
+import { type Office, secretArea } from "../../registers/test-kit/counter.ts";
 import { createIssuer } from "../../server/test-kit/notary.ts";
-import { type Office, secretArea } from "../../server/test-kit/registers/counter.ts";
 import { befall, fates, kinds, type Made, register, type Stage, sealed, stamped } from "./exhibits.ts";
 import type { AgencyRole } from "./places.ts";
 

@@ -16,14 +16,14 @@ import {
 import { type JudgeResult, judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import type { Page } from "playwright-core";
+import { certificateMessages } from "../../notary/src/pdf/localization.ts";
+import { onRecordNoticeOf } from "../../notary/src/pdf/on-record.ts";
+import { noScanner } from "../../notary/test-kit/scan.ts";
 import { openPage } from "../../portal/test-kit/browser.ts";
 import { chromiumPath } from "../../portal/test-kit/chromium.ts";
 import { testFile } from "../../portal/test-kit/records.ts";
 import { sessionAt } from "../../portal/test-kit/staff.ts";
-import { certificateMessages } from "../../server/src/pdf/localization.ts";
-import { onRecordNoticeOf } from "../../server/src/pdf/on-record.ts";
 import { postJson } from "../../server/test-kit/notary.ts";
-import { noScanner } from "../../server/test-kit/scan.ts";
 import { verifyFile } from "../src/library/verify.ts";
 import type { Made, Stage } from "./exhibits.ts";
 import { type Json, run, runJson, temporaryHome } from "./program.ts";

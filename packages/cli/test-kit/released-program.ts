@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { findAddOn } from "../../server/src/platform/system/add-ons.ts";
+import { findAddOn } from "../../platform/src/system/add-ons.ts";
 
 /** Unpacks the package, and gives it this clone's driver. Returns the path of its command. */
 export function installProgram(archive: string, home: string): string {

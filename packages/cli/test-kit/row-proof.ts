@@ -10,7 +10,7 @@ import {
   hashDocument,
   scanContentType,
 } from "@attestry/core/row";
-import type { Notary } from "../../server/src/notary/notary.ts";
+import type { Notary } from "../../notary/src/notary/notary.ts";
 import { type Issuer, randomDigest } from "../../server/test-kit/notary.ts";
 
 /** The proof of the only row of a table. It shows these values, of which the first is the key, and hides a price. */

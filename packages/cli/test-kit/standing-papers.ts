@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { encodeHex, encodeUtf8, leafHash, parseProofFile, sealPdf, sha256 } from "@attestry/core";
 import { createRegisterDataClient, type EndReason, type Standing } from "@attestry/core/client";
 import { testPdf } from "../../core/test-kit/pdf.ts";
+import { type Office, officeAt, paper, secretArea, startInstruments } from "../../registers/test-kit/counter.ts";
+import { countyAt, createPeople, opening, populate } from "../../registers/test-kit/county.ts";
+import { clientOf } from "../../registers/test-kit/register.ts";
+import { createWallet } from "../../registers/test-kit/wallet.ts";
 import type { VaultServer } from "../../server/test-kit/http/vault.ts";
-import { clientOf } from "../../server/test-kit/register.ts";
-import { type Office, officeAt, paper, secretArea, startInstruments } from "../../server/test-kit/registers/counter.ts";
-import { countyAt, createPeople, opening, populate } from "../../server/test-kit/registers/county.ts";
-import { createWallet } from "../../server/test-kit/wallet.ts";
 
 /** A standing in one word. */
 export type StandingWord = Exclude<Standing["state"], "ended"> | EndReason;

@@ -52,9 +52,9 @@ for (const [name, module] of Object.entries({ native, portable: await loadWithou
 }
 
 test("no other source calls the runtime's codecs, which Node 24 lacks", () => {
-  const cwd = join(import.meta.dirname, "../..");
-  const callers = globSync("*/src/**/*.{ts,tsx}", { cwd, exclude: ["**/*.test.ts"] }).filter((path) =>
-    /\.(to|from|setFrom)(Hex|Base64)\(/.test(readFileSync(join(cwd, path), "utf8")),
+  const cwd = join(import.meta.dirname, "../../..");
+  const callers = globSync("{packages,extensions}/*/src/**/*.{ts,tsx}", { cwd, exclude: ["**/*.test.ts"] }).filter(
+    (path) => /\.(to|from|setFrom)(Hex|Base64)\(/.test(readFileSync(join(cwd, path), "utf8")),
   );
-  assert.deepEqual(callers, [join("core", "src", "bytes.ts")]);
+  assert.deepEqual(callers, [join("packages", "core", "src", "bytes.ts")]);
 });

@@ -1,8 +1,8 @@
 /** Work on exhibits outlasts the request that began it, so it asks again whether its maker may still do it. */
-import type { AccessControl } from "../../access/access-control.ts";
-import { principalOfPerson } from "../../access/people/person.ts";
-import type { Principal } from "../../access/roles.ts";
-import type { Vault } from "../vault/vault.ts";
+
+import { type Principal, principalOfPerson } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Vault } from "@attestry/vault/internal/vault";
 
 interface ExportCheckDeps {
   readonly access: Pick<AccessControl, "principals" | "people">;

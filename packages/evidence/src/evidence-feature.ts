@@ -1,5 +1,5 @@
 /** The routes and the stored state for recording devices, redacted copies and disclosures. */
-import type { Feature } from "../feature.ts";
+import type { Feature } from "@attestry/notary/internal/feature";
 import { type DeviceRouteContext, deviceRoutes } from "./devices/device-routes.ts";
 import { disclosureRows, packageRows } from "./disclosure/disclosure-collections.ts";
 import { recipientRoutes } from "./disclosure/routes/recipient-routes.ts";

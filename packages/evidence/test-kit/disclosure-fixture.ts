@@ -2,16 +2,16 @@
 import { randomBytes } from "node:crypto";
 import type { TestContext } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
-import type { PublicMailMessage } from "../src/access/notices/notice-channels.ts";
-import type { Principal } from "../src/access/roles.ts";
-import { type Disclosure, disclosureRows } from "../src/features/evidence/disclosure/disclosure-collections.ts";
-import { type DisclosureDeps, notaryKeyIdOf } from "../src/features/evidence/disclosure/disclosure-deps.ts";
-import { type Archive, buildArchive } from "../src/features/evidence/disclosure/package/archive.ts";
-import type { VaultObject } from "../src/features/vault/vault.ts";
-import { createDerivedStore } from "../src/log/state/derived-collection.ts";
-import { openBareFeatures, override, recordLog } from "./bare-features.ts";
-import { smallPortal } from "./http/portal.ts";
-import { createIssuer, type Issuer, now } from "./notary.ts";
+import type { PublicMailMessage } from "../../notary/src/access/notices/notice-channels.ts";
+import type { Principal } from "../../notary/src/access/roles.ts";
+import { createDerivedStore } from "../../notary/src/log/state/derived-collection.ts";
+import { openBareFeatures, override, recordLog } from "../../server/test-kit/bare-features.ts";
+import { smallPortal } from "../../server/test-kit/http/portal.ts";
+import { createIssuer, type Issuer, now } from "../../server/test-kit/notary.ts";
+import type { VaultObject } from "../../vault/src/vault.ts";
+import { type Disclosure, disclosureRows } from "../src/disclosure/disclosure-collections.ts";
+import { type DisclosureDeps, notaryKeyIdOf } from "../src/disclosure/disclosure-deps.ts";
+import { type Archive, buildArchive } from "../src/disclosure/package/archive.ts";
 
 export interface DisclosureFixture {
   /** `t.mock.method` works on its vault, mail and notary. Certificates are a stand-in, since drawing them is slow. */

@@ -10,12 +10,12 @@ import {
   type DisclosureSenderClient,
 } from "@attestry/core/internal/disclosure";
 import { parseZip } from "../../core/src/document/parse-zip.ts";
-import type { ServerOptions } from "../src/app/server.ts";
-import { type Member, newMember } from "./access/staff.ts";
-import { eventually } from "./bare-features.ts";
-import { smallPortal } from "./http/portal.ts";
-import { startVaultServer, type VaultServer } from "./http/vault.ts";
-import type { Mail, MailServer } from "./mail.ts";
+import { type Member, newMember } from "../../notary/test-kit/access/staff.ts";
+import type { Mail, MailServer } from "../../notary/test-kit/mail.ts";
+import type { ServerOptions } from "../../server/src/app/server.ts";
+import { eventually } from "../../server/test-kit/bare-features.ts";
+import { smallPortal } from "../../server/test-kit/http/portal.ts";
+import { startVaultServer, type VaultServer } from "../../server/test-kit/http/vault.ts";
 
 export interface Discloser extends VaultServer {
   readonly sender: DisclosureSenderClient;

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
-import { startServer } from "../src/app/server.ts";
+import { startServer } from "../../server/src/app/server.ts";
 
 const [data = "", portal = "", exhibit = "", address = "", count] = process.argv.slice(2);
 const { url, notary } = await startServer({ data, portal, port: 0 });

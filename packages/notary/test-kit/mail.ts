@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 import type { TestContext } from "node:test";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
-import { temporaryFolder } from "./notary.ts";
+import { temporaryFolder } from "../../server/test-kit/notary.ts";
 
 export interface Mail {
   readonly to: readonly string[];

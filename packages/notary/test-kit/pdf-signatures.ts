@@ -5,8 +5,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DerReader } from "@attestry/core/timestamp";
 import { pino } from "pino";
+import { createNotaryAuthority } from "../../platform/src/tsa/notary-authority.ts";
 import { createInProcessStamper, type Stamper } from "../src/pdf/pades/stamper.ts";
-import { createNotaryAuthority } from "../src/platform/tsa/notary-authority.ts";
 import { now } from "./tsa.ts";
 
 /** A time stamp authority with its keys in that folder. */

@@ -1,11 +1,11 @@
 /** Opens single stores, as a notary does. */
 
+import type { Storage } from "../../platform/src/db/storage.ts";
+import { createStorage, openSharedDatabase } from "../../platform/src/db/storage.ts";
+import { dataFolder } from "../../platform/src/folder/data-folder.ts";
 import type { LogStore } from "../src/log/store/log-store.ts";
 import { openLogInDatabase } from "../src/log/store/open-log-store.ts";
 import type { SharedLogOptions } from "../src/log/store/shared/shared-log-store.ts";
-import type { Storage } from "../src/platform/db/storage.ts";
-import { createStorage, openSharedDatabase } from "../src/platform/db/storage.ts";
-import { dataFolder } from "../src/platform/folder/data-folder.ts";
 
 /** Storage in the files of a data folder, without a shared database. */
 export function filesIn(folder: string): Storage {

@@ -5,14 +5,17 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { TestContext } from "node:test";
 import type { Signer } from "@attestry/core";
-import type { PublicAuthority } from "../src/notary/anchoring/public-authorities.ts";
-import { publicKeyOf } from "../src/platform/keys/pkcs8.ts";
-import { type AuthorityCertificates, createAuthorityCertificates } from "../src/platform/tsa/authority-certificates.ts";
+import { publicKeyOf } from "../../platform/src/keys/pkcs8.ts";
+import {
+  type AuthorityCertificates,
+  createAuthorityCertificates,
+} from "../../platform/src/tsa/authority-certificates.ts";
 import {
   createTimeStampAuthority,
   type TimeStampAuthority,
   type TimeStampAuthorityOptions,
-} from "../src/platform/tsa/time-stamp-authority.ts";
+} from "../../platform/src/tsa/time-stamp-authority.ts";
+import type { PublicAuthority } from "../src/notary/anchoring/public-authorities.ts";
 
 export function testSigner(kind: "P-256" | "P-384" | "Ed25519" = "P-256"): Signer {
   const { privateKey } =

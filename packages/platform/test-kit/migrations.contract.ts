@@ -1,10 +1,10 @@
 /** The contract tests of the migration runner, for every kind of database. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { openTables } from "../src/platform/db/open-tables.ts";
-import type { AnyTables, DatabaseSchema, Migration } from "../src/platform/db/sql/schema-types.ts";
-import type { Storage } from "../src/platform/db/storage.ts";
-import { refusal } from "./notary.ts";
+import { refusal } from "../../server/test-kit/notary.ts";
+import { openTables } from "../src/db/open-tables.ts";
+import type { AnyTables, DatabaseSchema, Migration } from "../src/db/sql/schema-types.ts";
+import type { Storage } from "../src/db/storage.ts";
 
 export const first: DatabaseSchema = {
   name: "notes",

@@ -9,7 +9,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
-import type { Role } from "../../server/src/access/roles.ts";
+import type { Role } from "../../notary/src/access/roles.ts";
 import { checkAccessibility, checkNoSideways, checkReflow, openBrowser, screenshot } from "../test-kit/browser.ts";
 import { startBusyCounty } from "../test-kit/walk/busy-county.ts";
 import { checkForms } from "../test-kit/walk/check-forms.ts";

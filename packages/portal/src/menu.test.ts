@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { permissionsOf, type Role, roles } from "../../server/src/access/roles.ts";
+import { permissionsOf, type Role, roles } from "../../notary/src/access/roles.ts";
 import { findCurrentItem, listPublicMenu, type MenuItem, type MenuRegisters } from "./menu.ts";
 import type { PortalExtension } from "./portal-extension.ts";
 import type { Session } from "./session.ts";

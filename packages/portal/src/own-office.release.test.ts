@@ -1,9 +1,9 @@
 // The portal shows what this office does, in the office's time zone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { countyAt, createPeople, populate } from "../../registers/test-kit/county.ts";
 import { localLedger } from "../../server/src/index.ts";
 import { temporaryFolder } from "../../server/test-kit/notary.ts";
-import { countyAt, createPeople, populate } from "../../server/test-kit/registers/county.ts";
 import { look, openBrowser, openPage, startPortal } from "../test-kit/browser.ts";
 
 const agency = { name: "Kent County", phone: "(616) 555-0100" };

@@ -4,8 +4,8 @@ import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import type { TestContext } from "node:test";
 import { partyOf, signApproval } from "@attestry/core/register";
 import type { Page } from "playwright-core";
+import type { Person } from "../../registers/test-kit/register.ts";
 import { signerOf } from "../../server/test-kit/notary.ts";
-import type { Person } from "../../server/test-kit/register.ts";
 import { addAuthenticator } from "./authenticator.ts";
 import { type OpenOptions, openPage } from "./browser.ts";
 

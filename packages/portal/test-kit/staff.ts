@@ -2,10 +2,10 @@
 
 import { randomBytes } from "node:crypto";
 import type { Page } from "playwright-core";
-import { sessionRows } from "../../server/src/access/collections/sealed-rows.ts";
-import type { Role } from "../../server/src/access/roles.ts";
-import { hashSecret } from "../../server/src/access/secrets.ts";
-import { createSealedStore } from "../../server/src/log/state/sealed-collection.ts";
+import { sessionRows } from "../../notary/src/access/collections/sealed-rows.ts";
+import type { Role } from "../../notary/src/access/roles.ts";
+import { hashSecret } from "../../notary/src/access/secrets.ts";
+import { createSealedStore } from "../../notary/src/log/state/sealed-collection.ts";
 import type { TestServer } from "../../server/test-kit/notary.ts";
 import type { OpenOptions } from "./browser.ts";
 

@@ -6,10 +6,10 @@ import { type TestContext, test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
 import { type Change, encodeStep } from "@attestry/core/register";
-import { findingsOf } from "../../../test-kit/backup.ts";
-import { clockFrom } from "../../../test-kit/clock.ts";
-import { clientOf, createPerson, type Person, startRegister, tokenWith } from "../../../test-kit/register.ts";
-import { countyAt, opening } from "../../../test-kit/registers/county.ts";
+import { findingsOf } from "../../server/test-kit/backup.ts";
+import { clockFrom } from "../../server/test-kit/clock.ts";
+import { countyAt, opening } from "../test-kit/county.ts";
+import { clientOf, createPerson, type Person, startRegister, tokenWith } from "../test-kit/register.ts";
 import { defaultStrangerLimits } from "./store/state/stranger-quota.ts";
 
 const title = (number: string, name: string, address: string, more: Partial<OldRecord> = {}): OldRecord => ({

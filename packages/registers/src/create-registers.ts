@@ -11,7 +11,7 @@ import {
   parseRules,
   type RegisterParty,
 } from "@attestry/core/register";
-import type { Notary } from "../../notary/notary.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { WebhookAlerts } from "./alerts/alert-webhooks.ts";
 import type { ApplicationOutcome } from "./applications/advance-application.ts";
 import { approveApplication, lodgeApplication, refuseApplication } from "./applications/application-actions.ts";

@@ -5,8 +5,8 @@ import { type TestContext, test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { findingsOf } from "../../../test-kit/backup.ts";
-import { createPerson, startRegister } from "../../../test-kit/register.ts";
+import { findingsOf } from "../../server/test-kit/backup.ts";
+import { createPerson, startRegister } from "../test-kit/register.ts";
 
 /** Calls `use` with 0, 1, 2, … until `attempt` succeeds with room for that many commits of registers and vault. */
 async function atEachCommit(

@@ -2,15 +2,13 @@
 
 import { runEvery } from "@attestry/core/internal/every";
 import { closedSubject, logSubjectOf, partyOf, type Rules } from "@attestry/core/register";
+import { type EarlierIssuer, type NotaryIssuer, passkeyAddressOf } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { PublicMail } from "@attestry/notary/internal/notices";
+import { leaderDuty } from "@attestry/notary/internal/peers";
+import { openStorage } from "@attestry/platform/internal/db";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { PublicMail } from "../../access/notices/notices.ts";
-import { passkeyAddressOf } from "../../access/people/passkey-address.ts";
-import type { EarlierIssuer } from "../../access/register-key-replacements.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { leaderDuty } from "../../notary/peers/peers.ts";
-import { openStorage } from "../../platform/db/storage.ts";
 import { createWebhookAlerts } from "./alerts/alert-webhooks.ts";
 import { createEndedAlertsTask } from "./alerts/ended-alerts.ts";
 import { createFollowedNames } from "./alerts/followed-names.ts";

@@ -2,7 +2,7 @@
 import { encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { fallbackIf, ifValid } from "@attestry/core/internal/fallback";
 import { parseRules } from "@attestry/core/register";
-import type { Storage } from "../../platform/db/storage.ts";
+import type { Storage } from "@attestry/platform/internal/db";
 import { openRegisterStore, type RegisterStore } from "./store/register-store.ts";
 import { listRules, scanSteps } from "./store/tables/step-queries.ts";
 

@@ -7,7 +7,7 @@ import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { parseWrongReferences } from "@attestry/core/internal/register";
 import { type Change, type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import { documentsOf } from "./applications/application-documents.ts";
 import { isOriginalOpenTo } from "./records/audience/sealed-original.ts";
 import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";

@@ -1,6 +1,6 @@
 /** The routes and the stored state of the registers, and of the wallets that hold their credentials. */
 
-import type { Feature } from "../feature.ts";
+import type { Feature } from "@attestry/notary/internal/feature";
 import type { RegisterRouteContext } from "./routes/register-route-context.ts";
 import { registerRoutes } from "./routes/register-routes.ts";
 import { gapRows } from "./store/state/gap-store.ts";

@@ -35,8 +35,8 @@ import type {
 } from "@attestry/core/client";
 import type { RecoveryStatement } from "@attestry/core/internal/recovery";
 import type { RegisterParty, Rules, WrittenApproval } from "@attestry/core/register";
-import type { Principal } from "../../access/roles.ts";
-import type { RegisterHost } from "../../notary/anchoring/ledger-config.ts";
+import type { Principal } from "@attestry/notary/internal/access";
+import type { RegisterHost } from "@attestry/notary/internal/anchoring";
 import type { WebhookAlerts } from "./alerts/alert-webhooks.ts";
 import type { MailAlerts } from "./alerts/mail-alerts.ts";
 import type { DocumentVault } from "./applications/application-documents.ts";

@@ -1,12 +1,12 @@
 /** What an optional part gives to the server as one value. The server's `extensions.ts` lists these values. */
+
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { CodeDefinition, Facts, Feature, RoutesByHeading } from "@attestry/notary/internal/feature";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { Notices } from "@attestry/notary/internal/notices";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { Notices } from "../../access/notices/notices.ts";
-import type { Notary } from "../../notary/notary.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import type { CodeDefinition, Facts } from "../code-definition.ts";
-import type { Feature, RoutesByHeading } from "../feature.ts";
-import type { Vault } from "../vault/vault.ts";
 import type { Registers } from "./registers.ts";
 import type { FeedFacts } from "./store/state/register-context.ts";
 

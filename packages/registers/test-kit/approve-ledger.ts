@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import type { RegisterClient } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
-import { eventually } from "../../../ledger/test-kit/chain.ts";
-import type { Person } from "../register.ts";
+import { eventually } from "../../ledger/test-kit/chain.ts";
+import type { Person } from "./register.ts";
 
 /** The officers approve the ledger that `--ledger-registers` proposes once they are in office. */
 export async function approveLedger(

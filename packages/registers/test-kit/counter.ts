@@ -10,7 +10,7 @@ import {
   type RegisterClient,
 } from "@attestry/core/client";
 import PDFDocument from "pdfkit";
-import { finishDocument } from "../../src/pdf/pdf-document.ts";
+import { finishDocument } from "../../notary/src/pdf/pdf-document.ts";
 
 export const noPdfText: string | false =
   spawnSync("pdftotext", ["-v"]).error !== undefined && "needs pdftotext: apt-get install poppler-utils";

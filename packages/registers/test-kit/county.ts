@@ -8,8 +8,8 @@ import {
   type RegisterValue,
 } from "@attestry/core/client";
 import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
-import type { TestServer } from "../notary.ts";
-import { createPerson, hashOf, type Person } from "../register.ts";
+import type { TestServer } from "../../server/test-kit/notary.ts";
+import { createPerson, hashOf, type Person } from "./register.ts";
 
 const names = [
   "officer",

@@ -4,11 +4,11 @@ import { encodeHex, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { type JudgedContent, judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
-import { findAddresses } from "../../../core/src/document/pdf/find-addresses.ts";
-import type { TestServer } from "../notary.ts";
-import { clientOf, createPerson, type Person, tokenWith } from "../register.ts";
+import { findAddresses } from "../../core/src/document/pdf/find-addresses.ts";
+import type { TestServer } from "../../server/test-kit/notary.ts";
 import { paper } from "./counter.ts";
 import { countyAt, opening, type Request } from "./county.ts";
+import { clientOf, createPerson, type Person, tokenWith } from "./register.ts";
 
 export const register = "court-orders";
 

@@ -6,8 +6,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ledgerName } from "@attestry/core/register";
-import { startServer } from "../src/app/server.ts";
-import { localLedger } from "../src/notary/anchoring/evm/local-ledger.ts";
+import { localLedger } from "../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import { startServer } from "../../server/src/app/server.ts";
 import { awaitLedger, hasSale, sellTitle } from "./register-sale.ts";
 
 const [data = "", moment] = process.argv.slice(2);

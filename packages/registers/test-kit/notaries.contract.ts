@@ -7,11 +7,11 @@ import { test } from "node:test";
 import { sha256, verify } from "@attestry/core";
 import { type ApplicationState, createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { auditData } from "../../src/app/audit/audit-data.ts";
-import { folderWithKeysOf } from "../notary.contract.ts";
-import { startTestServer, trustIn } from "../notary.ts";
-import { waitUntil } from "../postgres/until.ts";
-import { createPerson, hashOf, startRegister } from "../register.ts";
+import { waitUntil } from "../../platform/test-kit/postgres/until.ts";
+import { auditData } from "../../server/src/app/audit/audit-data.ts";
+import { folderWithKeysOf } from "../../server/test-kit/notary.contract.ts";
+import { startTestServer, trustIn } from "../../server/test-kit/notary.ts";
+import { createPerson, hashOf, startRegister } from "./register.ts";
 
 export function testSharedRegisters(kind: string, createDatabase: () => Promise<string>, reason?: string): void {
   const skip = { skip: reason ?? false };

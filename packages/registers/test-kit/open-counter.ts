@@ -1,17 +1,17 @@
 /** A notary's counter without an HTTP server, for tests that call it directly. */
 import type { TestContext } from "node:test";
-import type { AccessControl } from "../../src/access/access-control.ts";
-import type { PublicMailMessage } from "../../src/access/notices/notice-channels.ts";
-import type { ServerOptions } from "../../src/app/server.ts";
-import { startBaseServices } from "../../src/app/start-base-services.ts";
-import { startFeatures } from "../../src/app/start-features.ts";
-import type { Counter, CounterRequest } from "../../src/features/registers/counter/counter.ts";
-import { anonymousViewer, registrarViewer } from "../../src/features/registers/records/audience/viewer.ts";
-import type { Registers } from "../../src/features/registers/registers.ts";
-import type { OpenExtension } from "../../src/features/registers/server-extension.ts";
-import type { Vault } from "../../src/features/vault/vault.ts";
-import type { Notary } from "../../src/notary/notary.ts";
-import { temporaryFolder } from "../notary.ts";
+import type { AccessControl } from "../../notary/src/access/access-control.ts";
+import type { PublicMailMessage } from "../../notary/src/access/notices/notice-channels.ts";
+import type { Notary } from "../../notary/src/notary/notary.ts";
+import type { ServerOptions } from "../../server/src/app/server.ts";
+import { startBaseServices } from "../../server/src/app/start-base-services.ts";
+import { startFeatures } from "../../server/src/app/start-features.ts";
+import { temporaryFolder } from "../../server/test-kit/notary.ts";
+import type { Vault } from "../../vault/src/vault.ts";
+import type { Counter, CounterRequest } from "../src/counter/counter.ts";
+import { anonymousViewer, registrarViewer } from "../src/records/audience/viewer.ts";
+import type { Registers } from "../src/registers.ts";
+import type { OpenExtension } from "../src/server-extension.ts";
 
 export interface TestCounter {
   readonly counter: Counter;

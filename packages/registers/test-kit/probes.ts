@@ -14,8 +14,8 @@ import {
 } from "@attestry/core/register";
 import { parseRevocationList } from "@attestry/core/revocation";
 import { parseCertificate } from "@attestry/core/timestamp";
-import type { HiddenRoute } from "../http/routes.ts";
-import type { Person } from "../register.ts";
+import type { HiddenRoute } from "../../server/test-kit/http/routes.ts";
+import type { Person } from "./register.ts";
 
 export interface Schema {
   readonly $ref?: string;

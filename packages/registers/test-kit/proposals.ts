@@ -1,6 +1,6 @@
 /** A small write to the registers' tables, for tests of who may write when. */
-import { readItems, writeItem } from "../../src/features/registers/store/tables/item-kinds.ts";
-import type { RegisterSql } from "../../src/features/registers/store/tables/store-types.ts";
+import { readItems, writeItem } from "../src/store/tables/item-kinds.ts";
+import type { RegisterSql } from "../src/store/tables/store-types.ts";
 
 const readProposals = async (sql: RegisterSql) => (await readItems(sql, "proposals", "land", [""])).get("") ?? [];
 

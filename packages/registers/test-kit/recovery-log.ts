@@ -3,16 +3,16 @@ import { readFileSync } from "node:fs";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { type RecoveryStatement, recoveryStatementHash } from "@attestry/core/internal/recovery";
 import { parseRules, type Rules, signApproval, type WrittenApproval, writeApproval } from "@attestry/core/register";
-import { names, party, signer } from "../../../core/test-kit/register-people.ts";
-import type { ActionName, RecordedAction } from "../../src/access/action-event.ts";
-import { describeKeyReplacement } from "../../src/features/registers/records/recovery/judge-recovery.ts";
-import { actionByStatementKind } from "../../src/features/registers/records/recovery/recovery-history.ts";
-import type { RegisterContext, WriteLock } from "../../src/features/registers/store/state/register-context.ts";
-import { type Stub, stub } from "../cases.ts";
+import { names, party, signer } from "../../core/test-kit/register-people.ts";
+import type { ActionName, RecordedAction } from "../../notary/src/access/action-event.ts";
+import { type Stub, stub } from "../../server/test-kit/cases.ts";
+import { describeKeyReplacement } from "../src/records/recovery/judge-recovery.ts";
+import { actionByStatementKind } from "../src/records/recovery/recovery-history.ts";
+import type { RegisterContext, WriteLock } from "../src/store/state/register-context.ts";
 
 export const daySeconds = 86_400;
 
-const land = JSON.parse(readFileSync(new URL("../../../core/src/register/rules/land.json", import.meta.url), "utf8"));
+const land = JSON.parse(readFileSync(new URL("../../core/src/register/rules/land.json", import.meta.url), "utf8"));
 
 /** A change needs one of the officers and one of the seniors. Both are lists such as "Ana, Bo". */
 export function ruleTextOf(officers: string, seniors: string, changes: object = {}): string {

@@ -18,7 +18,7 @@ import {
   signApproval,
 } from "@attestry/core/register";
 import type { ApprovedStep } from "@attestry/ledger";
-import { signerOf } from "./notary.ts";
+import { signerOf } from "../../server/test-kit/notary.ts";
 import { hashOf, type Person } from "./register.ts";
 
 export interface Sale {

@@ -24,9 +24,9 @@ import {
   type Step,
   signApproval,
 } from "@attestry/core/register";
-import type { Role } from "../src/access/roles.ts";
-import type { ServerOptions } from "../src/app/server.ts";
-import { createIssuer, now, signerOf, startTestServer, type TestServer } from "./notary.ts";
+import type { Role } from "../../notary/src/access/roles.ts";
+import type { ServerOptions } from "../../server/src/app/server.ts";
+import { createIssuer, now, signerOf, startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
 
 export interface Person {
   readonly party: RegisterParty;

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
-import { type RestoreOptions, restore } from "../../src/app/backup/restore.ts";
-import { startTestServer, temporaryFolder } from "../notary.ts";
+import { type RestoreOptions, restore } from "../../server/src/app/backup/restore.ts";
+import { startTestServer, temporaryFolder } from "../../server/test-kit/notary.ts";
 import { type Office, officeAt, paper } from "./counter.ts";
 
 type TestServer = Awaited<ReturnType<typeof startTestServer>>;

@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeErasure, encodeOrder, encodeStep, type Hash, type RecordState } from "@attestry/core/register";
+import { countRows, selectMax, selectRows } from "../../platform/src/db/sql/simple-queries.ts";
+import { addMissingRows } from "../../platform/src/db/sql/write-rows.ts";
 import type {
   EncryptedSecret,
   ItemKind,
@@ -12,13 +14,9 @@ import type {
   RegisterItemChange,
   RegisterStore,
   StoredApplication,
-} from "../../src/features/registers/store/register-store.ts";
-import {
-  dropUnsignedBefore,
-  listApplications,
-  listWaiting,
-} from "../../src/features/registers/store/tables/application-queries.ts";
-import { readItems, writeItem } from "../../src/features/registers/store/tables/item-kinds.ts";
+} from "../src/store/register-store.ts";
+import { dropUnsignedBefore, listApplications, listWaiting } from "../src/store/tables/application-queries.ts";
+import { readItems, writeItem } from "../src/store/tables/item-kinds.ts";
 import {
   claimDelivery,
   delayDelivery,
@@ -28,14 +26,14 @@ import {
   listDueDeliveries,
   listNews,
   readNews,
-} from "../../src/features/registers/store/tables/news-queries.ts";
+} from "../src/store/tables/news-queries.ts";
 import {
   addPendingEntries,
   commitPending,
   listPendingEntries,
   putUnsignedApplication,
   withdrawPending,
-} from "../../src/features/registers/store/tables/pending-entries.ts";
+} from "../src/store/tables/pending-entries.ts";
 import {
   findDuplicates,
   findNthRecordAfter,
@@ -43,22 +41,15 @@ import {
   findRecordsByValue,
   scanRecords,
   searchRecords,
-} from "../../src/features/registers/store/tables/record-queries.ts";
+} from "../src/store/tables/record-queries.ts";
 import {
   findSecretDigests,
   putWrappedKey,
   readSecrets,
   readWrappedKey,
   replaceKey,
-} from "../../src/features/registers/store/tables/secret-queries.ts";
-import {
-  listRules,
-  readHistories,
-  readSteps,
-  scanEntries,
-} from "../../src/features/registers/store/tables/step-queries.ts";
-import { countRows, selectMax, selectRows } from "../../src/platform/db/sql/simple-queries.ts";
-import { addMissingRows } from "../../src/platform/db/sql/write-rows.ts";
+} from "../src/store/tables/secret-queries.ts";
+import { listRules, readHistories, readSteps, scanEntries } from "../src/store/tables/step-queries.ts";
 
 /** A test's register storage: `open` opens the same one each time. */
 export interface RegisterFixture {

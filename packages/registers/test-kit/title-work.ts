@@ -1,8 +1,8 @@
 /** A land office's day on one imported title, for tests in which the ledger's nodes fail meanwhile. */
 import assert from "node:assert/strict";
 import type { RegisterClient } from "@attestry/core/client";
-import type { Person } from "../register.ts";
-import { moveOf, partiesOfSale, type TitleStep, takeStep } from "../register-sale.ts";
+import type { Person } from "./register.ts";
+import { moveOf, partiesOfSale, type TitleStep, takeStep } from "./register-sale.ts";
 
 /** Imports the title, and then issues an extract, sells it, freezes it, and issues another. Nothing is tried twice. */
 export async function workOnTitle(client: RegisterClient, record: string, duringSale?: () => unknown): Promise<void> {

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import type { ApplicationState } from "@attestry/core/client";
 import { removedValue } from "@attestry/core/internal/register";
 import { type Change, parseRules } from "@attestry/core/register";
-import type { TestServer } from "../notary.ts";
-import { hashOf, type Person } from "../register.ts";
+import type { TestServer } from "../../server/test-kit/notary.ts";
 import { type County, countyAt, opening, type People, type Request } from "./county.ts";
+import { hashOf, type Person } from "./register.ts";
 
 type Fields = Readonly<Record<string, string>>;
 

@@ -2,10 +2,10 @@
 import type { TestContext } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { RegisterLedger } from "@attestry/ledger";
-import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
-import type { LedgerConfig } from "../../src/notary/anchoring/ledger-config.ts";
-import { startTestServer, type TestServer } from "../notary.ts";
-import { awaitLedger } from "../register-sale.ts";
+import { createMemoryRegisterLedger } from "../../ledger/test-kit/memory-register-ledger.ts";
+import type { LedgerConfig } from "../../notary/src/notary/anchoring/ledger-config.ts";
+import { startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
+import { awaitLedger } from "./register-sale.ts";
 
 export interface VotingLedger {
   readonly server: TestServer;

@@ -12,12 +12,12 @@ import type { TestContext } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
 import { type Change, orderHash } from "@attestry/core/register";
-import { eventually } from "../../../ledger/test-kit/chain.ts";
-import type { ServerOptions } from "../../src/app/server.ts";
-import { startMailServer } from "../mail.ts";
-import { startTestServer, type TestServer, temporaryFolder } from "../notary.ts";
-import { answer, hashOf, type Person } from "../register.ts";
+import { eventually } from "../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../notary/test-kit/mail.ts";
+import type { ServerOptions } from "../../server/src/app/server.ts";
+import { startTestServer, type TestServer, temporaryFolder } from "../../server/test-kit/notary.ts";
 import { adoption, countyAt, createPeople, opening, type People } from "./county.ts";
+import { answer, hashOf, type Person } from "./register.ts";
 import { daysAgo } from "./vital.ts";
 
 export const people: People = createPeople();

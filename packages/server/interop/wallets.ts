@@ -1,9 +1,9 @@
 /** Another maker's wallet fetches a birth certificate, and another maker's verifier checks it, before and after a correction. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { clientOf } from "../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../test-kit/registers/county.ts";
-import { createWallet } from "../test-kit/wallet.ts";
+import { countyAt, createPeople, populate } from "../../registers/test-kit/county.ts";
+import { clientOf } from "../../registers/test-kit/register.ts";
+import { createWallet } from "../../registers/test-kit/wallet.ts";
 import { attestry, startNotary } from "./notary.ts";
 import { printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";

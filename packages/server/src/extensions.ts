@@ -1,7 +1,7 @@
 /** The only file of the server that names its extensions. */
-import { feedsExtension } from "./features/feeds/feeds-extension.ts";
-import { guardExtension } from "./features/guards/guard-extension.ts";
-import type { ServerExtension } from "./features/registers/server-extension.ts";
+import { feedsExtension } from "@attestry/feeds/internal/server";
+import { guardExtension } from "@attestry/guard/internal/server";
+import type { ServerExtension } from "@attestry/registers/internal/extension";
 
 /** Their collections, routes and checks come in this order. */
 export const extensions: readonly ServerExtension[] = [feedsExtension, guardExtension];

@@ -5,13 +5,13 @@ import type { TestContext } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createDeviceClient, createRegisterClient, createVaultClient, type VaultClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
+import { createPerson, type RegisterStage, startRegister } from "../../registers/test-kit/register.ts";
 import { type AuditDataOptions, auditData } from "../src/app/audit/audit-data.ts";
 import type { RunningServer, ServerOptions } from "../src/app/server.ts";
 import { findClusterDatabase } from "./cluster/cluster-storage.ts";
 import { startServerOrCluster } from "./cluster/start-cluster.ts";
 import { randomContent } from "./http/vault.ts";
 import { createIssuer } from "./notary.ts";
-import { createPerson, type RegisterStage, startRegister } from "./register.ts";
 
 export interface Stored {
   readonly id: string;

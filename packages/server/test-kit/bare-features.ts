@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { waitFor } from "@attestry/core/internal/every";
 import { type Logger, pino } from "pino";
+import type { Notary } from "../../notary/src/notary/notary.ts";
+import type { Peers } from "../../notary/src/notary/peers/peers.ts";
 import type { ServerOptions } from "../src/app/server.ts";
 import { startBaseServices } from "../src/app/start-base-services.ts";
 import { type Features, startFeatures } from "../src/app/start-features.ts";
-import type { Notary } from "../src/notary/notary.ts";
-import type { Peers } from "../src/notary/peers/peers.ts";
 import { temporaryFolder } from "./notary.ts";
 
 export interface BareFeatures extends Features {

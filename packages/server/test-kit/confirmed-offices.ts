@@ -2,14 +2,14 @@
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
+import { startStandInAuthority } from "../../notary/test-kit/tsa.ts";
+import { waitUntil } from "../../platform/test-kit/postgres/until.ts";
 import { backUp } from "../src/app/backup/backup.ts";
 import { restore } from "../src/app/backup/restore.ts";
 import type { ServerOptions } from "../src/app/server.ts";
 import { confirmRestore } from "./backup.ts";
 import { now, temporaryFolder } from "./notary.ts";
 import { type Office, pairOffices, startOffice } from "./pairing.ts";
-import { waitUntil } from "./postgres/until.ts";
-import { startStandInAuthority } from "./tsa.ts";
 
 export interface ConfirmedOffices {
   readonly alder: Office;

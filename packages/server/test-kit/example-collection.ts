@@ -1,7 +1,7 @@
 /** The example of contributing/stored-state.md, which a test compares with this file and then runs. */
-import { accessSchema } from "../src/access/access-schema.ts";
-import { type DerivedCollection, defineDerivedCollection } from "../src/log/state/derived-collection.ts";
-import type { Migration } from "../src/platform/db/sql/schema-types.ts";
+import { accessSchema } from "../../notary/src/access/access-schema.ts";
+import { type DerivedCollection, defineDerivedCollection } from "../../notary/src/log/state/derived-collection.ts";
+import type { Migration } from "../../platform/src/db/sql/schema-types.ts";
 
 export const addStaff: Migration = {
   up: ({ createTable }) =>

@@ -2,10 +2,10 @@
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import type { TestContext } from "node:test";
 import type { AttestryError } from "@attestry/core";
-import { logSchema } from "../src/log/store/log-schema.ts";
-import type { CurrentHead } from "../src/log/store/log-store.ts";
-import { logSql } from "../src/log/store/postgres/postgres-log-sql.ts";
-import type { Connection, Database } from "../src/platform/db/shared/shared-database.ts";
+import { logSchema } from "../../notary/src/log/store/log-schema.ts";
+import type { CurrentHead } from "../../notary/src/log/store/log-store.ts";
+import { logSql } from "../../notary/src/log/store/postgres/postgres-log-sql.ts";
+import type { Connection, Database } from "../../platform/src/db/shared/shared-database.ts";
 import { stub } from "./cases.ts";
 
 /** @param head that of the log "log.example"; by default it is empty */

@@ -1,9 +1,9 @@
 /** For tests of settings that would lock people out: a notary that starts several times on one folder. */
 import type { TestContext } from "node:test";
-import { localPrincipal } from "../src/access/roles.ts";
+import { localPrincipal } from "../../notary/src/access/roles.ts";
+import { createPerson } from "../../registers/test-kit/register.ts";
 import type { ServerOptions } from "../src/app/server.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "./notary.ts";
-import { createPerson } from "./register.ts";
 
 type NotaryRunner = (
   options: Partial<ServerOptions>,

@@ -1,8 +1,8 @@
 /** Names in many scripts, and an extract that has them. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { parseProfile } from "@attestry/core/internal/register";
-import { loadTemplates } from "../src/features/registers/store/state/templates.ts";
-import type { ExtractOptions } from "../src/pdf/extract.ts";
+import type { ExtractOptions } from "../../notary/src/pdf/extract.ts";
+import { loadTemplates } from "../../registers/src/store/state/templates.ts";
 
 export const builtInNames: readonly string[] = [
   "Nguyễn Thị Hồng",

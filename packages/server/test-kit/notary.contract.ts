@@ -4,10 +4,10 @@ import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { type CborMap, verify } from "@attestry/core";
+import { waitUntil } from "../../platform/test-kit/postgres/until.ts";
 import { auditData } from "../src/app/audit/audit-data.ts";
 import type { AuditState } from "../src/app/audit/auditing.ts";
 import { bytesOf, randomDigest, refusal, startTestServer, temporaryFolder, trustIn } from "./notary.ts";
-import { waitUntil } from "./postgres/until.ts";
 
 /** Creates a data folder with a copy of a notary's keys, for a second notary of the same log. */
 export function folderWithKeysOf(t: TestContext, data: string): string {

@@ -23,9 +23,9 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import type { Notary } from "../../notary/src/notary/notary.ts";
+import { publicKeyOf } from "../../platform/src/keys/pkcs8.ts";
 import type { RunningServer, ServerOptions } from "../src/app/server.ts";
-import type { Notary } from "../src/notary/notary.ts";
-import { publicKeyOf } from "../src/platform/keys/pkcs8.ts";
 import { findClusterDatabase } from "./cluster/cluster-storage.ts";
 import { startServerOrCluster } from "./cluster/start-cluster.ts";
 

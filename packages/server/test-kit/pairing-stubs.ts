@@ -4,12 +4,12 @@ import { encodeEntryBundle } from "../../core/src/merkle/tile.ts";
 import { testSigner } from "../../core/test-kit/log.ts";
 import { naiveTree } from "../../core/test-kit/naive-tree.ts";
 import { logSigner, witnessSigner } from "../../core/test-kit/note.ts";
+import { successionKind } from "../../notary/src/log/log-succession.ts";
+import { hashText, type Offer, witnessNameOf } from "../../notary/src/notary/witness/pairing/pairing-protocol.ts";
+import type { WitnessFetch } from "../../notary/src/notary/witness/witness-requests.ts";
+import type { WitnessedHead } from "../../notary/src/notary/witness/witness-state.ts";
 import type { Pairing, PairingsState, PairingWithPartner, WitnessKeys } from "../src/features/pairing/pairing-store.ts";
 import type { WitnessMemory } from "../src/features/pairing/witness-memory.ts";
-import { successionKind } from "../src/log/log-succession.ts";
-import { hashText, type Offer, witnessNameOf } from "../src/notary/witness/pairing/pairing-protocol.ts";
-import type { WitnessFetch } from "../src/notary/witness/witness-requests.ts";
-import type { WitnessedHead } from "../src/notary/witness/witness-state.ts";
 import { stub } from "./cases.ts";
 
 export const offerOf = (name: string, keySeed: number): Offer => ({

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { createPairingClient, type Pairing, type PairingClient } from "@attestry/core/client";
+import { waitUntil } from "../../platform/test-kit/postgres/until.ts";
 import type { ServerOptions } from "../src/app/server.ts";
 import { startTestServer, type TestServer } from "./notary.ts";
-import { waitUntil } from "./postgres/until.ts";
 
 export interface Office extends TestServer {
   readonly client: PairingClient;

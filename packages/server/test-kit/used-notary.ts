@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
 import { openSqliteAnchorStore } from "@attestry/ledger";
-import { storedAnchor } from "./anchoring.ts";
+import { storedAnchor } from "../../notary/test-kit/anchoring.ts";
+import { createPerson, startRegister } from "../../registers/test-kit/register.ts";
 import { randomContent, startVaultServer } from "./http/vault.ts";
 import { createIssuer } from "./notary.ts";
-import { createPerson, startRegister } from "./register.ts";
 
 /** Two titles, two vault objects, two anchors; the issuers and tokens "clerk" and "former", the latter revoked. */
 export async function usedNotary(t: TestContext): Promise<string> {

@@ -5,18 +5,18 @@ import type { TestContext } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Relation } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { localPrincipal, type Principal } from "../src/access/roles.ts";
+import { localPrincipal, type Principal } from "../../notary/src/access/roles.ts";
+import type { Notary } from "../../notary/src/notary/notary.ts";
+import { serve } from "../../notary/test-kit/tsa.ts";
 import {
   type ApiClientWebhooks,
   createApiClientWebhooks,
   type WebhooksDeps,
 } from "../src/features/api-clients/api-client-webhooks.ts";
 import type { EventType } from "../src/features/api-clients/event-feeds.ts";
-import type { Notary } from "../src/notary/notary.ts";
 import { type BareFeatures, eventually, override } from "./bare-features.ts";
 import type { Json } from "./http/programs.ts";
 import { createIssuer, now } from "./notary.ts";
-import { serve } from "./tsa.ts";
 
 /** A place where the log is anchored, and the size of its newest final anchor. */
 export type Anchor = readonly [kind: "ledger" | "authority", size: number | undefined];

@@ -1,6 +1,6 @@
 /** Lets a test log what versions up to 0.3.0 did, which checked no widths. */
-import { readWidths } from "../src/platform/db/sql/column-widths.ts";
-import type { DatabaseSchema } from "../src/platform/db/sql/schema-types.ts";
+import { readWidths } from "../../platform/src/db/sql/column-widths.ts";
+import type { DatabaseSchema } from "../../platform/src/db/sql/schema-types.ts";
 
 /** While `use` runs, this process knows no widths of the schema's columns. */
 export async function withoutWidths<T>(schema: DatabaseSchema, use: () => Promise<T>): Promise<T> {

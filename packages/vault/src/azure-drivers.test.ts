@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../server/test-kit/notary.ts";
 import { openAzureObjects } from "./azure-drivers.ts";
 import { parseVaultConfig } from "./vault-config.ts";
 

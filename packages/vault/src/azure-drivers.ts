@@ -4,7 +4,7 @@
  */
 import { resolve } from "node:path";
 import { AttestryError, type Signer } from "@attestry/core";
-import { readSecretFile } from "../../platform/system/private-file.ts";
+import { readSecretFile } from "@attestry/platform/internal/system";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 

@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { caseClosedOrder, caseFilingOrder, sourceFilingOrder } from "@attestry/core/internal/orders";
-import { normalizeCaseNumber } from "../../access/case-number.ts";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
 import type { CaseFiles } from "./case-files.ts";
 import type { CaseMembers } from "./case-members.ts";
 import type { CustodyOperations } from "./custody-actions.ts";

@@ -8,8 +8,8 @@ import { AttestryError, checkCustodyText, custodyContentType } from "@attestry/c
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { caseClosedOrder } from "@attestry/core/internal/orders";
 import { createKeyedLock } from "@attestry/core/lock";
-import { normalizeCaseNumber } from "../../access/case-number.ts";
-import { alwaysAwaited, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
+import { alwaysAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 import { createCaseNumbers } from "./case-numbers.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { LabelStore } from "./object-labels.ts";

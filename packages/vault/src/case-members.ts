@@ -3,7 +3,7 @@
  * object is listed before its custody event is recorded, and only that event says whether it is filed now.
  */
 import { AttestryError } from "@attestry/core";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
 import { createFactLists } from "./fact-lists.ts";
 import type { ObjectReader } from "./state/object-reader.ts";
 

@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createVaultClient, type VaultClient } from "@attestry/core/client";
-import { countReads } from "../../../test-kit/growth/count-reads.ts";
-import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
-import { folderWithKeysOf } from "../../../test-kit/notary.contract.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
+import { postgresForTests } from "../../platform/test-kit/postgres/server.ts";
+import { auditData } from "../../server/src/app/audit/audit-data.ts";
+import { countReads } from "../../server/test-kit/growth/count-reads.ts";
+import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
+import { folderWithKeysOf } from "../../server/test-kit/notary.contract.ts";
+import { temporaryFolder } from "../../server/test-kit/notary.ts";
 import { minSavedCases } from "./case-numbers.ts";
 
 const postgres = postgresForTests();

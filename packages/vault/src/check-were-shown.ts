@@ -4,8 +4,7 @@
  */
 import { AttestryError, type CustodyEvent } from "@attestry/core";
 import { vaultActionOf } from "@attestry/core/internal/orders";
-import { signInMethodOf } from "../../access/principal.ts";
-import { isProgramLabel, labelOf, type Principal } from "../../access/roles.ts";
+import { isProgramLabel, labelOf, type Principal, signInMethodOf } from "@attestry/notary/internal/access";
 import type { Vault, VaultObject } from "./vault.ts";
 
 const makerOf = (events: readonly CustodyEvent[]): string =>

@@ -1,7 +1,7 @@
 /** The object store that `objects` in `vault.json` names. Its driver is loaded only if it is named there. */
 
 import { resolve } from "node:path";
-import type { Bucket } from "../../platform/s3/bucket.ts";
+import type { Bucket } from "@attestry/platform/internal/s3-bucket";
 import { type AzureObjectsConfig, openAzureObjects } from "./azure-drivers.ts";
 import { guardSharedStore } from "./objects/guard-shared-store.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
@@ -33,7 +33,7 @@ export async function openConfiguredStore(config: ObjectsConfig, folder: string)
 
 /** Opens the bucket without sending a request. @throws USAGE */
 export async function openConfiguredBucket(config: S3ObjectsConfig, folder: string): Promise<Bucket> {
-  const { openBucket } = await import("../../platform/s3/bucket.ts");
+  const { openBucket } = await import("@attestry/platform/internal/s3-bucket");
   // Endpoint and encryption come only from `vault.json`: those in the environment may be meant for backups.
   const env = { ...process.env, AWS_ENDPOINT_URL: undefined, AWS_ENDPOINT_URL_S3: undefined };
   return openBucket({

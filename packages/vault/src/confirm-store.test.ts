@@ -3,9 +3,9 @@ import { hash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { announcementName, archivePathOf } from "../../log/predecessor-archives.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import { announcementName, archivePathOf } from "../../notary/src/log/predecessor-archives.ts";
+import { dataFolder } from "../../platform/src/folder/data-folder.ts";
 import { createVolumeCheck, type StoreCheckDeps } from "./confirm-store.ts";
 
 const markerOf = (origin: string): string => `volume-${hash("sha256", origin).slice(0, 16)}`;

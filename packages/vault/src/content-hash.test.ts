@@ -4,8 +4,8 @@ import { test } from "node:test";
 import type { Worker } from "node:worker_threads";
 import { sha256 } from "@attestry/core";
 import fc from "fast-check";
-import { runs } from "../../../../core/test-kit/runs.ts";
-import { sampleContent } from "../../../test-kit/vault/sample-vault.ts";
+import { runs } from "../../core/test-kit/runs.ts";
+import { sampleContent } from "../test-kit/sample-vault.ts";
 import { type ContentHash, createContentHash } from "./content-hash.ts";
 
 async function update(hash: ContentHash, piece: Uint8Array): Promise<void> {

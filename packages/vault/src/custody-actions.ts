@@ -8,7 +8,7 @@ import { AttestryError, type CustodyAct, type CustodyEvent, checkCustodyText } f
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { checkHoldOrder, disposalApprovalOf, filedIdsOf } from "@attestry/core/internal/orders";
 import { createKeyedLock } from "@attestry/core/lock";
-import { confirmClockHint } from "../../log/unconfirmed-time.ts";
+import { confirmClockHint } from "@attestry/notary/internal/log";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import { checkActor } from "./custody-event-logger.ts";
 import { isEventOfRequest } from "./event-cases.ts";

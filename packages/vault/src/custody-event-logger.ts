@@ -15,10 +15,10 @@ import {
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { createJournal, type JournalEntry } from "@attestry/notary/internal/collections";
+import { checkWidths, readWidths } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { createJournal, type JournalEntry } from "../../log/state/journal.ts";
-import { checkWidths, readWidths } from "../../platform/db/sql/column-widths.ts";
 import type { CustodyRow, ObjectFacts } from "./catalogue/catalogue.ts";
 import { catalogueSchema } from "./catalogue/catalogue-schema.ts";
 import { createSalt } from "./event-cases.ts";

@@ -16,11 +16,11 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { createNotaryClient, createVaultClient } from "@attestry/core/client";
-import { unpackReleased } from "../../../../files/test-kit/released.ts";
-import { randomContent, startVaultServer, type VaultServer } from "../../../test-kit/http/vault.ts";
-import { temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
-import { createFileSigner } from "../../platform/keys/file-signer.ts";
+import { unpackReleased } from "../../files/test-kit/released.ts";
+import { createFileSigner } from "../../platform/src/keys/file-signer.ts";
+import { auditData } from "../../server/src/app/audit/audit-data.ts";
+import { randomContent, startVaultServer, type VaultServer } from "../../server/test-kit/http/vault.ts";
+import { temporaryFolder, trustIn } from "../../server/test-kit/notary.ts";
 
 async function custodyOf(server: VaultServer, id: string): Promise<string[]> {
   const { url, token, notary } = server;

@@ -1,7 +1,7 @@
 /** A device's record class is a fact of the map, which the administrator's action states: no row can change it. */
 import { AttestryError, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import { type Fact, type NotaryState, nextFactVersion } from "../../log/map/notary-state.ts";
+import { type Fact, type NotaryState, nextFactVersion } from "@attestry/notary/internal/map";
 import type { RecordClasses } from "./retention.ts";
 
 const noSecret = new Uint8Array();

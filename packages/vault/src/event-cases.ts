@@ -6,7 +6,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { type CustodyEvent, equalBytes } from "@attestry/core";
 import { filedIdsOf } from "@attestry/core/internal/orders";
-import { normalizeCaseNumber } from "../../access/case-number.ts";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
 import type { CustodyRecord } from "./custody-record.ts";
 import type { VaultCase } from "./vault-case.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { access, openTestVault, sampleContent } from "../../../test-kit/vault/sample-vault.ts";
+import { access, openTestVault, sampleContent } from "../test-kit/sample-vault.ts";
 
 const september = "2025-09-14T10:00:00.000Z";
 const december = "2025-12-02T10:00:00.000Z";

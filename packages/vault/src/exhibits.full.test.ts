@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
-import { createIssuer } from "../../../test-kit/notary.ts";
-import { access, openTestVault, sampleContent, type TestVault } from "../../../test-kit/vault/sample-vault.ts";
+import { createIssuer } from "../../server/test-kit/notary.ts";
+import { access, openTestVault, sampleContent, type TestVault } from "../test-kit/sample-vault.ts";
 import type { VaultObject, VaultQuery } from "./vault.ts";
 
 const day = 86_400;

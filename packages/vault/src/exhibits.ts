@@ -2,8 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { caseFilingOrder, disposalApprovalOf, filedIdsOf, legalHoldsOf } from "@attestry/core/internal/orders";
-import { normalizeCaseNumber } from "../../access/case-number.ts";
-import { can, type Permission, permittedCaseNumbers } from "../../access/roles.ts";
+import { can, normalizeCaseNumber, type Permission, permittedCaseNumbers } from "@attestry/notary/internal/access";
 import type { CaseFiles } from "./case-files.ts";
 import type { CaseMembers } from "./case-members.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";

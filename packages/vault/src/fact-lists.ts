@@ -1,8 +1,8 @@
 /** Lists that cannot be shortened, since each item is a fact of the map (docs/format/vault.md, "Cases"). */
 import { decodeUtf8, encodeUtf8 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { nextFactVersion } from "../../log/map/notary-state.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { nextFactVersion } from "@attestry/notary/internal/map";
 import { stateFacts } from "./state/owner-facts.ts";
 
 export interface FactLists {

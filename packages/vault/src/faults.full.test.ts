@@ -10,8 +10,8 @@ import {
   sampleKeys,
   type TestVault,
   temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
-import { playScenario, type Reach, tellSteps } from "../../../test-kit/vault/steps.ts";
+} from "../test-kit/sample-vault.ts";
+import { playScenario, type Reach, tellSteps } from "../test-kit/steps.ts";
 import { auditVault } from "./audit/audit-vault.ts";
 import { createVault } from "./create-vault.ts";
 import { type KeyWrapper, wrapperIdOf } from "./keys/key-wrapper.ts";

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { fleetMessage } from "../../../../core/test-kit/telemetry.ts";
-import { acceptLink } from "../../../test-kit/access/staff.ts";
-import { startVaultServer } from "../../../test-kit/http/vault.ts";
+import { fleetMessage } from "../../core/test-kit/telemetry.ts";
+import { acceptLink } from "../../notary/test-kit/access/staff.ts";
+import { startVaultServer } from "../../server/test-kit/http/vault.ts";
 
 test("a feed is found by a vehicle's id or label, only by those who may see it, and nothing counts as read", async (t) => {
   const server = await startVaultServer(t);

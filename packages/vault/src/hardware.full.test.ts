@@ -5,13 +5,13 @@ import assert from "node:assert/strict";
 import { chmodSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { randomContent, startVaultServer, type VaultServer } from "../../../test-kit/http/vault.ts";
-import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
-import { makeToken, missingHsm, softHsm } from "../../../test-kit/vault/softhsm.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
+import { auditData } from "../../server/src/app/audit/audit-data.ts";
+import { randomContent, startVaultServer, type VaultServer } from "../../server/test-kit/http/vault.ts";
+import { refusal, temporaryFolder } from "../../server/test-kit/notary.ts";
+import { makeToken, missingHsm, softHsm } from "../test-kit/softhsm.ts";
 
 const token = "attestry-test";
-const ownNonces = join(import.meta.dirname, "../../../test-kit/vault/own-nonces.ts");
+const ownNonces = join(import.meta.dirname, "../test-kit/own-nonces.ts");
 let labels = 0;
 
 if (missingHsm === undefined) makeToken({ after }, token, "1234");

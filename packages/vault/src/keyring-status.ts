@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { parseKeyring } from "./keys/keyring-file.ts";
 

@@ -3,8 +3,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
-import { sampleCases } from "../../../../core/test-kit/runs.ts";
-import { bundled } from "../../../test-kit/bundled.ts";
+import { sampleCases } from "../../core/test-kit/runs.ts";
+import { bundled } from "../../server/test-kit/bundled.ts";
 import {
   access,
   collect,
@@ -13,8 +13,8 @@ import {
   sampleKeys,
   type TestVault,
   temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
-import { playScenario } from "../../../test-kit/vault/steps.ts";
+} from "../test-kit/sample-vault.ts";
+import { playScenario } from "../test-kit/steps.ts";
 import { auditVault } from "./audit/audit-vault.ts";
 
 const child = await bundled("vault/vault-child.ts");

@@ -4,7 +4,7 @@
  */
 import { AttestryError, custodyContentType } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
-import type { NotaryState } from "../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import { toVaultObject } from "./object-lookup.ts";
 import { isCaseFile, isFirstEventStated } from "./state/custody-facts.ts";
 import type { Vault } from "./vault.ts";

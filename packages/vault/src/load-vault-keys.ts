@@ -6,9 +6,9 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { resolve } from "node:path";
 import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { readSecretFile } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { readSecretFile } from "../../platform/system/private-file.ts";
 import { keyVaultPrefix, openAzureKeys } from "./azure-drivers.ts";
 import { newDataKey } from "./format/segment-stream.ts";
 import {

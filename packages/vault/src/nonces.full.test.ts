@@ -8,7 +8,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { type TestContext, test } from "node:test";
 import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
 import fc from "fast-check";
-import { runs } from "../../../../core/test-kit/runs.ts";
+import { runs } from "../../core/test-kit/runs.ts";
 import {
   access,
   collect,
@@ -17,7 +17,7 @@ import {
   sampleContent,
   type TestVault,
   temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
+} from "../test-kit/sample-vault.ts";
 import { createVault } from "./create-vault.ts";
 import { firstPlaintextLength } from "./format/segment-geometry.ts";
 import type { Vault } from "./vault.ts";

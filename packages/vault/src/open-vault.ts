@@ -1,16 +1,14 @@
 /** Opens a notary's vault over its data folder or its database. */
 
 import { runEvery } from "@attestry/core/internal/every";
+import { type NotaryIssuer, registerKeyReplacements } from "@attestry/notary/internal/access";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { leaderDuty } from "@attestry/notary/internal/peers";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { openStorage, type Storage } from "@attestry/platform/internal/db";
+import { readRestoredEntryCount } from "@attestry/platform/internal/folder";
+import { readNotaryKeys, saveOwnKeys } from "@attestry/platform/internal/keys";
 import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { registerKeyReplacements } from "../../access/register-key-replacements.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { leaderDuty } from "../../notary/peers/peers.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import { openStorage } from "../../platform/db/storage.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { readRestoredEntryCount } from "../../platform/folder/restore-markers.ts";
-import { readNotaryKeys, saveOwnKeys } from "../../platform/keys/own-keys.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { openConfiguredStore } from "./configured-store.ts";

@@ -1,16 +1,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { edit } from "../../../test-kit/tampering.ts";
-import {
-  access,
-  collect,
-  openTestVault,
-  sampleContent,
-  temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
-import { createStorage } from "../../platform/db/storage.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { createStorage } from "../../platform/src/db/storage.ts";
+import { dataFolder } from "../../platform/src/folder/data-folder.ts";
+import { edit } from "../../server/test-kit/tampering.ts";
+import { access, collect, openTestVault, sampleContent, temporaryFolder } from "../test-kit/sample-vault.ts";
 import { repairVault } from "./repair-vault.ts";
 
 test("repair saves edited rows as evidence, rebuilds them, and takes a lost event from an older copy", async (t) => {

@@ -1,7 +1,7 @@
 /** Rebuilds the catalogue of a stopped notary from its log, as far as its rows can be derived. It removes no ciphertext. */
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { openRepairTables, type RepairDeps, repairCollections } from "../../log/state/repair-collections.ts";
-import type { RepairOutcome } from "../../platform/db/repair-result.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { openRepairTables, type RepairDeps, repairCollections } from "@attestry/notary/internal/collections";
+import type { RepairOutcome } from "@attestry/platform/internal/db";
 import { catalogueSchema } from "./catalogue/catalogue-schema.ts";
 import { createLabelTable } from "./catalogue/sql-labels.ts";
 import { vaultCollections } from "./collections/index.ts";

@@ -3,7 +3,7 @@ import { globSync, rmSync } from "node:fs";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createNotaryClient, createVaultClient } from "@attestry/core/client";
-import { startVaultServer } from "../../../test-kit/http/vault.ts";
+import { startVaultServer } from "../../server/test-kit/http/vault.ts";
 
 test("a repeated commit returns its object after the key has ended, but registers no other statement", async (t) => {
   const server = await startVaultServer(t);

@@ -12,8 +12,8 @@ import {
 } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { disposalApprovalOf, disposalApprovalPrefix } from "@attestry/core/internal/orders";
-import { normalizeCaseNumber } from "../../access/case-number.ts";
-import { defineMaxMisses } from "../../platform/system/page-limits.ts";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
+import { defineMaxMisses } from "@attestry/platform/internal/system";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyOperations } from "./custody-actions.ts";
 import { type Exhibits, includesCase, isUnerased } from "./exhibits.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { pino } from "pino";
-import { access, collect, openTestVault, temporaryFolder } from "../../../test-kit/vault/sample-vault.ts";
+import { access, collect, openTestVault, temporaryFolder } from "../test-kit/sample-vault.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import { createKeyring } from "./keys/local-keyring.ts";
 import type { ObjectStore } from "./objects/object-store.ts";

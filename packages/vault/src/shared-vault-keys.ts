@@ -4,8 +4,8 @@
  * the log names last stores nothing.
  */
 import { AttestryError, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { Notary } from "../../notary/notary.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { isMissingKeyError, type RotatingKeys, wrapperIdOf } from "./keys/key-wrapper.ts";
 import type { SharedKeyrings } from "./keys/shared-keyrings.ts";

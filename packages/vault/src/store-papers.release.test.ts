@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { bundled } from "../../../test-kit/bundled.ts";
-import { checkAfterFault, samplePaper } from "../../../test-kit/vault/sample-papers.ts";
-import { openTestVault, temporaryFolder } from "../../../test-kit/vault/sample-vault.ts";
+import { bundled } from "../../server/test-kit/bundled.ts";
+import { checkAfterFault, samplePaper } from "../test-kit/sample-papers.ts";
+import { openTestVault, temporaryFolder } from "../test-kit/sample-vault.ts";
 
 const child = await bundled("vault/papers-child.ts");
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { auditSample, checkAfterFault, samplePaper } from "../../../test-kit/vault/sample-papers.ts";
+import { auditSample, checkAfterFault, samplePaper } from "../test-kit/sample-papers.ts";
 import {
   access,
   collect,
@@ -10,8 +10,8 @@ import {
   sampleKeys,
   type TestVault,
   temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
-import { type Reach, tellSteps } from "../../../test-kit/vault/steps.ts";
+} from "../test-kit/sample-vault.ts";
+import { type Reach, tellSteps } from "../test-kit/steps.ts";
 import { segmentCapacity } from "./format/segment-geometry.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 

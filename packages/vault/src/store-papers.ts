@@ -9,7 +9,7 @@
  * 4. The events are logged, and the uploads become objects.
  */
 import { AttestryError, equalBytes, parseStatement, sha256 } from "@attestry/core";
-import { batchCalls } from "../../platform/system/batch-calls.ts";
+import { batchCalls } from "@attestry/platform/internal/system";
 import type { UploadContent, UploadRow } from "./catalogue/catalogue.ts";
 import { checkActor, type FirstEvent } from "./custody-event-logger.ts";
 import { segmentCapacity, segmentStart } from "./format/segment-geometry.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { refusal, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { refusal, startTestServer, temporaryFolder } from "../../server/test-kit/notary.ts";
 import { parseVaultConfig } from "./vault-config.ts";
 
 const keyVault = { kind: "key-vault", vault: "https://a.vault.azure.net", key: "k" };
@@ -55,7 +55,7 @@ test("a syntax error in vault.json is reported with its position", () => {
 });
 
 test("the example in docs/set-up/storage.md is accepted", () => {
-  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/set-up/storage.md"), "utf8");
+  const page = readFileSync(join(import.meta.dirname, "../../../docs/set-up/storage.md"), "utf8");
   const [, example = ""] = /```json\n(\{\n {2}"recordClasses"[^`]+)```/.exec(page) ?? [];
   const { recordClasses, keys, objects } = parseVaultConfig(example, "f");
   assert.deepEqual([recordClasses.get("deed"), keys.kind, objects?.kind], ["forever", "key-vault", "azure-blob"]);

@@ -16,8 +16,8 @@ import {
   v,
   variant,
 } from "@attestry/core/internal/schema";
-import { loadSettings, readJsonText, readSettingsSection } from "../../platform/settings/settings-file.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import { loadSettings, readJsonText, readSettingsSection } from "@attestry/platform/internal/settings-file";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 import type { KeyVaultConfig } from "./azure-drivers.ts";
 import type { ObjectsConfig } from "./configured-store.ts";
 import { defaultRecordClasses, maxRetentionDays, type RecordClasses, type Retention } from "./retention.ts";

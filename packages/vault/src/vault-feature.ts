@@ -1,5 +1,5 @@
 /** The routes of the vault. */
-import type { Feature } from "../feature.ts";
+import type { Feature } from "@attestry/notary/internal/feature";
 import { caseRoutes } from "./routes/case-routes.ts";
 import { labelRoutes } from "./routes/label-routes.ts";
 import { objectRoutes } from "./routes/object-routes.ts";

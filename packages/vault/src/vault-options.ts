@@ -1,8 +1,9 @@
 /** What a vault is built from. */
+
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { Peers } from "@attestry/notary/internal/peers";
 import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { Notary } from "../../notary/notary.ts";
-import type { Peers } from "../../notary/peers/peers.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import fc from "fast-check";
-import { runs } from "../../../../core/test-kit/runs.ts";
-import { refusal } from "../../../test-kit/notary.ts";
+import { runs } from "../../core/test-kit/runs.ts";
+import { refusal } from "../../server/test-kit/notary.ts";
 import {
   access,
   collect,
@@ -16,7 +16,7 @@ import {
   sampleContent,
   type TestVault,
   temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
+} from "../test-kit/sample-vault.ts";
 import { firstPlaintextLength, plaintextLength } from "./format/segment-geometry.ts";
 import { newObjectId, type ObjectStore } from "./objects/object-store.ts";
 

@@ -1,15 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeCustodyEvent, encodeHex, equalBytes, sha256 } from "@attestry/core";
-import { refusal } from "../../../test-kit/notary.ts";
-import {
-  access,
-  collect,
-  inPieces,
-  openTestVault,
-  sampleContent,
-  type TestVault,
-} from "../../../test-kit/vault/sample-vault.ts";
+import { refusal } from "../../server/test-kit/notary.ts";
+import { access, collect, inPieces, openTestVault, sampleContent, type TestVault } from "../test-kit/sample-vault.ts";
 import { firstPlaintextLength, plaintextLength } from "./format/segment-geometry.ts";
 import { newObjectId, type ObjectStore } from "./objects/object-store.ts";
 

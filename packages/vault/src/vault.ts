@@ -5,9 +5,7 @@
  */
 
 import type { CustodyAct } from "@attestry/core";
-import type { EventKind } from "../../access/notary-issuer.ts";
-import type { EarlierIssuer } from "../../access/register-key-replacements.ts";
-import type { Permission, Principal } from "../../access/roles.ts";
+import type { EarlierIssuer, EventKind, Permission, Principal } from "@attestry/notary/internal/access";
 import type { ObjectFacts, ObjectQuery, UploadContent } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import type { AttributedRecord } from "./event-cases.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
-import type { Catalogue, ObjectFacts, UploadRow } from "../../src/features/vault/catalogue/catalogue.ts";
-import { newObjectId } from "../../src/features/vault/objects/object-store.ts";
+import type { Catalogue, ObjectFacts, UploadRow } from "../src/catalogue/catalogue.ts";
+import { newObjectId } from "../src/objects/object-store.ts";
 
 /** A test's catalogue storage: `open` opens the same one each time. */
 export interface CatalogueFixture {

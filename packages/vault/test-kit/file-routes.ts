@@ -83,7 +83,7 @@ export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
 
 /** The permissions of the routes that take one of the vault's, or whose address names a file. */
 export function readFileRoutePolicies(): Map<string, string> {
-  const table = readFileSync(new URL("../../src/app/routes/route-policies.md", import.meta.url), "utf8");
+  const table = readFileSync(new URL("../../server/src/app/routes/route-policies.md", import.meta.url), "utf8");
   const routes = Array.from(
     table.matchAll(/^\| (\w+) \| `(\S+)` \|([^|]*)\|/gm),
     ([, method, path, policy = ""]) => [`${method} ${path}`, policy.trim()] as const,

@@ -4,7 +4,7 @@
  */
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
-import { openFsStore } from "../../src/features/vault/objects/fs-store.ts";
+import { openFsStore } from "../src/objects/fs-store.ts";
 import { type Cut, tapDisk } from "./crash-disk.ts";
 import { history, makeCall } from "./fs-history.ts";
 

@@ -1,7 +1,7 @@
 /** A sequence of calls to an object store that is interrupted at any point, and what must be stored afterwards. */
 import assert from "node:assert/strict";
-import { allocateAlignedBuffer } from "../../src/features/vault/objects/fs-draft.ts";
-import { type ObjectStore, segmentLength } from "../../src/features/vault/objects/object-store.ts";
+import { allocateAlignedBuffer } from "../src/objects/fs-draft.ts";
+import { type ObjectStore, segmentLength } from "../src/objects/object-store.ts";
 
 const [a, b, c] = ["a", "b", "c"].map((letter) => letter.repeat(25).concat("a")) as [string, string, string];
 

@@ -3,14 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { isAttestryError } from "@attestry/core";
-import { newDataKey } from "../../src/features/vault/format/segment-stream.ts";
-import {
-  encodeWrapped,
-  type KeyWrapper,
-  parseWrapped,
-  wrapperIdOf,
-} from "../../src/features/vault/keys/key-wrapper.ts";
-import { newObjectId } from "../../src/features/vault/objects/object-id.ts";
+import { newDataKey } from "../src/format/segment-stream.ts";
+import { encodeWrapped, type KeyWrapper, parseWrapped, wrapperIdOf } from "../src/keys/key-wrapper.ts";
+import { newObjectId } from "../src/objects/object-id.ts";
 
 /** A test's key store: `open` opens the same keys each time. */
 export interface WrapperFixture {

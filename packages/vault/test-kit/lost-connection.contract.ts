@@ -1,6 +1,6 @@
 /** The contract tests for an `ObjectStore` driver whose connection to its server is lost during a call. */
 import assert from "node:assert/strict";
-import { newObjectId, segmentLength } from "../../src/features/vault/objects/object-store.ts";
+import { newObjectId, segmentLength } from "../src/objects/object-store.ts";
 import type { ObjectFixture, TestContext } from "./object-fixture.ts";
 import { assertSegments, digest, full, listAll, randomSegment } from "./segments.ts";
 

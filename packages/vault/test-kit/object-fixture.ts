@@ -1,5 +1,5 @@
 /** The fixture for tests of object stores. */
-import type { ObjectStore } from "../../src/features/vault/objects/object-store.ts";
+import type { ObjectStore } from "../src/objects/object-store.ts";
 import type { TestProxy } from "./proxy.ts";
 
 /** A test's object storage: `open` opens the same one each time. */

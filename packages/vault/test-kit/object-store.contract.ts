@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { newObjectId, type ObjectStore, segmentLength } from "../../src/features/vault/objects/object-store.ts";
+import { newObjectId, type ObjectStore, segmentLength } from "../src/objects/object-store.ts";
 import { testLostConnection } from "./lost-connection.contract.ts";
 import type { ContractOptions, ObjectFixture, TestContext } from "./object-fixture.ts";
 import { createModel } from "./object-model.ts";

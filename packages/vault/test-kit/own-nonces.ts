@@ -6,7 +6,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { createRequire } from "node:module";
-import type { Cryptoki, Mechanism, Pkcs11Handle } from "../../src/features/vault/keys/pkcs11-binding.ts";
+import type { Cryptoki, Mechanism, Pkcs11Handle } from "../src/keys/pkcs11-binding.ts";
 import { binding } from "./softhsm.ts";
 
 const real = createRequire(import.meta.url)(binding ?? "pkcs11js") as { readonly PKCS11: new () => Cryptoki };

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
 import { createVaultClient, type NewInstrument } from "@attestry/core/client";
-import { testPdf } from "../../../core/test-kit/pdf.ts";
-import type { TestServer } from "../notary.ts";
-import { officeAt, secretArea } from "../registers/counter.ts";
-import { createPeople, type People } from "../registers/county.ts";
-import { openCourt, type TestCourt } from "../registers/court.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../registers/vital.ts";
+import { testPdf } from "../../core/test-kit/pdf.ts";
+import { officeAt, secretArea } from "../../registers/test-kit/counter.ts";
+import { createPeople, type People } from "../../registers/test-kit/county.ts";
+import { openCourt, type TestCourt } from "../../registers/test-kit/court.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../registers/test-kit/vital.ts";
+import type { TestServer } from "../../server/test-kit/notary.ts";
 
 export type PaperState = "open" | "withheld" | "shielded" | "unrecorded" | "order" | "sealed" | "adopted" | "expunged";
 

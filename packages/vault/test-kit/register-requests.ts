@@ -2,7 +2,7 @@
 
 import { encodeHex, sha256 } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
-import type { TestServer } from "../notary.ts";
+import type { TestServer } from "../../server/test-kit/notary.ts";
 
 /** By route, as far as the paper has the route's parameters. Call it while the paper can still be read. */
 export async function listRegisterRequests(

@@ -1,8 +1,8 @@
 /** Registers' papers for the vault's tests, and what must hold after their storing was cut off. */
 import assert from "node:assert/strict";
-import { auditVault } from "../../src/features/vault/audit/audit-vault.ts";
-import { paperContentTypes } from "../../src/features/vault/papers/paper-kind.ts";
-import type { NewPaper } from "../../src/features/vault/vault.ts";
+import { auditVault } from "../src/audit/audit-vault.ts";
+import { paperContentTypes } from "../src/papers/paper-kind.ts";
+import type { NewPaper } from "../src/vault.ts";
 import { access, collect, sampleContent, type TestVault } from "./sample-vault.ts";
 
 export function samplePaper(seed: number, size = 1000): NewPaper {

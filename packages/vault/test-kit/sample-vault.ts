@@ -4,20 +4,20 @@ import { createCipheriv, createDecipheriv, createHash, randomBytes } from "node:
 import { join } from "node:path";
 import { AttestryError, sha256 } from "@attestry/core";
 import { pino } from "pino";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { loadNotaryIssuer, type NotaryIssuer } from "../../src/access/notary-issuer.ts";
-import type { Catalogue } from "../../src/features/vault/catalogue/catalogue.ts";
-import { openCatalogue } from "../../src/features/vault/catalogue/sql-catalogue.ts";
-import { createVault, type VaultUpgrade } from "../../src/features/vault/create-vault.ts";
-import { encodeWrapped, type KeyWrapper, parseWrapped } from "../../src/features/vault/keys/key-wrapper.ts";
-import { openFsStore } from "../../src/features/vault/objects/fs-store.ts";
-import type { ObjectStore } from "../../src/features/vault/objects/object-store.ts";
-import type { Upload, Vault, VaultObject } from "../../src/features/vault/vault.ts";
-import type { VaultOptions } from "../../src/features/vault/vault-options.ts";
-import { createNotary } from "../../src/notary/create-notary.ts";
-import type { Notary } from "../../src/notary/notary.ts";
-import { createIssuer, type Issuer } from "../notary.ts";
-import { filesIn } from "../storage.ts";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import { loadNotaryIssuer, type NotaryIssuer } from "../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../notary/src/notary/create-notary.ts";
+import type { Notary } from "../../notary/src/notary/notary.ts";
+import { filesIn } from "../../notary/test-kit/storage.ts";
+import { createIssuer, type Issuer } from "../../server/test-kit/notary.ts";
+import type { Catalogue } from "../src/catalogue/catalogue.ts";
+import { openCatalogue } from "../src/catalogue/sql-catalogue.ts";
+import { createVault, type VaultUpgrade } from "../src/create-vault.ts";
+import { encodeWrapped, type KeyWrapper, parseWrapped } from "../src/keys/key-wrapper.ts";
+import { openFsStore } from "../src/objects/fs-store.ts";
+import type { ObjectStore } from "../src/objects/object-store.ts";
+import type { Upload, Vault, VaultObject } from "../src/vault.ts";
+import type { VaultOptions } from "../src/vault-options.ts";
 
 export const access = { who: "clerk A. Moreno", purpose: "filing" } as const;
 

@@ -1,7 +1,7 @@
 /** Test segments for object stores, and a helper that reads a store's contents. */
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
-import { type ObjectStore, segmentLength } from "../../src/features/vault/objects/object-store.ts";
+import { type ObjectStore, segmentLength } from "../src/objects/object-store.ts";
 
 export const full = (): Uint8Array => randomSegment(segmentLength);
 

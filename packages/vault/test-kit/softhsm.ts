@@ -9,7 +9,7 @@ const library = ["/usr/lib/softhsm/libsofthsm2.so", "/usr/local/lib/softhsm/libs
 /** Folder of the compiled package pkcs11js. */
 export const binding: string | undefined = [
   process.env["ATTESTRY_PKCS11JS"] ?? "",
-  join(import.meta.dirname, "../../../../.tmp/hsm/node_modules/pkcs11js"),
+  join(import.meta.dirname, "../../../.tmp/hsm/node_modules/pkcs11js"),
 ].find((folder) => existsSync(join(folder, "build/Release/pkcs11.node")));
 
 export interface SoftHsm {

@@ -7,16 +7,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import type { Kysely } from "kysely";
-import { auditVault } from "../../src/features/vault/audit/audit-vault.ts";
-import type {
-  CatalogueTables,
-  CustodyTable,
-  ObjectTable,
-} from "../../src/features/vault/catalogue/catalogue-schema.ts";
-import { segmentStart, segmentsOfRange } from "../../src/features/vault/format/segment-geometry.ts";
-import { createSegmentStream } from "../../src/features/vault/format/segment-stream.ts";
-import type { VaultObject } from "../../src/features/vault/vault.ts";
-import type { AuditFinding } from "../../src/log/audit/finding.ts";
+import type { AuditFinding } from "../../notary/src/log/audit/finding.ts";
+import { auditVault } from "../src/audit/audit-vault.ts";
+import type { CatalogueTables, CustodyTable, ObjectTable } from "../src/catalogue/catalogue-schema.ts";
+import { segmentStart, segmentsOfRange } from "../src/format/segment-geometry.ts";
+import { createSegmentStream } from "../src/format/segment-stream.ts";
+import type { VaultObject } from "../src/vault.ts";
 import { access, openTestVault, sampleContent, type TestVault, type VaultLocation } from "./sample-vault.ts";
 
 export interface TamperFixture extends VaultLocation {

@@ -1,11 +1,9 @@
 /** `attestry feed dismiss`: ends a refusal that will not be mended. */
+
+import { addExamplesHelp, checkText, sanitize, setAction } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import { createFeedClient } from "@attestry/core/client";
 import type { Command } from "commander";
-import { setAction } from "../command.ts";
-import { addExamplesHelp } from "../help.ts";
-import { checkText } from "../settings/cli-settings.ts";
-import { sanitize } from "../terminal/output.ts";
 import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
 import { formatFeed } from "./format-feed.ts";
 

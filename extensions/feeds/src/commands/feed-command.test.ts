@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { browardExport, browardMapping, tiffOf, writeExport } from "../../../server/test-kit/feeds.ts";
-import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { run, runJson, startNotary, temporaryHome } from "../../../../packages/cli/test-kit/program.ts";
+import { browardExport, browardMapping, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
 
 test("the command sends exports, whose images verify, and shows and decides their alarms", async (t) => {
   const home = temporaryHome(t);

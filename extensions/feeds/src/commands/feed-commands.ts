@@ -1,5 +1,5 @@
 /** What feeds add to the command. */
-import type { CommandExtension } from "../command-extension.ts";
+import type { CommandExtension } from "@attestry/cli/internal/extension";
 
 export const feedCommands: CommandExtension = {
   commands: [

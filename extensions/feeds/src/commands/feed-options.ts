@@ -1,9 +1,8 @@
 /** The options that the feed's commands share. */
+
+import { addOptions, notaryClientOptions, requiredTokenOptions, serverFlag } from "@attestry/cli/internal/commands";
 import type { HttpOptions } from "@attestry/core/client";
 import type { Command } from "commander";
-import { addOptions, serverFlag } from "../option-table.ts";
-import { requiredTokenOptions } from "../settings/administrator-token.ts";
-import { notaryClientOptions } from "../settings/stale-warning.ts";
 
 export interface FeedOptions {
   readonly server?: string;

@@ -4,8 +4,8 @@ import { realpathSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { test } from "node:test";
 import { createAccessClient, type FeedProgress } from "@attestry/core/client";
-import { browardExport, browardMapping, startFeedOffice, writeExport } from "../../../server/test-kit/feeds.ts";
-import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { browardExport, browardMapping, startFeedOffice, writeExport } from "../../test-kit/server/feeds.ts";
 import { formatFeed } from "./format-feed.ts";
 import { sendExport } from "./send-export.ts";
 

@@ -1,9 +1,10 @@
 /** `attestry feed`: follows an office's own system by its nightly export. */
+
+import { addExamplesHelp } from "@attestry/cli/internal/commands";
 import type { Command } from "commander";
-import { configureDismissal } from "../feed/dismiss-command.ts";
-import { configureApproval, configureDecisions, configureSetUp, configureStatus } from "../feed/manage-commands.ts";
-import { configureSend } from "../feed/send-command.ts";
-import { addExamplesHelp } from "../help.ts";
+import { configureDismissal } from "./dismiss-command.ts";
+import { configureApproval, configureDecisions, configureSetUp, configureStatus } from "./manage-commands.ts";
+import { configureSend } from "./send-command.ts";
 
 export function configure(command: Command): void {
   command.description(

@@ -1,11 +1,16 @@
 /** `attestry feed set`, `stop`, `take`, `status`, `accept` and `reject`. */
+
+import {
+  addExamplesHelp,
+  checkText,
+  type Output,
+  readText,
+  sanitize,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { createFeedClient, type FeedSettings, type FeedState } from "@attestry/core/client";
 import { anyObject, fileErrorFactory, parseSettings } from "@attestry/core/internal/schema";
 import type { Command } from "commander";
-import { setAction } from "../command.ts";
-import { addExamplesHelp } from "../help.ts";
-import { checkText, readText } from "../settings/cli-settings.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
 import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
 import { withProgress } from "./feed-progress.ts";
 import { formatAlarm, formatFeed } from "./format-feed.ts";

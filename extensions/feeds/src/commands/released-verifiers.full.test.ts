@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { basename } from "node:path";
 import { test } from "node:test";
 import { createCounterClient } from "@attestry/core/client";
-import { findSamples } from "../../../core/test-kit/samples.ts";
-import { browardExport, browardMapping, startFeedOffice, tiffOf, writeExport } from "../../../server/test-kit/feeds.ts";
-import { run, temporaryHome } from "../../test-kit/program.ts";
-import { installVerifier } from "../../test-kit/released-verifier.ts";
+import { run, temporaryHome } from "../../../../packages/cli/test-kit/program.ts";
+import { installVerifier } from "../../../../packages/cli/test-kit/released-verifier.ts";
+import { findSamples } from "../../../../packages/core/test-kit/samples.ts";
+import { browardExport, browardMapping, startFeedOffice, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
 
 const releases = findSamples("released");
 const register = "instruments";

@@ -1,10 +1,7 @@
 /** `attestry feed send`: sends an export from the machine that has it. The notary reads it, by the approved mapping. */
 import { realpathSync } from "node:fs";
+import { addExamplesHelp, addNotesHelp, sanitize, setAction, withFileErrors } from "@attestry/cli/internal/commands";
 import type { Command } from "commander";
-import { setAction } from "../command.ts";
-import { withFileErrors } from "../file-errors.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { sanitize } from "../terminal/output.ts";
 import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
 import { formatProgress } from "./feed-progress.ts";
 import { formatNight } from "./format-feed.ts";

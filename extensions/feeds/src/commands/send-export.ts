@@ -1,4 +1,6 @@
 /** Sends an export in two requests: the first asks which files the notary needs (docs/format/feed.md). */
+
+import { withFileErrors } from "@attestry/cli/internal/commands";
 import { AttestryError, type ErrorCode, encodeUtf8 } from "@attestry/core";
 import type { FeedNight, FeedProgress, FeedSettings, HttpOptions } from "@attestry/core/client";
 import { createSend, getJson, readJson } from "@attestry/core/internal/requests";
@@ -9,8 +11,7 @@ import {
   findExportsToSend,
   type SourceFile,
   type Unread,
-} from "@attestry/server/internal/exports-to-send";
-import { withFileErrors } from "../file-errors.ts";
+} from "../server/sources/exports-to-send.ts";
 import { splitOffProgress } from "./feed-progress.ts";
 
 /** An export counts as complete when it has not changed for this long, since the job that wrote it runs the command. */

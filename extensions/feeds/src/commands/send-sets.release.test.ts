@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { craftZip } from "../../../core/test-kit/crafted-zip.ts";
+import { run, runJson, startNotary, temporaryHome } from "../../../../packages/cli/test-kit/program.ts";
+import { craftZip } from "../../../../packages/core/test-kit/crafted-zip.ts";
 import {
   type BrowardDocument,
   browardExport,
   browardMapping,
   tiffOf,
   writeExport,
-} from "../../../server/test-kit/feeds.ts";
-import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+} from "../../test-kit/server/feeds.ts";
 
 const setOf = (day: string, documents: readonly BrowardDocument[]) =>
   Object.fromEntries(

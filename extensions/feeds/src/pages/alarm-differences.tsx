@@ -1,15 +1,16 @@
 /** What an alarm is about: both values of each part that differs, and both images. */
 import type { FeedAlarm } from "@attestry/core/client";
+import { useRemote } from "@attestry/portal/internal/app";
+import { ProblemAlert, ScanViewer, type ShownPage, Table } from "@attestry/portal/internal/parts";
+import {
+  type MappingTarget,
+  pageUrlOf,
+  recordedPagesOf,
+  recordHref,
+  registers,
+} from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ProblemAlert } from "../../../parts/problem-alert.tsx";
-import { ScanViewer, type ShownPage } from "../../../parts/scan-viewer.tsx";
-import { Table } from "../../../parts/table.tsx";
-import { useRemote } from "../../../use-remote.ts";
-import { pageUrlOf, recordedPagesOf } from "../counter/page-arrangement.ts";
-import type { MappingTarget } from "../mapping/mapping-target.ts";
-import { registers } from "../register-client.ts";
-import { recordHref } from "../register-hrefs.ts";
 import { useDifferenceMarks } from "./difference-marks.tsx";
 import type { FeedContext, FeedWords } from "./feed-frame.tsx";
 

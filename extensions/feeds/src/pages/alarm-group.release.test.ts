@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createFeedClient } from "@attestry/core/client";
-import { browardExport, browardMapping, writeExport } from "../../../../../server/test-kit/feeds.ts";
-import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
-import { tokenWith } from "../../../../../server/test-kit/register.ts";
-import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
-import { acceptInvitation, goTo, invite } from "../../../../test-kit/people.ts";
+import { look, openBrowser, startPortal } from "../../../../packages/portal/test-kit/browser.ts";
+import { acceptInvitation, goTo, invite } from "../../../../packages/portal/test-kit/people.ts";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { browardExport, browardMapping, writeExport } from "../../test-kit/server/feeds.ts";
 
 const register = "instruments";
 

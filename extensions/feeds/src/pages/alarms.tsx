@@ -1,15 +1,9 @@
 /** A feed's alarms. An officer accepts or rejects each, with a reason. */
 import type { FeedAlarm } from "@attestry/core/client";
+import { hasPermissionIn, useAction, useDraft, useDraftState } from "@attestry/portal/internal/app";
+import { Button, FailureAlert, ProblemAlert, TextField, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
-import { Button } from "../../../parts/button.tsx";
-import { FailureAlert } from "../../../parts/failure-alert.tsx";
-import { TextField } from "../../../parts/field.tsx";
-import { ProblemAlert } from "../../../parts/problem-alert.tsx";
-import { Time } from "../../../parts/time.tsx";
-import { hasPermissionIn } from "../../../session.ts";
-import { useAction } from "../../../use-action.ts";
-import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
 import { AlarmGroup } from "./alarm-group.tsx";
 import { createFeedsClient } from "./feed-client.ts";

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import { createFeedClient, createRegisterClient } from "@attestry/core/client";
-import { type ExportFiles, tiffOf, writeExport } from "../../../../../server/test-kit/feeds.ts";
-import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
-import { caption, codeAddressOf, openCourt } from "../../../../../server/test-kit/registers/court.ts";
-import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
-import { goTo } from "../../../../test-kit/people.ts";
-import { sessionOf } from "../../../../test-kit/staff.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../../packages/portal/test-kit/browser.ts";
+import { goTo } from "../../../../packages/portal/test-kit/people.ts";
+import { sessionOf } from "../../../../packages/portal/test-kit/staff.ts";
+import { caption, codeAddressOf, openCourt } from "../../../../packages/registers/test-kit/court.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { type ExportFiles, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
 
 test("fed births and orders in the browser", async (t) => {
   if ((await openBrowser(t)) === undefined) return;

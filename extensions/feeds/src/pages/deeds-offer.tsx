@@ -1,8 +1,7 @@
 /** A recorder's export needs a register of instruments, which a new office lacks. This leads to making one. */
+
+import { listCounters, officeRegisters, useRemote } from "@attestry/portal/internal/app";
 import type { VNode } from "preact";
-import { officeRegisters } from "../../../office.ts";
-import { listCounters } from "../../../profiles.ts";
-import { useRemote } from "../../../use-remote.ts";
 
 export function DeedsOffer({ label }: { readonly label: string }): VNode | null {
   const { value: counters } = useRemote(() => listCounters(officeRegisters), "counters");

@@ -1,7 +1,8 @@
 /** Highlights, over a page's picture, the places in which another picture differs. */
+
+import type { ShownPage } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import type { ShownPage } from "../../../parts/scan-viewer.tsx";
 import { findChangedSquares, squareSizePx } from "./changed-areas.ts";
 
 /** Both pictures are stretched to this size, and the marks are stretched back. */

@@ -1,7 +1,7 @@
 /** The pages' client for feeds. */
 import { createFeedClient, type FeedClient, type FeedState } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { fetchAs, type Session } from "../../../session.ts";
+import { fetchAs, type Session } from "@attestry/portal/internal/app";
 
 /** The name of the feed that fills the vault's cases. A register's feed has the register's name. */
 export const casesFeed = "cases";

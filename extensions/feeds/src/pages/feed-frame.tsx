@@ -1,20 +1,21 @@
 /** The frame of a feed's pages. It asks who is looking, and what the feed fills. */
+
+import {
+  fetchSession,
+  hasPermissionIn,
+  type Route,
+  type Session,
+  useRemote,
+  useShell,
+} from "@attestry/portal/internal/app";
+import { Breadcrumb, FailureAlert, ForbiddenNotice, SignIn } from "@attestry/portal/internal/parts";
+import { type MappingTarget, readRoute } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
-import type { Route } from "../../../page-props.ts";
-import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
-import { FailureAlert } from "../../../parts/failure-alert.tsx";
-import { SignIn } from "../../../parts/sign-in.tsx";
-import { ForbiddenNotice } from "../../../parts/staff-only.tsx";
-import { fetchSession, hasPermissionIn, type Session } from "../../../session.ts";
-import { useShell } from "../../../shell.ts";
-import { useRemote } from "../../../use-remote.ts";
-import type { words as en } from "../../../words/en/register-feeds.ts";
-import type { MappingTarget } from "../mapping/mapping-target.ts";
-import { readRoute } from "../register-hrefs.ts";
+import type { words as en } from "../words/en/register-feeds.ts";
 import { feedsHref } from "./feed-hrefs.ts";
 import { loadTarget } from "./feed-target.ts";
-import "../../../style/registers.scss";
-import "../../../style/feeds.scss";
+import "@attestry/portal/internal/registers.scss";
+import "@attestry/portal/internal/feeds.scss";
 
 export type FeedWords = typeof en;
 

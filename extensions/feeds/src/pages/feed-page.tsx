@@ -1,16 +1,10 @@
 /** One feed: what needs attention, its open alarms, each night, and its settings. */
 
 import type { FeedState } from "@attestry/core/client";
+import { hasPermissionIn, type PageProps, useReloadable, useShell } from "@attestry/portal/internal/app";
+import { ActionForm, Alert, FailureAlert, formatTime } from "@attestry/portal/internal/parts";
+import { PublicationLine } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
-import type { PageProps } from "../../../page-props.ts";
-import { ActionForm } from "../../../parts/action-form.tsx";
-import { Alert } from "../../../parts/alert.tsx";
-import { FailureAlert } from "../../../parts/failure-alert.tsx";
-import { formatTime } from "../../../parts/time.tsx";
-import { hasPermissionIn } from "../../../session.ts";
-import { useShell } from "../../../shell.ts";
-import { useReloadable } from "../../../use-remote.ts";
-import { PublicationLine } from "../publication-line.tsx";
 import { Alarms } from "./alarms.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "./feed-frame.tsx";

@@ -1,12 +1,11 @@
 /** Feeds' open alarms and refused rows, as queues of those who decide them. */
 
-import { officeRegisters } from "../../office.ts";
-import type { ExtensionQueue } from "../../portal-extension.ts";
-import { hasPermissionIn, type Session } from "../../session.ts";
-import { words as en } from "../../words/en/feed-links.ts";
-import { words as es } from "../../words/es/feed-links.ts";
-import { createFeedsClient, listOwnFeeds } from "../registers/feeds/feed-client.ts";
-import { feedPageHref } from "../registers/feeds/feed-hrefs.ts";
+import { hasPermissionIn, officeRegisters, type Session } from "@attestry/portal/internal/app";
+import type { ExtensionQueue } from "@attestry/portal/internal/extension";
+import { words as en } from "../words/en/feed-links.ts";
+import { words as es } from "../words/es/feed-links.ts";
+import { createFeedsClient, listOwnFeeds } from "./feed-client.ts";
+import { feedPageHref } from "./feed-hrefs.ts";
 
 function createTitle(kind: "alarms" | "refusals", name: string): ExtensionQueue["titleIn"] {
   return (language, registerTitleOf) => {

@@ -9,13 +9,11 @@ import {
   templateOf,
   toTableDraft,
 } from "@attestry/intake/feed";
+import { KeyText, LabeledRows } from "@attestry/portal/internal/parts";
+import { type MappingTarget, nameColumn, nameFormat } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
-import { KeyText, LabeledRows } from "../../../parts/labeled-rows.tsx";
-import { nameColumn } from "../mapping/column-field.tsx";
-import type { MappingTarget } from "../mapping/mapping-target.ts";
-import { nameFormat } from "../mapping/template-fields.tsx";
 import type { FeedWords } from "./feed-frame.tsx";
-import "../../../style/feeds.scss";
+import "@attestry/portal/internal/feeds.scss";
 
 interface FeedSummaryProps {
   readonly words: FeedWords;

@@ -1,13 +1,13 @@
 /** What a feed fills: a register, or the vault's cases. */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { loadProfiles } from "../../../profiles.ts";
+import { loadProfiles } from "@attestry/portal/internal/app";
 import {
   createRegisterTarget,
   createTarget,
+  fetchRules,
   type MappingTarget,
   type MappingWords,
-} from "../mapping/mapping-target.ts";
-import { fetchRules } from "../register-client.ts";
+} from "@attestry/portal/internal/registers";
 import { casesFeed } from "./feed-client.ts";
 
 /** An office with several camera systems has a feed for each, under a name of its own. */

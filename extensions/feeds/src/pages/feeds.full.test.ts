@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
-import { type BrowardDocument, browardExport, tiffOf, writeExport } from "../../../../../server/test-kit/feeds.ts";
-import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
-import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
-import { dropPaths } from "../../../../test-kit/drag.ts";
-import { acceptInvitation, appoint, goTo, invite } from "../../../../test-kit/people.ts";
-import { sessionOf } from "../../../../test-kit/staff.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../../packages/portal/test-kit/browser.ts";
+import { dropPaths } from "../../../../packages/portal/test-kit/drag.ts";
+import { acceptInvitation, appoint, goTo, invite } from "../../../../packages/portal/test-kit/people.ts";
+import { sessionOf } from "../../../../packages/portal/test-kit/staff.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { type BrowardDocument, browardExport, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
 
 const first: BrowardDocument[] = [{ number: "1001" }, { number: "1002", kind: "FJ" }, { number: "1003", kind: "D" }];
 const second: BrowardDocument[] = [

@@ -1,16 +1,15 @@
 /** The list of feeds. An administrator also finds here what has no feed yet. */
 
 import type { FeedState } from "@attestry/core/client";
+import {
+  fetchSession,
+  officeRegisters,
+  type PageProps,
+  useRegisterTitles,
+  useRemote,
+} from "@attestry/portal/internal/app";
+import { PreviewLabel, ProblemAlert, Table, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import { officeRegisters } from "../../../office.ts";
-import type { PageProps } from "../../../page-props.ts";
-import { PreviewLabel } from "../../../parts/preview-label.tsx";
-import { ProblemAlert } from "../../../parts/problem-alert.tsx";
-import { Table } from "../../../parts/table.tsx";
-import { Time } from "../../../parts/time.tsx";
-import { fetchSession } from "../../../session.ts";
-import { useRegisterTitles } from "../../../use-profiles.ts";
-import { useRemote } from "../../../use-remote.ts";
 import { DeedsOffer } from "./deeds-offer.tsx";
 import { casesFeed, listOwnFeeds } from "./feed-client.ts";
 import { type FeedWords, Refusal } from "./feed-frame.tsx";

@@ -1,10 +1,10 @@
 /** How far the notary is with a feed's export, and how long the rest may take. */
 import type { FeedProgress } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
+import { useShell } from "@attestry/portal/internal/app";
+import { Progress } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import { Progress } from "../../../parts/progress.tsx";
-import { useShell } from "../../../shell.ts";
-import type { progress as progressWords } from "../../../words/en/feed-progress.ts";
+import type { progress as progressWords } from "../words/en/feed-progress.ts";
 
 interface NightProgressProps {
   readonly words: typeof progressWords;

@@ -1,12 +1,9 @@
 /** A feed's nights, each with what was new, corrected, refused and alarming. The newest is open. */
 import type { FeedLine, FeedNight, FeedSettings } from "@attestry/core/client";
+import { useRemote } from "@attestry/portal/internal/app";
+import { Alert, Button, ProblemAlert, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Alert } from "../../../parts/alert.tsx";
-import { Button } from "../../../parts/button.tsx";
-import { ProblemAlert } from "../../../parts/problem-alert.tsx";
-import { Time } from "../../../parts/time.tsx";
-import { useRemote } from "../../../use-remote.ts";
 import { describePart, RecordLink } from "./alarm-differences.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import type { FeedContext } from "./feed-frame.tsx";

@@ -1,14 +1,14 @@
 /** What a change of the rules means if it approves a feed. The page of approvals loads it only then. */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { currentLanguage } from "@attestry/portal/internal/app";
 import type { VNode } from "preact";
-import { currentLanguage } from "../../../language.ts";
 import { findFeed } from "./feed-client.ts";
 import { FeedSummary } from "./feed-summary.tsx";
 import { loadTarget } from "./feed-target.ts";
 
 const dictionaries = {
-  en: () => import("../../../words/en/register-feeds.ts"),
-  es: () => import("../../../words/es/register-feeds.ts"),
+  en: () => import("../words/en/register-feeds.ts"),
+  es: () => import("../words/es/register-feeds.ts"),
 };
 
 /** An officer may approve without an account, and then cannot read the feed's settings. */

@@ -1,16 +1,11 @@
 /** What a feed has not taken: it stays here until it is taken, or an officer dismisses it. */
 import type { FeedOpenRefusal, FeedRefusal, FeedSettings } from "@attestry/core/client";
 import { parseFeedMapping } from "@attestry/intake/feed";
+import { hasPermissionIn, useDraft, useDraftState } from "@attestry/portal/internal/app";
+import { ActionForm, Button, ProblemAlert, TextField, Time } from "@attestry/portal/internal/parts";
+import { describePlace } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
-import { ActionForm } from "../../../parts/action-form.tsx";
-import { Button } from "../../../parts/button.tsx";
-import { TextField } from "../../../parts/field.tsx";
-import { ProblemAlert } from "../../../parts/problem-alert.tsx";
-import { Time } from "../../../parts/time.tsx";
-import { hasPermissionIn } from "../../../session.ts";
-import { useDraft, useDraftState } from "../../../use-draft.ts";
-import { describePlace } from "../mapping/record-preview.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import type { FeedContext } from "./feed-frame.tsx";
 import { usePages } from "./use-pages.ts";

@@ -1,6 +1,7 @@
 /** A feed's nights or alarms, newest first, with older ones on request. */
+
+import { type Remote, useRemote } from "@attestry/portal/internal/app";
 import { useRef, useState } from "preact/hooks";
-import { type Remote, useRemote } from "../../../use-remote.ts";
 
 /** How many the notary lists at a time. */
 const pageSize = 100;

@@ -1,7 +1,7 @@
 /** Following the current system, as a new office's way to begin. */
-import type { WayToBegin } from "../../../portal-extension.ts";
-import { words as en } from "../../../words/en/feed-links.ts";
-import { words as es } from "../../../words/es/feed-links.ts";
+import type { WayToBegin } from "@attestry/portal/internal/extension";
+import { words as en } from "../words/en/feed-links.ts";
+import { words as es } from "../words/es/feed-links.ts";
 import { listOwnFeeds } from "./feed-client.ts";
 import { feedsHref } from "./feed-hrefs.ts";
 

@@ -2,13 +2,13 @@
 // the three offices must give the same answers, but for `known-differences.ts`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sampleCases } from "../../../core/test-kit/runs.ts";
-import { compareAnswers } from "../../test-kit/arrivals/compare-answers.ts";
-import { findUnexplained } from "../../test-kit/arrivals/known-differences.ts";
-import { type Answers, type Arrival, arrivals, openArrivalOffice } from "../../test-kit/arrivals/office.ts";
-import { toReadableAnswers } from "../../test-kit/arrivals/readable-answers.ts";
-import { stories } from "../../test-kit/arrivals/stories.ts";
-import { noPdfText } from "../../test-kit/registers/counter.ts";
+import { sampleCases } from "../../../../packages/core/test-kit/runs.ts";
+import { noPdfText } from "../../../../packages/registers/test-kit/counter.ts";
+import { compareAnswers } from "../../test-kit/server/arrivals/compare-answers.ts";
+import { findUnexplained } from "../../test-kit/server/arrivals/known-differences.ts";
+import { type Answers, type Arrival, arrivals, openArrivalOffice } from "../../test-kit/server/arrivals/office.ts";
+import { toReadableAnswers } from "../../test-kit/server/arrivals/readable-answers.ts";
+import { stories } from "../../test-kit/server/arrivals/stories.ts";
 
 for (const [register, story] of sampleCases(Object.entries(stories), 1))
   test(`${register}: typed, imported and fed records get the same answers`, { skip: noPdfText }, async (t) => {

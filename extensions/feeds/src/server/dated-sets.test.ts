@@ -5,8 +5,10 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { FeedMapping } from "@attestry/intake/feed";
 import { zipSync } from "fflate";
-import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
+import { skipUnlessRelease } from "../../../../packages/core/test-kit/runs.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -15,9 +17,7 @@ import {
   type ExportFiles,
   tiffOf,
   writeExport,
-} from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { localPrincipal } from "../../access/roles.ts";
+} from "../../test-kit/server/feeds.ts";
 import type { StoredNight } from "./store/feed-store.ts";
 import { findMergedState } from "./take-sets.ts";
 

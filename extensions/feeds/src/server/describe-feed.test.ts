@@ -1,5 +1,5 @@
 import type { FeedState } from "@attestry/core/client";
-import { type Stub, stub, testCases } from "../../../test-kit/cases.ts";
+import { type Stub, stub, testCases } from "../../../../packages/server/test-kit/cases.ts";
 import { describeFeed, listConditions } from "./describe-feed.ts";
 import type { FeedStore, StoredAlarm, StoredNight } from "./store/feed-store.ts";
 

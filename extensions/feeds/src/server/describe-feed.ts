@@ -1,6 +1,6 @@
 /** A feed's state, for its page and for the checks. It names no record. */
 import type { FeedNight, FeedState } from "@attestry/core/client";
-import { judgeRecency } from "../../platform/system/last-success.ts";
+import { judgeRecency } from "@attestry/platform/internal/system";
 import { defaultOverdueHours, type FeedDefinition, toSettings } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import { listAwaitedGroups } from "./store/accepted-groups.ts";

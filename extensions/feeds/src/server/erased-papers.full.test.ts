@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import { createRegisterDataClient, createVaultClient } from "@attestry/core/client";
-import { countsOf, type FeedOffice, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { mappingWith, register, startRecorder } from "../../../test-kit/publishing-office.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import { countsOf, type FeedOffice, startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
+import { mappingWith, register, startRecorder } from "../../test-kit/server/publishing-office.ts";
 
 async function createEraser({ server }: FeedOffice, name: string) {
   const custodian = createRegisterDataClient({ url: server.url, token: await tokenWith(server, "custodian") });

@@ -1,10 +1,16 @@
 // A fed or imported order answers its papers' holders as a typed one does.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clockFrom } from "../../../test-kit/clock.ts";
-import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { textOf } from "../../../test-kit/registers/counter.ts";
-import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../test-kit/registers/court.ts";
+import { textOf } from "../../../../packages/registers/test-kit/counter.ts";
+import {
+  caption,
+  codeAddressOf,
+  judgeAsOfficer,
+  openCourt,
+  register,
+} from "../../../../packages/registers/test-kit/court.ts";
+import { clockFrom } from "../../../../packages/server/test-kit/clock.ts";
+import { countsOf, startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
 
 const table = {
   file: "t.csv",

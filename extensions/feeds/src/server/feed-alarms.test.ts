@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { stub, testCases } from "../../../test-kit/cases.ts";
-import { createLocalPrincipal } from "../../access/roles.ts";
+import { createLocalPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { stub, testCases } from "../../../../packages/server/test-kit/cases.ts";
 import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarms.ts";
 import type { Comparison, Insight, ItemToWrite } from "./model/feed-target.ts";
 import type { FeedPast } from "./store/feed-past.ts";

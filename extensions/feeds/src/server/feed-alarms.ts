@@ -1,8 +1,8 @@
 /** Shows a feed's alarms to whoever may see their records, and carries out a person's decision. */
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { FeedAlarm, FeedObstacle } from "@attestry/core/client";
-import type { Principal } from "../../access/roles.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { Principal } from "@attestry/notary/internal/access";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { type Comparison, type FeedTarget, isWithheld } from "./model/feed-target.ts";
 import { isRestored } from "./store/alarm-state.ts";
 import { type FeedPast, isAboutLoss } from "./store/feed-past.ts";

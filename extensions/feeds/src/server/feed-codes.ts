@@ -1,6 +1,6 @@
 /** The codes of the check of feeds. */
 
-import { type CodeDefinition, fail, pass, stalled, toDo, unknown, warn } from "../code-definition.ts";
+import { type CodeDefinition, fail, pass, stalled, toDo, unknown, warn } from "@attestry/notary/internal/feature";
 import type { FeedCondition } from "./describe-feed.ts";
 
 export type FeedCode = `feed-${FeedCondition}`;

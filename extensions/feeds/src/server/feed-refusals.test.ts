@@ -1,5 +1,5 @@
-import { stub, testCases } from "../../../test-kit/cases.ts";
-import { createLocalPrincipal } from "../../access/roles.ts";
+import { createLocalPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { stub, testCases } from "../../../../packages/server/test-kit/cases.ts";
 import type { AlarmContext } from "./feed-alarms.ts";
 import { type Dismissal, dismissRefusals, listRefusals, reviewHeldRows } from "./feed-refusals.ts";
 import type { Comparison, FeedTarget, Insight } from "./model/feed-target.ts";

@@ -1,8 +1,8 @@
 /** Shows what a feed has not taken to whoever may see its records, and carries out a person's dismissal. */
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { FeedOpenRefusal, FeedRefusalPage } from "@attestry/core/client";
-import type { Principal } from "../../access/roles.ts";
-import { definePageSize } from "../../platform/system/page-limits.ts";
+import type { Principal } from "@attestry/notary/internal/access";
+import { definePageSize } from "@attestry/platform/internal/system";
 import type { AlarmContext } from "./feed-alarms.ts";
 import { filterAwaiting } from "./night/late-files.ts";
 import {

@@ -2,9 +2,9 @@
 import { AttestryError } from "@attestry/core";
 import type { FeedSettings } from "@attestry/core/client";
 import { createKeyedLock } from "@attestry/core/lock";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { Principal } from "../../access/roles.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { Principal } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { findApproved } from "./describe-feed.ts";
 import { parseFeedDefinition } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";

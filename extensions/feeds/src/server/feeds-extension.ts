@@ -1,5 +1,5 @@
 /** The routes, the stored state and the check for feeds from offices' own systems. */
-import type { Finding, OpenExtension, ServerExtension } from "../registers/server-extension.ts";
+import type { Finding, OpenExtension, ServerExtension } from "@attestry/registers/internal/extension";
 import { listConditions } from "./describe-feed.ts";
 import { type FeedCode, feedCodes } from "./feed-codes.ts";
 import { createFeeds, type Feeds } from "./feeds.ts";

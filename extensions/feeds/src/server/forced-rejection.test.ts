@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startRecorder } from "../../../test-kit/publishing-office.ts";
+import { startRecorder } from "../../test-kit/server/publishing-office.ts";
 
 test("rejecting an alarm that cannot be accepted publishes no image until a clerk releases it", async (t) => {
   const { clerk, visitor, send, decideAll } = await startRecorder(t);

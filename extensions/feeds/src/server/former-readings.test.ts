@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { FeedMapping, FeedTable } from "@attestry/intake/feed";
-import { countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
+import { countsOf, startFeedOffice } from "../../test-kit/server/feeds.ts";
 import type { Comparison } from "./model/feed-target.ts";
 import { compareRows, findFormerReadings } from "./night/former-readings.ts";
 import type { Candidate } from "./night/night-context.ts";

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
-import { startFeedOffice } from "../../../test-kit/feeds.ts";
-import { mappingWith, type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
-import { edit } from "../../../test-kit/tampering.ts";
+import { skipUnlessRelease } from "../../../../packages/core/test-kit/runs.ts";
+import { edit } from "../../../../packages/server/test-kit/tampering.ts";
+import { startFeedOffice } from "../../test-kit/server/feeds.ts";
+import { mappingWith, type Rows, register, startRecorder } from "../../test-kit/server/publishing-office.ts";
 import { listConditions } from "./describe-feed.ts";
 
 const rowsOf = (rowOf: (number: number) => Rows[string]): Rows =>

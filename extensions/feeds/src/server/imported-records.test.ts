@@ -4,7 +4,7 @@ import { globSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createCounterClient, type OldRecord } from "@attestry/core/client";
-import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
+import { countsOf, startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
 
 const deedOf = (number: string, name: string): OldRecord => ({
   number,

@@ -5,15 +5,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { createFeedClient, createRegisterClient } from "@attestry/core/client";
-import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../../test-kit/feeds.ts";
-import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
-import { applyJoinFile, writeJoinFile } from "../../app/join-file.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { auditData } from "../../../../packages/server/src/app/audit/audit-data.ts";
+import { applyJoinFile, writeJoinFile } from "../../../../packages/server/src/app/join-file.ts";
+import { startTestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../test-kit/server/feeds.ts";
 
 const postgres = postgresForTests();
 const register = "instruments";
-const doomedFeed = fileURLToPath(new URL("../../../test-kit/doomed-feed.ts", import.meta.url));
+const doomedFeed = fileURLToPath(new URL("../../test-kit/server/doomed-feed.ts", import.meta.url));
 const numbersFrom = (first: number) => Array.from({ length: 4 }, (_, index) => ({ number: String(first + index) }));
 
 test("a night that is killed again and again ends as if it had run once", async (t) => {

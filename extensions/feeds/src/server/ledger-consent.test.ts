@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createFeedClient } from "@attestry/core/client";
-import { browardMapping } from "../../../test-kit/feeds.ts";
-import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { countyAt } from "../../../test-kit/registers/county.ts";
+import { countyAt } from "../../../../packages/registers/test-kit/county.ts";
+import { startTestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { browardMapping } from "../../test-kit/server/feeds.ts";
 
 const ledger = { chainId: 1337, contract: `0x${"1".repeat(40)}` };
 

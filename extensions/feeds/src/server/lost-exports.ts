@@ -1,5 +1,5 @@
 /** A restored notary cannot know which exports it took after its backup. Their folders may be lost with its machine. */
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FeedStore } from "./store/feed-store.ts";
 import {
   entryIdOf,

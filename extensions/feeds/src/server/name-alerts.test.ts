@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { eventually } from "../../../../ledger/test-kit/chain.ts";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
-import { writeExport } from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { mappingWith, usual } from "../../../test-kit/publishing-office.ts";
-import { clerk } from "../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { anonymousViewer } from "../registers/records/audience/viewer.ts";
+import { testPdf } from "../../../../packages/core/test-kit/pdf.ts";
+import { eventually } from "../../../../packages/ledger/test-kit/chain.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { anonymousViewer } from "../../../../packages/registers/src/records/audience/viewer.ts";
+import { clerk } from "../../../../packages/registers/test-kit/open-counter.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
+import { writeExport } from "../../test-kit/server/feeds.ts";
+import { mappingWith, usual } from "../../test-kit/server/publishing-office.ts";
 
 const { register } = clerk;
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createAccessClient, createFeedClient } from "@attestry/core/client";
-import { askThrice, contactOf, textOf } from "../../../test-kit/cluster/ask.ts";
-import { browardMapping } from "../../../test-kit/feeds.ts";
-import { startVaultServer } from "../../../test-kit/http/vault.ts";
-import { startInstruments } from "../../../test-kit/registers/counter.ts";
+import { startInstruments } from "../../../../packages/registers/test-kit/counter.ts";
+import { askThrice, contactOf, textOf } from "../../../../packages/server/test-kit/cluster/ask.ts";
+import { startVaultServer } from "../../../../packages/server/test-kit/http/vault.ts";
+import { browardMapping } from "../../test-kit/server/feeds.ts";
 
 test("a feed is listed until it is stopped", async (t) => {
   const server = await startVaultServer(t);

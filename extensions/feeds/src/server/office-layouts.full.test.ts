@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createFeedClient } from "@attestry/core/client";
-import { countsOf, startFeedOffice, writeExport } from "../../../test-kit/feeds.ts";
-import { judici, type OfficeLayout, officeLayouts } from "../../../test-kit/office-layouts.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import { countsOf, startFeedOffice, writeExport } from "../../test-kit/server/feeds.ts";
+import { judici, type OfficeLayout, officeLayouts } from "../../test-kit/server/office-layouts.ts";
 
 async function deliverNights(t: TestContext, { feed, mapping, nights, hasOneFolder }: Omit<OfficeLayout, "first">) {
   const office = await startFeedOffice(t, { registers: feed === "cases" ? [] : [feed] });

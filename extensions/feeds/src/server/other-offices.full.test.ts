@@ -5,10 +5,10 @@ import { createCounterClient, createRegisterClient, type FeedAlarm } from "@atte
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { encodeStep } from "@attestry/core/register";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { createPerson, hashOf } from "../../../test-kit/register.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
+import { testPdf } from "../../../../packages/core/test-kit/pdf.ts";
+import { createPerson, hashOf } from "../../../../packages/registers/test-kit/register.ts";
+import { auditData } from "../../../../packages/server/src/app/audit/audit-data.ts";
+import { countsOf, startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
 
 const kindsOf = (alarms: readonly FeedAlarm[]) => Object.fromEntries(alarms.map(({ number, kind }) => [number, kind]));
 

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createCounterClient } from "@attestry/core/client";
-import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { eventually } from "../../../../ledger/test-kit/chain.ts";
-import { browardExport, browardMapping, countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { countyAt } from "../../../test-kit/registers/county.ts";
+import { testPdf } from "../../../../packages/core/test-kit/pdf.ts";
+import { eventually } from "../../../../packages/ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../../packages/notary/test-kit/mail.ts";
+import { countyAt } from "../../../../packages/registers/test-kit/county.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
 
 const register = "instruments";
 

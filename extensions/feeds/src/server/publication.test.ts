@@ -1,10 +1,10 @@
 // What the public gets of a followed register. two-worlds.full.test.ts shows that proofs only give nothing else away.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
-import { createPerson } from "../../../test-kit/register.ts";
-import { countyAt } from "../../../test-kit/registers/county.ts";
+import { testPdf } from "../../../../packages/core/test-kit/pdf.ts";
+import { countyAt } from "../../../../packages/registers/test-kit/county.ts";
+import { createPerson } from "../../../../packages/registers/test-kit/register.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../test-kit/server/feeds.ts";
 import { listConditions } from "./describe-feed.ts";
 
 const register = "instruments";

@@ -5,6 +5,7 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createCounterClient, createVaultClient } from "@attestry/core/client";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -12,8 +13,7 @@ import {
   countsOf,
   startFeedOffice,
   tiffOf,
-} from "../../../test-kit/feeds.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
+} from "../../test-kit/server/feeds.ts";
 
 const register = "instruments";
 

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterDataClient } from "@attestry/core/client";
 import { zipSync } from "fflate";
-import { browardExport, countsOf, tiffOf } from "../../../test-kit/feeds.ts";
-import { register, startRefusingOffice } from "../../../test-kit/refusing-office.ts";
+import { browardExport, countsOf, tiffOf } from "../../test-kit/server/feeds.ts";
+import { register, startRefusingOffice } from "../../test-kit/server/refusing-office.ts";
 
 test("a night that does not fit stays open past later ones, until other settings read it", async (t) => {
   const table = { file: "list.csv", number: "{no}", fields: { kind: "deed", price: "{price}" } };

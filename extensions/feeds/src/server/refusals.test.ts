@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { browardExport, tiffOf, writeExport } from "../../../test-kit/feeds.ts";
-import { register, startRefusingOffice } from "../../../test-kit/refusing-office.ts";
-import { edit } from "../../../test-kit/tampering.ts";
+import { edit } from "../../../../packages/server/test-kit/tampering.ts";
+import { browardExport, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
+import { register, startRefusingOffice } from "../../test-kit/server/refusing-office.ts";
 
 test("a refused row stays open until it is taken or dismissed, and no deleted row ends that", async (t) => {
   const { server, admin, registrar, send, listOpen, readConditions, dismissAll } = await startRefusingOffice(t, {

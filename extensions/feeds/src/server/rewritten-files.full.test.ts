@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
+import { skipUnlessRelease } from "../../../../packages/core/test-kit/runs.ts";
+import { createLocalPrincipal, localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -12,10 +14,8 @@ import {
   startFeedOffice,
   tiffOf,
   writeExport,
-} from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
-import { createLocalPrincipal, localPrincipal } from "../../access/roles.ts";
+} from "../../test-kit/server/feeds.ts";
+import { type Rows, register, startRecorder } from "../../test-kit/server/publishing-office.ts";
 import { createFeedStore } from "./store/feed-store.ts";
 
 const numbers = Array.from({ length: 23 }, (_, index) => String(index + 1));

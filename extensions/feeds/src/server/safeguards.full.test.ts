@@ -5,7 +5,11 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createCounterClient, createRegisterDataClient } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { runChecks } from "../../../../packages/server/src/app/checks/finding.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { edit } from "../../../../packages/server/test-kit/tampering.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -14,11 +18,7 @@ import {
   startFeedOffice,
   tiffOf,
   writeExport,
-} from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { edit } from "../../../test-kit/tampering.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { runChecks } from "../../app/checks/finding.ts";
+} from "../../test-kit/server/feeds.ts";
 import { checkFeeds } from "./feeds-extension.ts";
 
 const register = "instruments";

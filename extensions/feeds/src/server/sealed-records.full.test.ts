@@ -1,12 +1,12 @@
 // Tests what an export has of sealed and imported records, for ordinary staff and for a court.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startFeedOffice } from "../../../test-kit/feeds.ts";
-import { type Person, passOf, tokenWith } from "../../../test-kit/register.ts";
-import { createPeople } from "../../../test-kit/registers/county.ts";
-import { openCourt } from "../../../test-kit/registers/court.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../test-kit/registers/vital.ts";
-import type { ExportPart } from "./export-page.ts";
+import { createPeople } from "../../../../packages/registers/test-kit/county.ts";
+import { openCourt } from "../../../../packages/registers/test-kit/court.ts";
+import { type Person, passOf, tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../packages/registers/test-kit/vital.ts";
+import type { ExportPart } from "../../../../packages/server/src/features/export/export-page.ts";
+import { startFeedOffice } from "../../test-kit/server/feeds.ts";
 
 test("an export shows sealed records only to those whom the register's view shows them, and marks them", async (t) => {
   const { server, registrar, setUp, deliver } = await startFeedOffice(t, {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCounterClient, createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
-import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
-import { noPdfText, textOf } from "../../../test-kit/registers/counter.ts";
+import { noPdfText, textOf } from "../../../../packages/registers/test-kit/counter.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../test-kit/server/feeds.ts";
 
 const register = "instruments";
 

@@ -16,16 +16,16 @@ import {
 } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../../test-kit/feeds.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
-import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { openCourt } from "../../../test-kit/registers/court.ts";
-import { startOnFolder, startRestored } from "../../../test-kit/reopening.ts";
-import { edit } from "../../../test-kit/tampering.ts";
-import { backUp } from "../../app/backup/backup.ts";
-import { replaceRegistersKey } from "../../app/keys/replace-registers-key.ts";
-import { repair } from "../../app/repair/repair.ts";
-import type { ExportPart } from "../export/export-page.ts";
+import { startMailServer } from "../../../../packages/notary/test-kit/mail.ts";
+import { openCourt } from "../../../../packages/registers/test-kit/court.ts";
+import { backUp } from "../../../../packages/server/src/app/backup/backup.ts";
+import { replaceRegistersKey } from "../../../../packages/server/src/app/keys/replace-registers-key.ts";
+import { repair } from "../../../../packages/server/src/app/repair/repair.ts";
+import type { ExportPart } from "../../../../packages/server/src/features/export/export-page.ts";
+import { startTestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { startOnFolder, startRestored } from "../../../../packages/server/test-kit/reopening.ts";
+import { edit } from "../../../../packages/server/test-kit/tampering.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice, writeExport } from "../../test-kit/server/feeds.ts";
 
 const register = "instruments";
 

@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { basename } from "node:path";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { IncompleteExport } from "./night/end-night.ts";
 import { type NightDeps, takeLateFiles, takeNight } from "./night/take-night.ts";
 import { openExportFolder } from "./sources/export-folder.ts";

@@ -1,6 +1,6 @@
 /** Takes the dated sets of tables in one folder, oldest first, and each once. */
 import { hash } from "node:crypto";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { IncompleteExport } from "./night/end-night.ts";
 import { findLastSet, isEarlierSet } from "./night/older-export.ts";
 import type { NightDeps } from "./night/take-night.ts";

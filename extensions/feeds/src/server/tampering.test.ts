@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
-import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { mappingWith, type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
-import { edit } from "../../../test-kit/tampering.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { findRecordedUnderName } from "../registers/alerts/name-alerts.ts";
-import { anonymousViewer } from "../registers/records/audience/viewer.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { findRecordedUnderName } from "../../../../packages/registers/src/alerts/name-alerts.ts";
+import { anonymousViewer } from "../../../../packages/registers/src/records/audience/viewer.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { edit } from "../../../../packages/server/test-kit/tampering.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
+import { browardExport, browardMapping, writeExport } from "../../test-kit/server/feeds.ts";
+import { mappingWith, type Rows, register, startRecorder } from "../../test-kit/server/publishing-office.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
 
 test("no mark hides a lien, and no deleted row ends a review", async (t) => {

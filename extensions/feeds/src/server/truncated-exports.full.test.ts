@@ -1,7 +1,7 @@
 // An export that was cut short looks like an office that has withdrawn records.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Rows, register, startRecorder } from "../../../test-kit/publishing-office.ts";
+import { type Rows, register, startRecorder } from "../../test-kit/server/publishing-office.ts";
 
 const rowsOf = (length: number, row: Rows[string] = {}): Rows =>
   Object.fromEntries(Array.from({ length }, (_, index) => [index + 1, row]));

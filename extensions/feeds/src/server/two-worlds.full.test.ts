@@ -7,11 +7,6 @@ import { encodeHex, sha256 } from "@attestry/core";
 import { createFeedClient } from "@attestry/core/client";
 import { recordSubject } from "@attestry/core/register";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { smallPortal } from "../../../test-kit/http/portal.ts";
-import { withHiddenRoutes } from "../../../test-kit/http/routes.ts";
-import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { createPerson, tokenWith } from "../../../test-kit/register.ts";
 import {
   bodiesFor,
   type Candidates,
@@ -21,7 +16,12 @@ import {
   listHiddenProbes,
   listProbes,
   type OpenApi,
-} from "../../../test-kit/registers/probes.ts";
+} from "../../../../packages/registers/test-kit/probes.ts";
+import { createPerson, tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import { smallPortal } from "../../../../packages/server/test-kit/http/portal.ts";
+import { withHiddenRoutes } from "../../../../packages/server/test-kit/http/routes.ts";
+import { startTestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { countsOf, startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
 
 const tables: Readonly<Record<string, Partial<FeedMapping["tables"][number]>>> = {
   instruments: {

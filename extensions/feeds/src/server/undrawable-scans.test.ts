@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCounterClient } from "@attestry/core/client";
-import { startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { writeTiff } from "../../../test-kit/write-tiff.ts";
+import { writeTiff } from "../../../../packages/notary/test-kit/write-tiff.ts";
+import { startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
 
 test("a record with a damaged or unknown image is added, and its copy is refused", async (t) => {
   const register = "instruments";

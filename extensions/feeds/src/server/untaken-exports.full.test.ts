@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createFeedClient } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { craftZip } from "../../../../core/test-kit/crafted-zip.ts";
+import { craftZip } from "../../../../packages/core/test-kit/crafted-zip.ts";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
 import {
   type BrowardDocument,
   browardExport,
@@ -14,9 +15,8 @@ import {
   type ExportFiles,
   tiffOf,
   writeExport,
-} from "../../../test-kit/feeds.ts";
-import { register, startRefusingOffice } from "../../../test-kit/refusing-office.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
+} from "../../test-kit/server/feeds.ts";
+import { register, startRefusingOffice } from "../../test-kit/server/refusing-office.ts";
 
 function setOf(day: number, documents: readonly BrowardDocument[]): ExportFiles {
   const files = Object.entries(browardExport(documents));

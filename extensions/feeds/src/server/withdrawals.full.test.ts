@@ -6,15 +6,15 @@ import { tidyText } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, partyField } from "@attestry/core/register";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
-import { browardExport, browardMapping, tiffOf, writeExport } from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { mappingWith, type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
-import { clerk as clerkRequest } from "../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import type { ExportPart } from "../export/export-page.ts";
-import { applyAsNotary } from "../registers/applications/application-actions.ts";
-import { isScanPublic } from "../registers/records/record-scans.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { applyAsNotary } from "../../../../packages/registers/src/applications/application-actions.ts";
+import { isScanPublic } from "../../../../packages/registers/src/records/record-scans.ts";
+import { clerk as clerkRequest } from "../../../../packages/registers/test-kit/open-counter.ts";
+import type { ExportPart } from "../../../../packages/server/src/features/export/export-page.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
+import { browardExport, browardMapping, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
+import { mappingWith, type Rows, register, startRecorder, usual } from "../../test-kit/server/publishing-office.ts";
 
 test("a truncated export, or one without its images, takes no image away", async (t) => {
   const { send, listPublicImages } = await startRecorder(t);

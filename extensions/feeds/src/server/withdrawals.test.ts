@@ -1,8 +1,8 @@
 // What the public gets while a publishing office withdraws things.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startFeedOffice, tiffOf } from "../../../test-kit/feeds.ts";
-import { mappingWith, type Rows, register, startRecorder, usual } from "../../../test-kit/publishing-office.ts";
+import { startFeedOffice, tiffOf } from "../../test-kit/server/feeds.ts";
+import { mappingWith, type Rows, register, startRecorder, usual } from "../../test-kit/server/publishing-office.ts";
 
 test("an office's withdrawals count", async (t) => {
   const office = await startRecorder(t);

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openFeedCounter } from "../../../test-kit/feed-counter.ts";
-import { browardExport, browardMapping, writeExport } from "../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { listAlarmSubjects } from "../registers/papers/record-papers.ts";
-import { isUnderReview, needsRelease } from "../registers/records/audience/withdrawals.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { listAlarmSubjects } from "../../../../packages/registers/src/papers/record-papers.ts";
+import { isUnderReview, needsRelease } from "../../../../packages/registers/src/records/audience/withdrawals.ts";
+import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { openFeedCounter } from "../../test-kit/server/feed-counter.ts";
+import { browardExport, browardMapping, writeExport } from "../../test-kit/server/feeds.ts";
 
 test("registers that are opened without feeds withhold what was fed, and erase none of it by halves", async (t) => {
   const [feedsFolder, register] = [temporaryFolder(t), "instruments"];

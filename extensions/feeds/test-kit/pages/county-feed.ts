@@ -1,8 +1,8 @@
 /** The busy county's feed. */
 import { join } from "node:path";
 import { createFeedClient } from "@attestry/core/client";
-import { browardExport, browardMapping, writeExport } from "../../../server/test-kit/feeds.ts";
-import type { VaultServer } from "../../../server/test-kit/http/vault.ts";
+import type { VaultServer } from "../../../../packages/server/test-kit/http/vault.ts";
+import { browardExport, browardMapping, writeExport } from "../server/feeds.ts";
 
 /** Two nights of the recorder's own system. The second has another image. */
 export async function startFeed({ url, token }: VaultServer, root: string): Promise<void> {

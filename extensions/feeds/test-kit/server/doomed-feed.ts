@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createFeedClient } from "@attestry/core/client";
-import { startServer } from "../src/app/server.ts";
+import { startServer } from "../../../../packages/server/src/app/server.ts";
 
 const [data = "", feedsFolder = "", count] = process.argv.slice(2);
 const server = await startServer({ data, port: 0, feedsFolder, registers: ["instruments"] });

@@ -1,10 +1,10 @@
 /** A notary's counter and feeds without an HTTP server. */
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
-import type { ServerOptions } from "../src/app/server.ts";
-import type { Feeds } from "../src/features/feeds/feeds.ts";
-import type { OpenFeeds } from "../src/features/feeds/feeds-extension.ts";
-import { openCounter, type TestCounter } from "./registers/open-counter.ts";
+import { openCounter, type TestCounter } from "../../../../packages/registers/test-kit/open-counter.ts";
+import type { ServerOptions } from "../../../../packages/server/src/app/server.ts";
+import type { Feeds } from "../../src/server/feeds.ts";
+import type { OpenFeeds } from "../../src/server/feeds-extension.ts";
 
 export interface FeedCounter extends TestCounter {
   readonly feeds: Feeds;

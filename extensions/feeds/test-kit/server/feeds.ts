@@ -14,9 +14,9 @@ import {
   type RegisterClient,
 } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import type { ServerOptions } from "../src/app/server.ts";
-import { startTestServer, type TestServer, temporaryFolder } from "./notary.ts";
-import { tokenWith } from "./register.ts";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import type { ServerOptions } from "../../../../packages/server/src/app/server.ts";
+import { startTestServer, type TestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
 
 /** A page whose dots depend on the text. Its width is a multiple of 16. */
 export function tiffOf(

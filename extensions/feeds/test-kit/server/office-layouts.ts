@@ -4,7 +4,7 @@
  */
 import type { FeedMapping, FeedTable } from "@attestry/intake/feed";
 import { zipSync } from "fflate";
-import { workbookOf } from "../../intake/test-kit/workbook.ts";
+import { workbookOf } from "../../../../packages/intake/test-kit/workbook.ts";
 import { type ExportFiles, tiffOf } from "./feeds.ts";
 
 export interface OfficeLayout {

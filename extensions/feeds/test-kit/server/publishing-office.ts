@@ -5,9 +5,9 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { type CounterClient, createCounterClient, createVaultClient, type FeedCounts } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import type { ServerOptions } from "../src/app/server.ts";
+import { tokenWith } from "../../../../packages/registers/test-kit/register.ts";
+import type { ServerOptions } from "../../../../packages/server/src/app/server.ts";
 import { countsOf, type FeedOffice, startFeedOffice, tiffOf } from "./feeds.ts";
-import { tokenWith } from "./register.ts";
 
 export const register = "instruments";
 export const usual = { code: "L", name: "ALDER, MONA", parcel: "10-20-A", day: "1/5/2026", refers: "", mark: "" };

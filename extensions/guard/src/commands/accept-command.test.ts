@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { run, startSuite } from "../../test-kit/program.ts";
+import { run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql } = sqliteIn(home, notary.data);

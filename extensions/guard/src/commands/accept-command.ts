@@ -1,15 +1,22 @@
 /** `attestry guard accept`: makes the rows that a scan could not check the baseline. */
 import { userInfo } from "node:os";
+import {
+  addExamplesHelp,
+  addIdentityOptions,
+  addNotesHelp,
+  addOptions,
+  checkText,
+  type ExitCode,
+  formatCount,
+  type IdentityOptions,
+  type OptionsOf,
+  repeated,
+  sanitize,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
-import { listWaitingRows, readLoggedScan, type ScanResult } from "@attestry/guard";
 import type { Command } from "commander";
-import { type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, repeated } from "../option-table.ts";
-import { checkText } from "../settings/cli-settings.ts";
-import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
-import { sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
+import { listWaitingRows, readLoggedScan, type ScanResult } from "../scanner/index.ts";
 import {
   addGuardOptions,
   addTokenOption,

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openSnapshot } from "../../../guard/src/sources/open-snapshot.ts";
-import type { ChooseRelations, Snapshot, SourceTable } from "../../../guard/src/sources/snapshot.ts";
-import { snapshotContract } from "../../../guard/test-kit/snapshot-contract.ts";
-import { guardOf } from "../../test-kit/guard.ts";
-import { startSuite } from "../../test-kit/program.ts";
-import { accessWriter, cell } from "../../test-kit/sources/access-writer.ts";
+import { startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { guardOf } from "../../test-kit/commands/guard.ts";
+import { accessWriter, cell } from "../../test-kit/commands/sources/access-writer.ts";
+import { snapshotContract } from "../../test-kit/snapshot-contract.ts";
+import { openSnapshot } from "../scanner/sources/open-snapshot.ts";
+import type { ChooseRelations, Snapshot, SourceTable } from "../scanner/sources/snapshot.ts";
 import { drivers } from "./source-drivers.ts";
 
 const { home, notaryArgs } = await startSuite(["--no-ledger"]);

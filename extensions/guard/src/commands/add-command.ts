@@ -1,15 +1,26 @@
 /** `attestry guard add`, and `release`. */
+
+import {
+  addExamplesHelp,
+  addIdentityOptions,
+  addNotesHelp,
+  addOptions,
+  type CommandContext,
+  dataFolder,
+  type ExitCode,
+  formatCount,
+  type IdentityOptions,
+  type OptionsOf,
+  parseWholeNumber,
+  repeated,
+  required,
+  sanitize,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import { describeReason } from "@attestry/core/row";
-import { addGuard, type PlannedTable, releaseGuard } from "@attestry/guard";
 import type { Command } from "commander";
-import { type CommandContext, type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, repeated, required } from "../option-table.ts";
-import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
-import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
-import { sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
+import { addGuard, type PlannedTable, releaseGuard } from "../scanner/index.ts";
 import { formatOption } from "./format-scan.ts";
 import {
   addGuardOptions,

@@ -4,8 +4,8 @@ import { hash } from "node:crypto";
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { type Json, startSuite } from "../../test-kit/program.ts";
+import { type Json, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds, verdictOf, readRow } = sqliteIn(home, notary.data);

@@ -4,10 +4,10 @@ import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { postgresForTests, type RunningPostgres } from "../../../server/test-kit/postgres/server.ts";
-import { waitUntil } from "../../../server/test-kit/postgres/until.ts";
-import { type Agency, agenciesOn, connect } from "../../test-kit/guard-postgres.ts";
-import { type Json, startSuite } from "../../test-kit/program.ts";
+import { type Json, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { postgresForTests, type RunningPostgres } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../packages/platform/test-kit/postgres/until.ts";
+import { type Agency, agenciesOn, connect } from "../../test-kit/commands/guard-postgres.ts";
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off", "fsync=off"]);
 const needs = { skip: postgres.skip ?? false };

@@ -12,17 +12,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { runs, skipUnlessRelease } from "../../../core/test-kit/runs.ts";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { runStep } from "../../../guard/src/scan/run-step.ts";
-import { openSnapshot } from "../../../guard/src/sources/open-snapshot.ts";
-import type { SourceTable } from "../../../guard/src/sources/snapshot.ts";
-import { type Change, readChanges } from "../../../guard/src/state/change-list.ts";
-import type { GuardState } from "../../../guard/src/state/guard-state.ts";
-import { readLastScan, type StoredScan } from "../../../guard/src/state/stored-scans.ts";
-import { createScanState, parseRules, signScanHash } from "../../../guard/test-kit/scan-outcome.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { connect } from "../../test-kit/guard-postgres.ts";
+import { runs, skipUnlessRelease } from "../../../../packages/core/test-kit/runs.ts";
+import { temporaryFolder } from "../../../../packages/files/test-kit/folder.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { connect } from "../../test-kit/commands/guard-postgres.ts";
 import {
   mariadbTypes,
   postgresSetup,
@@ -30,8 +23,15 @@ import {
   type SampleType,
   type ServerTypes,
   sqliteTypes,
-} from "../../test-kit/guard-types.ts";
-import { type MysqlForTests, mysqlForTests } from "../../test-kit/sources/mysql-server.ts";
+} from "../../test-kit/commands/guard-types.ts";
+import { type MysqlForTests, mysqlForTests } from "../../test-kit/commands/sources/mysql-server.ts";
+import { createScanState, parseRules, signScanHash } from "../../test-kit/scan-outcome.ts";
+import { runStep } from "../scanner/scan/run-step.ts";
+import { openSnapshot } from "../scanner/sources/open-snapshot.ts";
+import type { SourceTable } from "../scanner/sources/snapshot.ts";
+import { type Change, readChanges } from "../scanner/state/change-list.ts";
+import type { GuardState } from "../scanner/state/guard-state.ts";
+import { readLastScan, type StoredScan } from "../scanner/state/stored-scans.ts";
 import { drivers } from "./source-drivers.ts";
 
 const seed = process.env["ATTESTRY_TEST_CONVERSIONS"] ?? "1";

@@ -1,13 +1,21 @@
 /** `attestry guard erase`: erases a row's earlier values, as a court order requires. */
+
+import {
+  addExamplesHelp,
+  addNotesHelp,
+  addOptions,
+  checkText,
+  type ExitCode,
+  formatCount,
+  type OptionsOf,
+  parseWholeNumber,
+  required,
+  sanitize,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
-import { eraseRow } from "@attestry/guard";
 import type { Command } from "commander";
-import { type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, required } from "../option-table.ts";
-import { checkText, parseWholeNumber } from "../settings/cli-settings.ts";
-import { sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
+import { eraseRow } from "../scanner/index.ts";
 import { addGuardOptions, addTokenOption, createVaultGetter, type GuardOptions, withGuard } from "./guard-options.ts";
 
 const flags = {

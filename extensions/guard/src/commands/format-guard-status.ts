@@ -1,9 +1,9 @@
 /** Formats a guard's status, as the notary reports it, for a terminal. */
+
+import { formatCount, sanitize } from "@attestry/cli/internal/commands";
 import type { GuardAlarm, GuardState } from "@attestry/core/client";
 import { describeFindings } from "@attestry/core/internal/findings";
 import { describeFinding } from "@attestry/core/row";
-import { sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
 
 const maxAlarmLines = 20;
 

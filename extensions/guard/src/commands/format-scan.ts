@@ -1,10 +1,9 @@
 /** Formats the results of a scan for a terminal. */
 
+import { formatCount, type Output, quotePath, sanitize } from "@attestry/cli/internal/commands";
 import { type ChangeGroup, isLargeGroup } from "@attestry/core/internal/findings";
 import { describeReason, type ScanFinding } from "@attestry/core/row";
-import type { Alarm, Change, CommandOption, ScanResult } from "@attestry/guard";
-import { type Output, quotePath, sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
+import type { Alarm, Change, CommandOption, ScanResult } from "../scanner/index.ts";
 
 function describeReasons(reasons: readonly string[]): string {
   return reasons.map(describeReason).join("; ");

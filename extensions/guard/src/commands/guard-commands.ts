@@ -1,5 +1,5 @@
 /** What the guard adds to the command. */
-import type { CommandExtension } from "../command-extension.ts";
+import type { CommandExtension } from "@attestry/cli/internal/extension";
 
 export const guardCommands: CommandExtension = {
   commands: [
@@ -9,5 +9,5 @@ export const guardCommands: CommandExtension = {
       load: () => import("./guard.ts"),
     },
   ],
-  readStatus: async (context) => (await import("../guard/read-status-part.ts")).readStatusPart(context),
+  readStatus: async (context) => (await import("./read-status-part.ts")).readStatusPart(context),
 };

@@ -1,14 +1,21 @@
 /** Shared by the guard's commands: their options, the guard, and its signer. */
+
+import {
+  asAttestryError,
+  connectVault,
+  contactNotary,
+  dataFolder,
+  explainRefusal,
+  type IdentityOptions,
+  loadIdentity,
+  type Output,
+  parseWholeNumber,
+  sanitize,
+  serverUrl,
+} from "@attestry/cli/internal/commands";
 import type { VaultClient } from "@attestry/core/client";
-import { type Guard, type GuardIssuer, openGuard } from "@attestry/guard";
 import type { Command } from "commander";
-import { asAttestryError } from "../file-errors.ts";
-import { explainRefusal } from "../notarize/register-statements.ts";
-import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
-import { contactNotary } from "../settings/contact-notary.ts";
-import { type IdentityOptions, loadIdentity } from "../settings/identity.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
-import { connectVault } from "../vault/vault-options.ts";
+import { type Guard, type GuardIssuer, openGuard } from "../scanner/index.ts";
 import { drivers } from "./source-drivers.ts";
 
 export interface GuardOptions {

@@ -14,10 +14,10 @@ import {
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { waitUntil } from "../../../server/test-kit/postgres/until.ts";
-import { describeAlarm, guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { launch, nextLine, run, startSuite } from "../../test-kit/program.ts";
-import { vouch } from "../library/index.ts";
+import { vouch } from "../../../../packages/cli/src/library/index.ts";
+import { launch, nextLine, run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { waitUntil } from "../../../../packages/platform/test-kit/postgres/until.ts";
+import { describeAlarm, guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds, verdictOf, readRow } = sqliteIn(home, notary.data);
@@ -162,7 +162,7 @@ test("an exported table is guarded with --row-key; an unsuitable source is refus
   const stale = await guard.call("scan", "--every", "86400");
   assert.deepEqual([stale.code, stale.value.alarms.map(describeAlarm)], [1, ["source-stale"]]);
 
-  const workbook = join(import.meta.dirname, "../../../intake/samples/owners.xlsx");
+  const workbook = join(import.meta.dirname, "../../../../packages/intake/samples/owners.xlsx");
   const sheet = guardOf("sheet", home, notaryArgs);
   const source = ["--source", `xlsx:${workbook}`];
   await sheet.fails(2, /Choose one with --table: About, Owners/, "add", ...source, "--table", "t", "--row-key", "t:id");

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { describeAlarm, guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { runJson, startSuite } from "../../test-kit/program.ts";
+import { runJson, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { describeAlarm, guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds, verdictOf, readRow } = sqliteIn(home, notary.data);

@@ -1,14 +1,15 @@
 /** `attestry guard`: guards a database that an agency already has. */
+
+import { addExamplesHelp } from "@attestry/cli/internal/commands";
 import type { Command } from "commander";
-import { configureAccept } from "../guard/accept-command.ts";
-import { configureAdd } from "../guard/add-command.ts";
-import { configureErase } from "../guard/erase-command.ts";
-import { configureMoveRule } from "../guard/move-rule-command.ts";
-import { configureLists, configureProve } from "../guard/read-commands.ts";
-import { configureScan } from "../guard/scan-commands.ts";
-import { configureStatus } from "../guard/status-commands.ts";
-import { configureSuggest } from "../guard/suggest-command.ts";
-import { addExamplesHelp } from "../help.ts";
+import { configureAccept } from "./accept-command.ts";
+import { configureAdd } from "./add-command.ts";
+import { configureErase } from "./erase-command.ts";
+import { configureMoveRule } from "./move-rule-command.ts";
+import { configureLists, configureProve } from "./read-commands.ts";
+import { configureScan } from "./scan-commands.ts";
+import { configureStatus } from "./status-commands.ts";
+import { configureSuggest } from "./suggest-command.ts";
 
 export function configure(command: Command): void {
   command.description(

@@ -1,13 +1,20 @@
 /** `attestry guard move-rule`: lets a column's rules follow a migration that replaced the column. */
 import { userInfo } from "node:os";
+import {
+  addExamplesHelp,
+  addIdentityOptions,
+  addNotesHelp,
+  addOptions,
+  checkText,
+  type ExitCode,
+  type IdentityOptions,
+  type OptionsOf,
+  repeated,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
-import { moveRule, readLoggedScan, type ScanResult } from "@attestry/guard";
 import type { Command } from "commander";
-import { type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, repeated } from "../option-table.ts";
-import { checkText } from "../settings/cli-settings.ts";
-import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
+import { moveRule, readLoggedScan, type ScanResult } from "../scanner/index.ts";
 import {
   addGuardOptions,
   addTokenOption,

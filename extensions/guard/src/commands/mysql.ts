@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import type { Readable } from "node:stream";
 import { AttestryError } from "@attestry/core";
-import type { MysqlSession } from "@attestry/guard";
-import { loadAddOn } from "@attestry/server/add-ons";
-import { parseDatabaseUrl } from "@attestry/server/postgres-address";
+import { loadAddOn } from "@attestry/platform/internal/add-ons";
+import { parseDatabaseUrl } from "@attestry/platform/internal/postgres-address";
+import type { MysqlSession } from "../scanner/index.ts";
 
 /** What is used of mysql2. */
 interface MysqlLibrary {

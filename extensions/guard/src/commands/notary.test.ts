@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createAccessClient, createVaultClient } from "@attestry/core/client";
-import { guardOf } from "../../test-kit/guard.ts";
-import { run, runJson, startSuite } from "../../test-kit/program.ts";
+import { run, runJson, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { guardOf } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const administrator = { url: notary.url, token: readFileSync(join(notary.data, "admin.token"), "utf8").trim() };

@@ -6,12 +6,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { waitUntil } from "../../../server/test-kit/postgres/until.ts";
-import { describeAlarm } from "../../test-kit/guard.ts";
-import { agenciesOn, connect } from "../../test-kit/guard-postgres.ts";
-import { type Json, launch, runJson, startSuite } from "../../test-kit/program.ts";
-import { vouch } from "../library/index.ts";
+import { vouch } from "../../../../packages/cli/src/library/index.ts";
+import { type Json, launch, runJson, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../packages/platform/test-kit/postgres/until.ts";
+import { describeAlarm } from "../../test-kit/commands/guard.ts";
+import { agenciesOn, connect } from "../../test-kit/commands/guard-postgres.ts";
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off"]);
 const needs = { skip: postgres.skip ?? false };

@@ -1,7 +1,22 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
+
+import {
+  addExamplesHelp,
+  addNotesHelp,
+  checkServedProof,
+  checkText,
+  dataFolder,
+  type ExitCode,
+  quotePath,
+  reachPinnedLog,
+  sanitize,
+  setAction,
+  writeFileAtomic,
+} from "@attestry/cli/internal/commands";
 import { isAttestryError } from "@attestry/core";
 import { createChangeGrouper } from "@attestry/core/internal/findings";
 import { readRowProof } from "@attestry/core/row";
+import type { Command } from "commander";
 import {
   type Change,
   listGuards,
@@ -11,14 +26,7 @@ import {
   readNamedChanges,
   summarizeScans,
   toCommandOptions,
-} from "@attestry/guard";
-import type { Command } from "commander";
-import { type ExitCode, setAction } from "../command.ts";
-import { writeFileAtomic } from "../files/write-file.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { checkText, dataFolder } from "../settings/cli-settings.ts";
-import { quotePath, sanitize } from "../terminal/output.ts";
-import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
+} from "../scanner/index.ts";
 import { formatAlarm, formatChange, formatGroup, formatOption, formatScanSummary } from "./format-scan.ts";
 import {
   addGuardOptions,

@@ -1,8 +1,9 @@
 /** What `attestry status` shows about guards. */
+
+import type { TokenOptions } from "@attestry/cli/internal/commands";
+import type { StatusContext, StatusPart } from "@attestry/cli/internal/extension";
 import { isAttestryError } from "@attestry/core";
 import { createGuardClient, type GuardState } from "@attestry/core/client";
-import type { StatusContext, StatusPart } from "../command-extension.ts";
-import type { TokenOptions } from "../settings/administrator-token.ts";
 import { formatGuardLines } from "./format-guard-status.ts";
 
 export async function readStatusPart({ url, tokenOptions, status, style }: StatusContext): Promise<StatusPart> {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { unpackReleased } from "../../../files/test-kit/released.ts";
-import { guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { startNotary } from "../../test-kit/program.ts";
+import { startNotary } from "../../../../packages/cli/test-kit/program.ts";
+import { temporaryFolder } from "../../../../packages/files/test-kit/folder.ts";
+import { unpackReleased } from "../../../../packages/files/test-kit/released.ts";
+import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
 
 test("a guard of 0.2.0 goes on without a new beginning, and proves what it saw then", async (t) => {
   const home = temporaryFolder(t);

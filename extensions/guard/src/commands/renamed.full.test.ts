@@ -1,10 +1,10 @@
 /** A table keeps its rows through renamings and changes of settings, and answers to its old name and its new one. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { agenciesOn } from "../../test-kit/guard-postgres.ts";
-import { run, startSuite } from "../../test-kit/program.ts";
+import { run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
+import { agenciesOn } from "../../test-kit/commands/guard-postgres.ts";
 
 const postgres = postgresForTests(["fsync=off"]);
 const needs = { skip: postgres.skip ?? false };

@@ -1,9 +1,9 @@
 // Tests everyday migrations that replace a ruled column, on a real PostgreSQL whose stream the guard follows.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { agenciesOn } from "../../test-kit/guard-postgres.ts";
-import { runJson, startSuite } from "../../test-kit/program.ts";
+import { runJson, startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { agenciesOn } from "../../test-kit/commands/guard-postgres.ts";
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off"]);
 const { home, notaryArgs } = await startSuite(["--no-ledger"]);

@@ -1,5 +1,25 @@
 /** `attestry guard scan`, and `run`. */
+
+import {
+  addExamplesHelp,
+  addExitCodesHelp,
+  addIdentityOptions,
+  addNotesHelp,
+  addOptions,
+  asAttestryError,
+  type CommandContext,
+  type ExitCode,
+  type IdentityOptions,
+  isLoopback,
+  type OptionsOf,
+  type Output,
+  parseWholeNumber,
+  printError,
+  readPem,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
 import {
   type Acceptance,
   type Guard,
@@ -9,15 +29,7 @@ import {
   runGuard,
   type ScanResult,
   scanGuard,
-} from "@attestry/guard";
-import type { Command } from "commander";
-import { type CommandContext, type ExitCode, setAction } from "../command.ts";
-import { asAttestryError } from "../file-errors.ts";
-import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf } from "../option-table.ts";
-import { isLoopback, parseWholeNumber, readPem } from "../settings/cli-settings.ts";
-import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
-import { type Output, printError } from "../terminal/output.ts";
+} from "../scanner/index.ts";
 import { printScanResult } from "./format-scan.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, loadIssuer, withGuard } from "./guard-options.ts";
 

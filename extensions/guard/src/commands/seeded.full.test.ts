@@ -9,14 +9,14 @@ import assert from "node:assert/strict";
 import { hash, randomUUID } from "node:crypto";
 import { type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Alarm, scanGuard } from "@attestry/guard";
-import { sampleCases } from "../../../core/test-kit/runs.ts";
-import { pgbouncerWanted, startPgBouncer } from "../../../server/test-kit/postgres/pgbouncer.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { type Forgery, forgeries, newModel, schema, upkeep } from "../../test-kit/guard-moves.ts";
-import { agenciesOn, connect } from "../../test-kit/guard-postgres.ts";
-import { startSuite } from "../../test-kit/program.ts";
-import type { Output } from "../terminal/output.ts";
+import type { Output } from "../../../../packages/cli/src/terminal/output.ts";
+import { startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { sampleCases } from "../../../../packages/core/test-kit/runs.ts";
+import { pgbouncerWanted, startPgBouncer } from "../../../../packages/platform/test-kit/postgres/pgbouncer.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { type Forgery, forgeries, newModel, schema, upkeep } from "../../test-kit/commands/guard-moves.ts";
+import { agenciesOn, connect } from "../../test-kit/commands/guard-postgres.ts";
+import { type Alarm, scanGuard } from "../scanner/index.ts";
 import { loadIssuer, withGuard } from "./guard-options.ts";
 
 const postgres = postgresForTests([

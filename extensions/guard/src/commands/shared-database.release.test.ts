@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createGuardClient, createNotaryClient } from "@attestry/core/client";
 import { applyJoinFile, writeJoinFile } from "@attestry/server/join";
-import { changedOwner, inventGuard } from "../../../server/test-kit/guard.ts";
-import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { startTestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { changedOwner, inventGuard } from "../../test-kit/server/guard.ts";
 
 const postgres = postgresForTests();
 

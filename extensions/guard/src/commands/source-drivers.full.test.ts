@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { openSnapshot } from "../../../guard/src/sources/open-snapshot.ts";
-import { snapshotContract } from "../../../guard/test-kit/snapshot-contract.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { temporaryFolder } from "../../../../packages/files/test-kit/folder.ts";
+import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { snapshotContract } from "../../test-kit/snapshot-contract.ts";
+import { openSnapshot } from "../scanner/sources/open-snapshot.ts";
 import { drivers } from "./source-drivers.ts";
 
 const postgres = postgresForTests();
@@ -35,7 +35,7 @@ snapshotContract("CSV", { hasKeys: false, hasIds: false }, async (t) => {
 test("a workbook lists its sheets, and a single CSV file its one table", async (t) => {
   const file = join(temporaryFolder(t), "taxes.csv");
   writeFileSync(file, "account\n1\n");
-  const workbook = join(import.meta.dirname, "../../../intake/samples/owners.xlsx");
+  const workbook = join(import.meta.dirname, "../../../../packages/intake/samples/owners.xlsx");
   for (const [source, names] of Object.entries({ [`xlsx:${workbook}`]: "About,Owners", [`csv:${file}`]: "taxes" })) {
     const { tables } = await openSnapshot({ source, tables: [] }, (all) => all, drivers, "");
     assert.equal(tables.map(({ name, fault }) => fault ?? name).join(), names);

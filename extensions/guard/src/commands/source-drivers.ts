@@ -2,17 +2,18 @@
  * The drivers with which a guard reads databases and exported files. Each library is loaded only for a source that
  * needs it.
  */
+
+import { readBytes } from "@attestry/cli/internal/commands";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { Drivers, PostgresConnection, SqlServerSession } from "@attestry/guard";
-import { readBytes } from "../settings/cli-settings.ts";
+import type { Drivers, PostgresConnection, SqlServerSession } from "../scanner/index.ts";
 
 /** Milliseconds. If a request exceeds its timeout, the connection is taken to be dead. */
 const timeouts = { connect: 15_000, request: 1_800_000 };
 
 export const drivers: Drivers = {
   async postgres(address): Promise<PostgresConnection> {
-    const { parseDatabaseUrl } = await import("@attestry/server/postgres-address");
-    const { loadAddOn } = await import("@attestry/server/add-ons");
+    const { parseDatabaseUrl } = await import("@attestry/platform/internal/postgres-address");
+    const { loadAddOn } = await import("@attestry/platform/internal/add-ons");
     const { host, port, database, user, password, tls } = parseDatabaseUrl(address);
     const client = new (loadAddOn<typeof import("pg")>("postgres", "pg").Client)({
       host,
@@ -39,8 +40,8 @@ export const drivers: Drivers = {
   },
 
   async sqlServer(address): Promise<SqlServerSession> {
-    const { parseSqlServerUrl } = await import("@attestry/server/sqlserver-address");
-    const { loadDriver } = await import("@attestry/server/sqlserver");
+    const { parseSqlServerUrl } = await import("@attestry/platform/internal/sqlserver-address");
+    const { loadDriver } = await import("@attestry/platform/internal/sqlserver-driver");
     const settings = parseSqlServerUrl(address);
     return (await loadDriver())({ ...settings, timeouts });
   },
@@ -48,13 +49,13 @@ export const drivers: Drivers = {
   mysql: async (address) => (await import("./mysql.ts")).connectMysql(address, timeouts),
 
   async access() {
-    const { loadAddOn } = await import("@attestry/server/add-ons");
+    const { loadAddOn } = await import("@attestry/platform/internal/add-ons");
     return loadAddOn<{ default: Awaited<ReturnType<Drivers["access"]>> }>("access", "mdb-reader").default;
   },
 
   async listSheets(path) {
     const { readTableFile } = await import("@attestry/intake");
-    const { openDatabase } = await import("../register/geopackage-database.ts");
+    const { openDatabase } = await import("@attestry/cli/internal/geopackage");
     const listSheetNames = async (sheet?: string): Promise<readonly string[]> =>
       (await readTableFile(readBytes(path), { wanted: [], isExact: true, openDatabase, sheet })).sheets?.names ?? [];
     return listSheetNames().catch((error: unknown) => {
@@ -65,7 +66,7 @@ export const drivers: Drivers = {
 
   async readExport(path, options) {
     const { readTableFile } = await import("@attestry/intake");
-    const { openDatabase } = await import("../register/geopackage-database.ts");
+    const { openDatabase } = await import("@attestry/cli/internal/geopackage");
     const bytes = readBytes(path);
     const readOptions = { ...options, openDatabase, isExact: true };
     try {

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findAddOn } from "@attestry/server/add-ons";
-import { type Asked, type Reply, startTdsServer } from "../../../azure/test-kit/tds.ts";
-import { sqlServerForTests } from "../../../server/test-kit/sqlserver/server.ts";
-import { guardOf } from "../../test-kit/guard.ts";
-import { startSuite } from "../../test-kit/program.ts";
+import { findAddOn } from "@attestry/platform/internal/add-ons";
+import { type Asked, type Reply, startTdsServer } from "../../../../packages/azure/test-kit/tds.ts";
+import { startSuite } from "../../../../packages/cli/test-kit/program.ts";
+import { sqlServerForTests } from "../../../../packages/server/test-kit/sqlserver/server.ts";
+import { guardOf } from "../../test-kit/commands/guard.ts";
 
 const missing = findAddOn("azure", "tedious")
   ? false

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNotaryClient } from "@attestry/core/client";
-import { inventGuard } from "../../../server/test-kit/guard.ts";
-import { startTestServer } from "../../../server/test-kit/notary.ts";
-import { run, temporaryHome } from "../../test-kit/program.ts";
+import { run, temporaryHome } from "../../../../packages/cli/test-kit/program.ts";
+import { startTestServer } from "../../../../packages/server/test-kit/notary.ts";
+import { inventGuard } from "../../test-kit/server/guard.ts";
 
 test("a guard without an interval fails both status commands once 36 hours have passed without a scan", async (t) => {
   let aheadMs = 0;

@@ -1,13 +1,18 @@
 /** `attestry guard status`, `acknowledge` and `retire`: what the notary knows of guards, and what officers tell it. */
+
+import {
+  addExamplesHelp,
+  addNotesHelp,
+  checkText,
+  notaryClientOptions,
+  parseWholeNumber,
+  requiredTokenOptions,
+  sanitize,
+  setAction,
+} from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import type { Command } from "commander";
-import { setAction } from "../command.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { requiredTokenOptions } from "../settings/administrator-token.ts";
-import { checkText, parseWholeNumber } from "../settings/cli-settings.ts";
-import { notaryClientOptions } from "../settings/stale-warning.ts";
-import { sanitize } from "../terminal/output.ts";
 import { formatGuardLines } from "./format-guard-status.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions } from "./guard-options.ts";
 

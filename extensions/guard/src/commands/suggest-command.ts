@@ -1,21 +1,29 @@
 /** `attestry guard suggest`: proposes rules and columns to ignore, and accepts them. */
 import { userInfo } from "node:os";
 import {
+  addExamplesHelp,
+  addIdentityOptions,
+  addOptions,
+  checkText,
+  type ExitCode,
+  formatCount,
+  type IdentityOptions,
+  type OptionsOf,
+  parseWholeNumber,
+  quotePath,
+  repeated,
+  sanitize,
+  setAction,
+} from "@attestry/cli/internal/commands";
+import type { Command } from "commander";
+import {
   acceptProposals,
   minObservedDays,
   type Proposal,
   readLoggedScan,
   type ScanResult,
   suggest,
-} from "@attestry/guard";
-import type { Command } from "commander";
-import { type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, repeated } from "../option-table.ts";
-import { checkText, parseWholeNumber } from "../settings/cli-settings.ts";
-import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
-import { quotePath, sanitize } from "../terminal/output.ts";
-import { formatCount } from "../terminal/progress.ts";
+} from "../scanner/index.ts";
 import {
   addGuardOptions,
   addTokenOption,

@@ -1,15 +1,10 @@
 /** A guard's open alarms, the form that acknowledges them, and those that were acknowledged. */
 import type { GuardAlarm, GuardClient, GuardFinding, GuardState } from "@attestry/core/client";
 import { type FindingTopic, findingTopics, groupTierOf, topicOf } from "@attestry/core/internal/findings";
+import { useAction, useDraft, useDraftState, useNumberFormat } from "@attestry/portal/internal/app";
+import { ChoiceField, FailureAlert, SubmitButton, TextField, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { SubmitButton } from "../../parts/button.tsx";
-import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { ChoiceField, TextField } from "../../parts/field.tsx";
-import { Time } from "../../parts/time.tsx";
-import { useNumberFormat } from "../../shell.ts";
-import { useAction } from "../../use-action.ts";
-import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { GuardWords } from "./guard-words.ts";
 
 export interface AlarmsProps {

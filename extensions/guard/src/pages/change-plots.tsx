@@ -1,9 +1,9 @@
 /** A guard's changes over time: for each of its latest scans, and for each day once there are several. */
 import type { GuardDay, GuardState } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
+import { useNumberFormat, useShell } from "@attestry/portal/internal/app";
+import { Plot, type PlotProps } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import { Plot, type PlotProps } from "../../parts/plot.tsx";
-import { useNumberFormat, useShell } from "../../shell.ts";
 import type { GuardWords } from "./guard-words.ts";
 
 type Counts = Omit<GuardDay, "day">;

@@ -1,4 +1,4 @@
 /** The type of the dictionary of the page `guards`. */
-import type { words as en } from "../../words/en/guards.ts";
+import type { words as en } from "../words/en/guards.ts";
 
 export type GuardWords = typeof en;

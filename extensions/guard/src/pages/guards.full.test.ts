@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNotaryClient } from "@attestry/core/client";
 import { maxRowProofLength, reasonCodes } from "@attestry/core/row";
-import { maxClaimsTextBytes } from "../../../../core/src/client/judge/read-content.ts";
-import { changedOwner, inventGuard, inventRowProof } from "../../../../server/test-kit/guard.ts";
-import { look, openBrowser, openPage, startPortal, widths } from "../../../test-kit/browser.ts";
-import { sessionOf } from "../../../test-kit/staff.ts";
-import { words } from "../../words/en/guards.ts";
-import { verdicts } from "../../words/en/verdicts.ts";
+import { maxClaimsTextBytes } from "../../../../packages/core/src/client/judge/read-content.ts";
+import { verdicts } from "../../../../packages/portal/src/words/en/verdicts.ts";
+import { look, openBrowser, openPage, startPortal, widths } from "../../../../packages/portal/test-kit/browser.ts";
+import { sessionOf } from "../../../../packages/portal/test-kit/staff.ts";
+import { changedOwner, inventGuard, inventRowProof } from "../../test-kit/server/guard.ts";
+import { words } from "../words/en/guards.ts";
 
 test("the page has a text for every reason that a guard reports, and the same size limit for proofs as core", () => {
   assert.deepEqual(Object.keys(words.reasons).sort(), reasonCodes.filter((code) => code !== "undelivered").sort());

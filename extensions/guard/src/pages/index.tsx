@@ -2,23 +2,24 @@
 
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
+import {
+  fetchAs,
+  hasPermission,
+  type PageProps,
+  type Session,
+  useNumberFormat,
+  useReloadable,
+  useShell,
+} from "@attestry/portal/internal/app";
+import { FailureAlert, PreviewLabel, StaffOnly, StatusBadge, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import type { PageProps } from "../../page-props.ts";
-import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { PreviewLabel } from "../../parts/preview-label.tsx";
-import { StaffOnly } from "../../parts/staff-only.tsx";
-import { Time } from "../../parts/time.tsx";
-import { fetchAs, hasPermission, type Session } from "../../session.ts";
-import { useNumberFormat, useShell } from "../../shell.ts";
 import { Alarms, Findings } from "./alarms.tsx";
 import { ChangePlots } from "./change-plots.tsx";
 import type { GuardWords } from "./guard-words.ts";
 import { GuardProblems, RetireForm } from "./retirement.tsx";
-import "../../style/marks.scss";
-import "../../style/guards.scss";
-import { StatusBadge } from "../../parts/icons.tsx";
-import { useReloadable } from "../../use-remote.ts";
+import "@attestry/portal/internal/marks.scss";
+import "../style/guards.scss";
 
 export function Page({ words }: PageProps<GuardWords>): VNode {
   return (

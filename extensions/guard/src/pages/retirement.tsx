@@ -1,10 +1,8 @@
 /** Why a guard is not watching, the form that retires it, and who has retired it. */
 import type { GuardClient, GuardState } from "@attestry/core/client";
+import { useDraft, useDraftState } from "@attestry/portal/internal/app";
+import { ActionForm, TextField, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import { ActionForm } from "../../parts/action-form.tsx";
-import { TextField } from "../../parts/field.tsx";
-import { Time } from "../../parts/time.tsx";
-import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { GuardWords } from "./guard-words.ts";
 
 interface RetirementProps {

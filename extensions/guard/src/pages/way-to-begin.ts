@@ -1,8 +1,8 @@
 /** Guarding a database, as a new office's way to begin. */
 import { createGuardClient } from "@attestry/core/client";
-import type { WayToBegin } from "../../portal-extension.ts";
-import { words as en } from "../../words/en/guard-links.ts";
-import { words as es } from "../../words/es/guard-links.ts";
+import type { WayToBegin } from "@attestry/portal/internal/extension";
+import { words as en } from "../words/en/guard-links.ts";
+import { words as es } from "../words/es/guard-links.ts";
 
 export const wayToBegin: WayToBegin = {
   href: "/manual/guard",

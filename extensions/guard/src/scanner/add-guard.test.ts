@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs
 import { join, resolve } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { createSampleGuard, createSampleSource, holdLock, noDrivers } from "../test-kit/sample-guard.ts";
-import { createScriptedPostgres } from "../test-kit/scripted-postgres.ts";
+import { createSampleGuard, createSampleSource, holdLock, noDrivers } from "../../test-kit/sample-guard.ts";
+import { createScriptedPostgres } from "../../test-kit/scripted-postgres.ts";
 import { listGuards, releaseGuard } from "./add-guard.ts";
 import type { GuardSettings } from "./guard-settings.ts";
 import { openGuard, scanGuard } from "./scan-guard.ts";

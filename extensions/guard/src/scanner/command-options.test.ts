@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf, pinnedAt, tableAt } from "../test-kit/sample-catalogue.ts";
-import { createState, storeInventedScan } from "../test-kit/sample-state.ts";
+import { columnsOf, pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
+import { createState, storeInventedScan } from "../../test-kit/sample-state.ts";
 import type { KnownTable } from "./catalogue/known-catalogue.ts";
 import { toCommandOptions } from "./command-options.ts";
 import type { GuardSettings, TableSettings } from "./guard-settings.ts";

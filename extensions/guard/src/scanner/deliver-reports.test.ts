@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { createMemoryNotary } from "../test-kit/memory-notary.ts";
-import { createState, storeInventedScan } from "../test-kit/sample-state.ts";
+import { createMemoryNotary } from "../../test-kit/memory-notary.ts";
+import { createState, storeInventedScan } from "../../test-kit/sample-state.ts";
 import { deliverReports } from "./deliver-reports.ts";
 
 /** Scan 1 has entry 0, and so on. */

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { join, resolve } from "node:path";
 import { after, test } from "node:test";
-import { columnsOf, pinnedAt, tableAt } from "../test-kit/sample-catalogue.ts";
-import { createSampleSource, deeds, noDrivers } from "../test-kit/sample-guard.ts";
-import { createScriptedPostgres, databaseId } from "../test-kit/scripted-postgres.ts";
+import { columnsOf, pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
+import { createSampleSource, deeds, noDrivers } from "../../test-kit/sample-guard.ts";
+import { createScriptedPostgres, databaseId } from "../../test-kit/scripted-postgres.ts";
 import type { ReplacedGuard } from "./dropped-settings.ts";
 import type { GuardRule } from "./guard-settings.ts";
 import { type GuardPlan, type PlanRequest, planGuard } from "./plan-guard.ts";

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { before, describe, test } from "node:test";
 import { decodeBase64Url, encodeHex } from "@attestry/core";
 import { readRowProof } from "@attestry/core/row";
-import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
-import { createSampleGuard, deeds, editState, type SampleGuard } from "../test-kit/sample-guard.ts";
+import { temporaryFolder } from "../../../../packages/files/test-kit/folder.ts";
+import { createSuiteScope } from "../../../../packages/files/test-kit/suite-scope.ts";
+import { createSampleGuard, deeds, editState, type SampleGuard } from "../../test-kit/sample-guard.ts";
 import { proveRow, type RowProofRequest } from "./prove-row.ts";
 
 /** Returns the values of a proof, which must lead to its scan's entry in the log. */

@@ -3,8 +3,8 @@ import { before, describe, type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import { hashDocument } from "@attestry/core/row";
-import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
-import { createSampleGuard, editState, type SampleGuard } from "../test-kit/sample-guard.ts";
+import { createSuiteScope } from "../../../../packages/files/test-kit/suite-scope.ts";
+import { createSampleGuard, editState, type SampleGuard } from "../../test-kit/sample-guard.ts";
 import { findNewestLoggedHash, readLoggedScan, registerScans, signScan } from "./register-scans.ts";
 import { readScan } from "./state/stored-scans.ts";
 

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
-import { createSampleGuard, createSampleSource } from "../test-kit/sample-guard.ts";
-import { createScriptedPostgres } from "../test-kit/scripted-postgres.ts";
+import { createSampleGuard, createSampleSource } from "../../test-kit/sample-guard.ts";
+import { createScriptedPostgres } from "../../test-kit/scripted-postgres.ts";
 import { runGuard } from "./run-guard.ts";
 import { openGuard } from "./scan-guard.ts";
 

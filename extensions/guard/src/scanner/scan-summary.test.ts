@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createState, storeInventedScan } from "../test-kit/sample-state.ts";
+import { createState, storeInventedScan } from "../../test-kit/sample-state.ts";
 import { createFinding } from "./catalogue/catalogue-differences.ts";
 import { summarizeScans } from "./scan-summary.ts";
 import { storeTableFaults } from "./state/table-faults.ts";

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { before, describe, test } from "node:test";
 import { AttestryError, decodeUtf8, encodeUtf8 } from "@attestry/core";
-import { createSuiteScope } from "../../files/test-kit/suite-scope.ts";
-import { createSampleGuard, deeds, type SampleGuard } from "../test-kit/sample-guard.ts";
+import { createSuiteScope } from "../../../../packages/files/test-kit/suite-scope.ts";
+import { createSampleGuard, deeds, type SampleGuard } from "../../test-kit/sample-guard.ts";
 import { moveToVault, readStoredValues } from "./vaulted-values.ts";
 
 const withVault = { keep: true, vault: "land-records" };

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { changedOwner } from "../../../test-kit/guard.ts";
+import { changedOwner } from "../../test-kit/server/guard.ts";
 import { createAlarmNotices } from "./alarm-notices.ts";
 import type { NewAlarm } from "./guard-actions.ts";
 

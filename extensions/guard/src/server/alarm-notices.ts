@@ -2,7 +2,7 @@
  * The notice of a guard's alarm for the people on duty. It names tables and columns, but never a row's key or values.
  */
 import { describeFindings, limitFindings } from "@attestry/core/internal/findings";
-import type { Notice } from "../../access/notices/notices.ts";
+import type { Notice } from "@attestry/notary/internal/notices";
 import type { GuardIdentity, NewAlarm } from "./guard-actions.ts";
 
 const acknowledgeHint =

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeHex, type Statement } from "@attestry/core";
 import { encodeScan, encodeScanReport, guardSubject, hashDocument, scanContentType } from "@attestry/core/row";
-import { changedOwner } from "../../../test-kit/guard.ts";
-import type { FoundEntry } from "../../log/find-entries.ts";
+import type { FoundEntry } from "../../../../packages/notary/src/log/find-entries.ts";
+import { changedOwner } from "../../test-kit/server/guard.ts";
 import { checkReport } from "./check-report.ts";
 
 const anyHash = hashDocument("");

@@ -6,7 +6,7 @@ import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
 import { eventsKey, parseEntriesAfter } from "@attestry/core/map";
 import { guardSubject, hashDocument, parseScan, parseScanReport, scanContentType } from "@attestry/core/row";
-import type { Notary } from "../../notary/notary.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { CheckedReport } from "./guard-summaries.ts";
 
 /** @throws MALFORMED_REQUEST, NOT_FOUND, MALFORMED_PROOF_FILE */

@@ -4,8 +4,8 @@
  */
 import type { GuardAlarm, GuardState } from "@attestry/core/client";
 import type { ScanFinding } from "@attestry/core/row";
-import type { ActionFacts, RecordedAction } from "../../access/action-event.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { ActionFacts, RecordedAction } from "@attestry/notary/internal/access";
+import { toIsoTime } from "@attestry/platform/internal/system";
 
 /** A guard is identified by its name together with the issuer that signs its scans. */
 export interface GuardIdentity {

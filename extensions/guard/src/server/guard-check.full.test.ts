@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createGuardClient, createNotaryClient } from "@attestry/core/client";
-import { inventGuard } from "../../../test-kit/guard.ts";
-import { listFindings } from "../../../test-kit/list-findings.ts";
-import { startTestServer } from "../../../test-kit/notary.ts";
+import { listFindings } from "../../../../packages/server/test-kit/list-findings.ts";
+import { startTestServer } from "../../../../packages/server/test-kit/notary.ts";
+import { inventGuard } from "../../test-kit/server/guard.ts";
 
 const hourMs = 3_600_000;
 

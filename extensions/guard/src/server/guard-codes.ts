@@ -1,5 +1,5 @@
 /** The codes of the check of guards. */
-import { afterHalfAnHour, type CodeDefinition, pass, stalled } from "../code-definition.ts";
+import { afterHalfAnHour, type CodeDefinition, pass, stalled } from "@attestry/notary/internal/feature";
 import type { GuardProblem } from "./guard-problems.ts";
 
 export type GuardCode = `guard-${"working" | GuardProblem}`;

@@ -1,6 +1,6 @@
 /** The routes and the check for database guards. */
 import type { GuardState } from "@attestry/core/client";
-import type { Finding, ServerExtension } from "../registers/server-extension.ts";
+import type { Finding, ServerExtension } from "@attestry/registers/internal/extension";
 import { type GuardCode, guardCodes } from "./guard-codes.ts";
 import { guardRoutes } from "./guard-routes.ts";
 import { loadGuards } from "./guards.ts";

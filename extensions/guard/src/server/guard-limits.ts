@@ -1,5 +1,5 @@
 /** The limits of the guards' routes that need no sign-in. */
-import { type LimitTable, MiB, rate } from "../../platform/http/route-limit.ts";
+import { type LimitTable, MiB, rate } from "@attestry/platform/internal/http";
 
 export const guardLimits: LimitTable<"report"> = {
   report: {

@@ -1,5 +1,5 @@
 /** Why a guard is not watching. These are states: acknowledging an alarm ends none of them. */
-import { judgeRecency } from "../../platform/system/last-success.ts";
+import { judgeRecency } from "@attestry/platform/internal/system";
 import { countUnreadableTables, type GuardSummary } from "./guard-summaries.ts";
 
 /** The more urgent come later, since a notice tells of a guard's last problem. */

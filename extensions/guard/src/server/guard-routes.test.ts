@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createAccessClient, createGuardClient } from "@attestry/core/client";
-import { changedOwner, inventGuard } from "../../../test-kit/guard.ts";
-import { postJson, startTestServer } from "../../../test-kit/notary.ts";
+import { postJson, startTestServer } from "../../../../packages/server/test-kit/notary.ts";
+import { changedOwner, inventGuard } from "../../test-kit/server/guard.ts";
 
 test("the routes of guards", async (t) => {
   const server = await startTestServer(t);

@@ -1,7 +1,7 @@
+import { principalOf } from "@attestry/notary/internal/access";
+import { defineResource } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 import { guardLimits } from "./guard-limits.ts";
 import { guardProblems } from "./guard-problems.ts";
 import { type Guards, maxListedAlarms } from "./guards.ts";

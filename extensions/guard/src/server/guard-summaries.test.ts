@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Scan, ScanReport } from "@attestry/core/row";
-import { changedOwner } from "../../../test-kit/guard.ts";
-import { createGuardWorld, type GuardWorld, openReasons } from "../../../test-kit/memory-guards.ts";
-import type { FoundEntry } from "../../log/find-entries.ts";
+import type { FoundEntry } from "../../../../packages/notary/src/log/find-entries.ts";
+import { changedOwner } from "../../test-kit/server/guard.ts";
+import { createGuardWorld, type GuardWorld, openReasons } from "../../test-kit/server/memory-guards.ts";
 import { addReport, type CheckedReport, type GuardSummary } from "./guard-summaries.ts";
 import type { Guards } from "./guards.ts";
 

@@ -10,13 +10,11 @@ import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { limitFindings, rankFindings } from "@attestry/core/internal/findings";
 import { v } from "@attestry/core/internal/schema";
 import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { FoundEntry } from "@attestry/notary/internal/log";
+import { openKeyedNotes, type SealedNotes } from "@attestry/notary/internal/peers";
+import { createJsonSaver, readSavedJson, toIsoTime } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { FoundEntry } from "../../log/find-entries.ts";
-import type { SealedNotes } from "../../notary/peers/sealed-notes.ts";
-import { openKeyedNotes } from "../../notary/peers/state-store.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import { toFindingJson } from "./guard-actions.ts";
 
 /** A scan and its report, whose hashes have been checked against the scan's entry in the log. */

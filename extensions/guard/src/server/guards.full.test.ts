@@ -9,11 +9,11 @@ import { DatabaseSync } from "node:sqlite";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import { createAccessClient, createGuardClient, createNotaryClient, type GuardState } from "@attestry/core/client";
-import { changedOwner, inventGuard } from "../../../test-kit/guard.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
-import { refusal, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { startMailServer } from "../../../../packages/notary/test-kit/mail.ts";
+import { dataFolder } from "../../../../packages/platform/src/folder/data-folder.ts";
+import { auditData } from "../../../../packages/server/src/app/audit/audit-data.ts";
+import { refusal, startTestServer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { changedOwner, inventGuard } from "../../test-kit/server/guard.ts";
 
 const openReasons = (guard: GuardState | undefined): string[] | undefined =>
   guard?.alarms.flatMap(({ acknowledged, findings }) => (acknowledged ? [] : findings.map(({ reason }) => reason)));

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { signStatement } from "@attestry/core";
 import { hashDocument, type ScanFinding } from "@attestry/core/row";
-import { changedOwner } from "../../../test-kit/guard.ts";
-import { createGuardWorld, openReasons } from "../../../test-kit/memory-guards.ts";
-import { claimsOf, createIssuer, type Issuer } from "../../../test-kit/notary.ts";
-import type { RecordedAction } from "../../access/action-event.ts";
-import type { Principal } from "../../access/roles.ts";
-import type { FoundEntry } from "../../log/find-entries.ts";
+import type { RecordedAction } from "../../../../packages/notary/src/access/action-event.ts";
+import type { Principal } from "../../../../packages/notary/src/access/roles.ts";
+import type { FoundEntry } from "../../../../packages/notary/src/log/find-entries.ts";
+import { claimsOf, createIssuer, type Issuer } from "../../../../packages/server/test-kit/notary.ts";
+import { changedOwner } from "../../test-kit/server/guard.ts";
+import { createGuardWorld, openReasons } from "../../test-kit/server/memory-guards.ts";
 
 const registrar: Principal = { name: "Rita", kind: "token", id: "rita", roles: new Set(["registrar"]) };
 const alarming = { alarms: [changedOwner] };

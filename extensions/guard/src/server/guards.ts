@@ -8,16 +8,21 @@ import type { GuardAlarm, GuardReport, GuardState } from "@attestry/core/client"
 import { runEvery as schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { ScanFinding } from "@attestry/core/row";
+import {
+  type ActionFacts,
+  type ActionName,
+  createLocalPrincipal,
+  type Principal,
+  type RecordedAction,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { type PossiblyIncomplete, requireComplete } from "@attestry/notary/internal/map";
+import { addGauge } from "@attestry/notary/internal/metrics";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { Notices } from "@attestry/notary/internal/notices";
+import { leaderDuty } from "@attestry/notary/internal/peers";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { ActionFacts, ActionName, RecordedAction } from "../../access/action-event.ts";
-import type { Notices } from "../../access/notices/notices.ts";
-import { createLocalPrincipal, type Principal } from "../../access/roles.ts";
-import { type PossiblyIncomplete, requireComplete } from "../../log/map/incomplete.ts";
-import { addGauge } from "../../notary/metrics/gauge.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { leaderDuty } from "../../notary/peers/peers.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createAlarmNotices } from "./alarm-notices.ts";
 import { checkReport, invalidReportError, listScanIndexesAfter } from "./check-report.ts";
 import {

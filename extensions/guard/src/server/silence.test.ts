@@ -1,8 +1,8 @@
 // A guard that stops scanning, or stops reporting, raises an alarm.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createGuardWorld, openReasons } from "../../../test-kit/memory-guards.ts";
-import { localPrincipal } from "../../access/roles.ts";
+import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
+import { createGuardWorld, openReasons } from "../../test-kit/server/memory-guards.ts";
 
 const graceSeconds = 600;
 const hourly = { every: 3600 };

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { loadAddOn } from "@attestry/server/add-ons";
-import type { PostgresForTests } from "../../server/test-kit/postgres/server.ts";
+import { loadAddOn } from "@attestry/platform/internal/add-ons";
+import type { PostgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
 import { guardOf, type TestGuard } from "./guard.ts";
 
 export type Client = import("pg").Client;

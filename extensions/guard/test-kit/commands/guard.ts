@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { type Json, runJson } from "./program.ts";
+import { type Json, runJson } from "../../../../packages/cli/test-kit/program.ts";
 
 export interface TestGuard {
   /** Runs `attestry guard COMMAND NAME …`. Returns its exit code and its JSON values, the first also as `value`. */

@@ -1,4 +1,4 @@
 /** The guard's part of `allRouteLimits`. */
-import { guardLimits } from "../src/features/guards/guard-limits.ts";
+import { guardLimits } from "../../src/server/guard-limits.ts";
 
 export const guardRouteLimits = { guard: guardLimits };

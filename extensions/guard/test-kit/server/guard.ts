@@ -14,8 +14,8 @@ import {
   type ScanReport,
   scanContentType,
 } from "@attestry/core/row";
-import type { Notary } from "../src/notary/notary.ts";
-import { type Issuer, randomDigest } from "./notary.ts";
+import type { Notary } from "../../../../packages/notary/src/notary/notary.ts";
+import { type Issuer, randomDigest } from "../../../../packages/server/test-kit/notary.ts";
 
 export const changedOwner: ScanFinding = { reason: "append-only", table: "deeds", columns: ["owner"], rows: 1 };
 

@@ -6,18 +6,18 @@ import { AttestryError, encodeHex, parseStatement } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
 import { eventsKey } from "@attestry/core/map";
 import { Registry } from "prom-client";
-import { appendEntries } from "../../core/src/map/map-keys.ts";
-import type { RecordedAction } from "../src/access/action-event.ts";
-import type { ActionLog } from "../src/access/action-log.ts";
-import type { NotaryIssuer } from "../src/access/notary-issuer.ts";
-import type { Notice } from "../src/access/notices/notices.ts";
-import { type Guards, type GuardsDeps, loadGuards } from "../src/features/guards/guards.ts";
-import type { FoundEntry } from "../src/log/find-entries.ts";
-import type { Notary } from "../src/notary/notary.ts";
-import type { Peers } from "../src/notary/peers/peers.ts";
-import type { SealedNotes } from "../src/notary/peers/sealed-notes.ts";
+import { appendEntries } from "../../../../packages/core/src/map/map-keys.ts";
+import type { RecordedAction } from "../../../../packages/notary/src/access/action-event.ts";
+import type { ActionLog } from "../../../../packages/notary/src/access/action-log.ts";
+import type { NotaryIssuer } from "../../../../packages/notary/src/access/notary-issuer.ts";
+import type { Notice } from "../../../../packages/notary/src/access/notices/notices.ts";
+import type { FoundEntry } from "../../../../packages/notary/src/log/find-entries.ts";
+import type { Notary } from "../../../../packages/notary/src/notary/notary.ts";
+import type { Peers } from "../../../../packages/notary/src/notary/peers/peers.ts";
+import type { SealedNotes } from "../../../../packages/notary/src/notary/peers/sealed-notes.ts";
+import { createIssuer, type Issuer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
+import { type Guards, type GuardsDeps, loadGuards } from "../../src/server/guards.ts";
 import { type InventedScan, inventGuard } from "./guard.ts";
-import { createIssuer, type Issuer, temporaryFolder } from "./notary.ts";
 
 export interface GuardWorld {
   /** Whole seconds of Unix time. It begins at 2020-09-13T12:26:40Z. */

@@ -1,9 +1,9 @@
 /** Shared by `backup` and `restore`: the options for a backup's location, and the display of a snapshot. */
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { settingGroups } from "@attestry/platform/internal/settings-schema";
 import type { ServerOptions } from "@attestry/server";
 import type { BackupLocation, Snapshot } from "@attestry/server/backup";
-import { settingGroups } from "@attestry/server/internal/settings";
 import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { loadFolderSettings } from "../settings/folder-settings.ts";
 import { formatNumber } from "../terminal/progress.ts";

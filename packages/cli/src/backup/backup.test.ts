@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { leafHash, sha256 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { createNotary, localLedger, startWitness } from "@attestry/server";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import { startCopy } from "../../../server/test-kit/backup.ts";
 import { createIssuer, postJson } from "../../../server/test-kit/notary.ts";
-import { waitUntil } from "../../../server/test-kit/postgres/until.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 import { readProof } from "../files/read-proof.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createRegisterDataClient } from "@attestry/core/client";
 import { backUp } from "@attestry/server/backup";
-import { createPerson, startRegister } from "../../../server/test-kit/register.ts";
+import { createPerson, startRegister } from "../../../registers/test-kit/register.ts";
 import { edit } from "../../../server/test-kit/tampering.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 

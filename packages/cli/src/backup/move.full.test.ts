@@ -7,16 +7,16 @@ import { parseReceipt } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import type { Notary } from "@attestry/server";
 import { backUp, restore } from "@attestry/server/backup";
+import { openStorage } from "../../../platform/src/db/storage.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { seaweedWanted, startSeaweed, weedPath } from "../../../platform/test-kit/s3/seaweedfs.ts";
 import { maxRowsPerStatement } from "../../../server/src/app/backup/database/copy-statements.ts";
 import { sharedFileSchemas as movedSchemas } from "../../../server/src/app/backup/database/table-mappings.ts";
-import { openObjectStore } from "../../../server/src/features/vault/objects/open-object-store.ts";
-import { openStorage } from "../../../server/src/platform/db/storage.ts";
-import { dataFolder } from "../../../server/src/platform/folder/data-folder.ts";
 import { findingsOf, startCopy, startFullNotary } from "../../../server/test-kit/backup.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { seaweedWanted, startSeaweed, weedPath } from "../../../server/test-kit/s3/seaweedfs.ts";
 import { sqlServerForTests } from "../../../server/test-kit/sqlserver/server.ts";
+import { openObjectStore } from "../../../vault/src/objects/open-object-store.ts";
 import { run } from "../../test-kit/program.ts";
 
 /** The rows of every table, and the names of indexes and triggers. */

@@ -1,6 +1,7 @@
 /** The report of a restore: what was restored, what is missing, and what to do next. */
+
+import { isRehearsalFolder } from "@attestry/platform/internal/own-notary";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
-import { isRehearsalFolder } from "@attestry/server/internal/own-notary";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { describeSnapshot, formatEntryCount, toSnapshotJson } from "./backup-options.ts";
 

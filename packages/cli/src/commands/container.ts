@@ -3,7 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import { AttestryError, manifestName, openSealedPdf, sha256 } from "@attestry/core";
 import { checkFitsContainer, encodeAsic, type PackedFile } from "@attestry/core/internal/asic";
-import { settingGroups } from "@attestry/server/internal/settings";
+import { settingGroups } from "@attestry/platform/internal/settings-schema";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { checkWritable } from "../files/check-writable.ts";
@@ -68,7 +68,7 @@ async function pack({ output }: CommandContext, options: Options, paths: readonl
     files.length,
     files.reduce((sum, { path }) => sum + statSync(path).size, 0),
   );
-  const { createPdfSigner, createNotaryStamper } = await import("@attestry/server/pades");
+  const { createPdfSigner, createNotaryStamper } = await import("@attestry/notary/internal/pades");
   const signer = createPdfSigner(certificate, createNotaryStamper(serverUrl(options.server)));
   const packedFiles = await withManifest(files.flatMap(packWithProof), options, output);
   writeFileAtomic(out, await encodeAsic(packedFiles, signer.signDetached, crc32), { durable: true });

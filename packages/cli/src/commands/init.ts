@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import type { SettingsFile } from "@attestry/platform/internal/settings-file";
+import { settingGroups, settingsByName, settingsFileName } from "@attestry/platform/internal/settings-schema";
 import { checkNoDemo, checkNoWitness, dataFolder as pathsOf } from "@attestry/server/internal/set-up";
-import { settingGroups, settingsByName, settingsFileName } from "@attestry/server/internal/settings";
-import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Command, Option } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";

@@ -1,6 +1,6 @@
 /** `attestry install`: installs optional libraries beside this program, and ledger nodes in the user's cache. */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { type AddOnName, addOns } from "@attestry/server/add-ons";
+import { type AddOnName, addOns } from "@attestry/platform/internal/add-ons";
 import { Argument, type Command } from "commander";
 import { type CommandContext, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";

@@ -3,7 +3,7 @@
 import { AttestryError } from "@attestry/core";
 import { createNotaryClient, createVaultClient, withinRate } from "@attestry/core/client";
 import { asRenewalHash, maxSealers, renewalHashes } from "@attestry/core/renewal";
-import type { Sealer } from "@attestry/server/renewal";
+import type { Sealer } from "@attestry/notary/internal/renewal";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { walkFiles } from "../files/walk-files.ts";
@@ -28,7 +28,8 @@ interface Options extends AdministratorOptions {
   readonly vault?: boolean;
 }
 
-const loadRenewalModule = (): Promise<typeof import("@attestry/server/renewal")> => import("@attestry/server/renewal");
+const loadRenewalModule = (): Promise<typeof import("@attestry/notary/internal/renewal")> =>
+  import("@attestry/notary/internal/renewal");
 
 const logNotes: readonly string[] = [
   "With --vault, each read of a stored file is logged. The server's rate limit applies.",

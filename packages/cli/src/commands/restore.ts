@@ -3,9 +3,9 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { settingGroups } from "@attestry/platform/internal/settings-schema";
 import type { AuditDataOptions, AuditFinding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
-import { settingGroups } from "@attestry/server/internal/settings";
 import { Command, Option } from "commander";
 import { askWriter, parseWriter } from "../backup/ask-writer.ts";
 import {

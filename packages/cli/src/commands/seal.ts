@@ -4,7 +4,7 @@ import { existsSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, equalBytes, keyThumbprint, sha256, tidyText } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { settingGroups } from "@attestry/server/internal/settings";
+import { settingGroups } from "@attestry/platform/internal/settings-schema";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { asAttestryError } from "../file-errors.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createAccessClient, createNotaryClient, createRegisterClient } from "@attestry/core/client";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
 import { openOffice } from "../../../server/test-kit/access/office.ts";
-import { acceptLink } from "../../../server/test-kit/access/staff.ts";
 import { createIssuer, startTestServer, type TestServer } from "../../../server/test-kit/notary.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 

@@ -15,7 +15,7 @@ import {
 import { listSigners, type TrustedSigner } from "@attestry/core/internal/trust-signers";
 import { describeGroup, encodeLogList, encodePolicy, groupOf } from "@attestry/core/tlog";
 import { parseCertificate } from "@attestry/core/x509";
-import { defaultWitnessRequestsPerDay } from "@attestry/server/internal/settings";
+import { defaultWitnessRequestsPerDay } from "@attestry/platform/internal/settings-schema";
 import { type Command, Option } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";

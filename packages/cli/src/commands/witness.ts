@@ -1,8 +1,8 @@
 /** `attestry witness`: runs a witness, which cosigns a log's checkpoints only if each extends the last one. */
 import { flushCompileCache } from "node:module";
 import { parseVerifierKey } from "@attestry/core";
+import { settingGroups } from "@attestry/platform/internal/settings-schema";
 import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
-import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";

@@ -7,7 +7,7 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import { createAccessClient, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
-import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
+import { officeAt, paper, startInstruments } from "../../../registers/test-kit/counter.ts";
 import { type Json, run, runJson, startSuite, temporaryHome } from "../../test-kit/program.ts";
 import { createOutput } from "../terminal/output.ts";
 import { createProgress } from "../terminal/progress.ts";

@@ -4,10 +4,10 @@ import { globSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { partyOf, signApproval } from "@attestry/core/register";
+import { createPeople } from "../../../registers/test-kit/county.ts";
+import { vitalOfficeAt } from "../../../registers/test-kit/vital.ts";
 import { signerOf, startTestServer } from "../../../server/test-kit/notary.ts";
-import { createPeople } from "../../../server/test-kit/registers/county.ts";
-import { vitalOfficeAt } from "../../../server/test-kit/registers/vital.ts";
-import { ownedPapersRegisters, storeOwnedPapers } from "../../../server/test-kit/vault/owned-papers.ts";
+import { ownedPapersRegisters, storeOwnedPapers } from "../../../vault/test-kit/owned-papers.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
 test("an adoption's decree is exported only with the court's key, and leaves the export once it is erased", async (t) => {

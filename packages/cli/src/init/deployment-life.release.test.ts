@@ -12,9 +12,9 @@ import { missing, startBlobEmulator } from "../../../azure/test-kit/emulators.ts
 import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { restoredRetirementPrefix } from "../../../server/src/platform/folder/restore-markers.ts";
-import { mailPassword, startMailServer, startTokenServer } from "../../../server/test-kit/mail.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { mailPassword, startMailServer, startTokenServer } from "../../../notary/test-kit/mail.ts";
+import { restoredRetirementPrefix } from "../../../platform/src/folder/restore-markers.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import { issueAgencyCertificate } from "../../test-kit/agency-certificate.ts";
 import { type PlayedAzure, playAzure } from "../../test-kit/deployments/azure.ts";
 import { noHelm, playKubernetes } from "../../test-kit/deployments/kubernetes.ts";

@@ -1,8 +1,8 @@
 /** The part of `attestry init` for a backup on S3: it completes the bucket's settings, and tries them. */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import type { SettingValue } from "@attestry/platform/internal/settings-file";
+import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { describeLockWarning, tryBucket } from "@attestry/server/internal/set-up";
-import { settingsByName } from "@attestry/server/internal/settings";
-import type { SettingValue } from "@attestry/server/internal/settings-file";
 import {
   type BucketVariables,
   listBucketLocations,

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { readNoticeSettings } from "../../../server/src/access/notices/notice-config.ts";
+import { readNoticeSettings } from "../../../notary/src/access/notices/notice-config.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const root = join(import.meta.dirname, "../../../..");

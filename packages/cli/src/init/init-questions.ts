@@ -2,10 +2,10 @@
 import { accessSync, constants, existsSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
+import type { SettingValue } from "@attestry/platform/internal/settings-file";
+import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { passkeyAddress } from "@attestry/server";
 import * as setUp from "@attestry/server/internal/set-up";
-import { settingsByName } from "@attestry/server/internal/settings";
-import type { SettingValue } from "@attestry/server/internal/settings-file";
 import { withFileErrors } from "../file-errors.ts";
 import { isPfx } from "../serve/read-tls.ts";
 import { readBytes, serverUrl } from "../settings/cli-settings.ts";

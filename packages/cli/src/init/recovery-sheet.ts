@@ -1,7 +1,7 @@
 /** What `attestry init` prints at its end: the recovery sheet, and what to do next. */
 import { existsSync, statSync } from "node:fs";
 import { formatLocalDay, formatZonedTime } from "@attestry/core/internal/time-zone";
-import type { SettingsFile } from "@attestry/server/internal/settings-file";
+import type { SettingsFile } from "@attestry/platform/internal/settings-file";
 import { listBucketLocations, toBucketSettings } from "../backup/bucket-settings.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { fingerprintOf } from "../witness/peer-lists.ts";

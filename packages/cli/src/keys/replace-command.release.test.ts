@@ -9,9 +9,9 @@ import { anvilAccountKey, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
 import { auditData, evmLedger, localLedger, type WitnessOption } from "@attestry/server";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { awaitLedger, awaitRenewedRules, sellTitle } from "../../../registers/test-kit/register-sale.ts";
 import { randomDigest, refusal, startTestServer, type TestServer, trustIn } from "../../../server/test-kit/notary.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { awaitLedger, awaitRenewedRules, sellTitle } from "../../../server/test-kit/register-sale.ts";
 import { covered, readStatus } from "../../test-kit/anchors.ts";
 import { firstLine, runJson, start, temporaryHome } from "../../test-kit/program.ts";
 

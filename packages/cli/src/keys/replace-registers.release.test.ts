@@ -15,10 +15,10 @@ import type { ServerOptions } from "@attestry/server";
 import { backUp, restore } from "@attestry/server/backup";
 import { diagnose } from "@attestry/server/doctor";
 import { replaceRegistersKey } from "@attestry/server/replace-keys";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { createPerson } from "../../../registers/test-kit/register.ts";
 import { findingsOf } from "../../../server/test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { createPerson } from "../../../server/test-kit/register.ts";
 import { runJson } from "../../test-kit/program.ts";
 
 const postgres = postgresForTests();

@@ -7,7 +7,7 @@ import { createRegisterClient, type RulesProposal } from "@attestry/core/client"
 import { appoint, newVersion, parseRules } from "@attestry/core/register";
 import { createAccountFile, readContractRules } from "@attestry/ledger/evm";
 import { eventually, startChain } from "../../../ledger/test-kit/chain.ts";
-import { awaitLedger, partiesOfSale } from "../../../server/test-kit/register-sale.ts";
+import { awaitLedger, partiesOfSale } from "../../../registers/test-kit/register-sale.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { type RulesLies, startRulesStandIn } from "../../test-kit/rules-stand-in.ts";
 

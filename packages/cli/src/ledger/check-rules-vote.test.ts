@@ -10,7 +10,7 @@ import {
   withApprovals,
   writeApproval,
 } from "@attestry/core/register";
-import { createPerson, type Person } from "../../../server/test-kit/register.ts";
+import { createPerson, type Person } from "../../../registers/test-kit/register.ts";
 import { checkRulesVote } from "./check-rules-vote.ts";
 
 const [officer, senior, citizen] = [createPerson(), createPerson(), createPerson()];

@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { createAccessClient, createNotaryClient, createRegisterClient } from "@attestry/core/client";
 import { eventually, startChain } from "../../../ledger/test-kit/chain.ts";
 import { type NodeProxy, startNodeProxy } from "../../../ledger/test-kit/node-proxy.ts";
-import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
-import { proposeOfficials, workOnTitle } from "../../../server/test-kit/registers/title-work.ts";
+import { awaitLedger } from "../../../registers/test-kit/register-sale.ts";
+import { proposeOfficials, workOnTitle } from "../../../registers/test-kit/title-work.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 /** The node takes one more transaction, and stops before it answers. */

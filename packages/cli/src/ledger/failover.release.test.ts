@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { createAccessClient, createNotaryClient, createRegisterClient } from "@attestry/core/client";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { noGeth } from "../../../ledger/test-kit/geth.ts";
-import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
-import { proposeOfficials, workOnTitle } from "../../../server/test-kit/registers/title-work.ts";
+import { awaitLedger } from "../../../registers/test-kit/register-sale.ts";
+import { proposeOfficials, workOnTitle } from "../../../registers/test-kit/title-work.ts";
 import { run, type Scope, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 /** The notary prefers the county's node, so that one also hangs, and crashes. */

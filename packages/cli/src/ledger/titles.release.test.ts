@@ -8,7 +8,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { noGeth } from "../../../ledger/test-kit/geth.ts";
-import { awaitLedger, moveTitle, partiesOfSale } from "../../../server/test-kit/register-sale.ts";
+import { awaitLedger, moveTitle, partiesOfSale } from "../../../registers/test-kit/register-sale.ts";
 import { type Json, run, runJson, type Scope, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { installVerifier } from "../../test-kit/released-verifier.ts";
 

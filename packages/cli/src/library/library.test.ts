@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { inspect } from "node:util";
 import * as core from "@attestry/core";
 import { createKeyFile } from "@attestry/server/keys";
-import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
+import { daysAgo } from "../../../registers/test-kit/vital.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 import * as library from "./index.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { parseProofFile } from "@attestry/core";
-import { paper } from "../../../server/test-kit/registers/counter.ts";
+import { paper } from "../../../registers/test-kit/counter.ts";
 import { run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 import { loadKey, notarize, revoke, seal, verifyFile, vouch } from "./index.ts";
 

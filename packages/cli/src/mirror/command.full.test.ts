@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { mirrorLog } from "@attestry/core/mirror";
 import { monitorLog } from "@attestry/core/monitor";
-import { startMockS3 } from "../../../server/test-kit/s3/mock.ts";
+import { startMockS3 } from "../../../platform/test-kit/s3/mock.ts";
 import { covered, readStatus } from "../../test-kit/anchors.ts";
 import { fetchFrom, mirrorUrl, serveFolder } from "../../test-kit/mirror.ts";
 import { type Json, nextLine, run, runJson, start, startNotary, temporaryHome } from "../../test-kit/program.ts";

@@ -6,8 +6,8 @@ import { createRegisterClient, type Standing } from "@attestry/core/client";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { mirrorLog } from "@attestry/core/mirror";
+import { officeAt, paper, startInstruments } from "../../../registers/test-kit/counter.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
-import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
 import { fetchFrom, type MemoryStore, memoryStore, mirrorUrl } from "../../test-kit/mirror.ts";
 
 test("an extract of land at a mirror", async (t) => {

@@ -38,7 +38,7 @@ export async function openMirrorStore(location: string, env: NodeJS.ProcessEnv =
 }
 
 async function openBucketStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorStore> {
-  const bucket = (await import("@attestry/server/s3")).openBucket({ url, env });
+  const bucket = (await import("@attestry/platform/internal/s3-bucket")).openBucket({ url, env });
   return {
     put: async (name, bytes) => void (await bucket.put(name, bytes, headersOf(name))),
     get: async (name) => (await bucket.get(name))?.bytes,

@@ -2,7 +2,7 @@
 import { AttestryError, emptyRoot, type Signer } from "@attestry/core";
 import { createStateMap } from "@attestry/core/map";
 import type { MonitorMap } from "@attestry/core/monitor";
-import { DamagedMapError, type MapFile, openMapFile, resetMapFile } from "@attestry/server/map-file";
+import { DamagedMapError, type MapFile, openMapFile, resetMapFile } from "@attestry/notary/internal/map-file";
 
 export interface SavedMap extends MonitorMap {
   /** @throws the errors of SQLite */

@@ -1,7 +1,7 @@
 /** The additions that `seal` makes to a PDF before it is registered: the agency's signature, and a printed address. */
 import { AttestryError, sha256 } from "@attestry/core";
 import { printedNumberOf } from "@attestry/core/internal/versions";
-import type { AddressObstacle, PdfCertificate } from "@attestry/server/pades";
+import type { AddressObstacle, PdfCertificate } from "@attestry/notary/internal/pades";
 import { serverUrl } from "../settings/cli-settings.ts";
 
 export interface PdfAdditions {
@@ -33,7 +33,9 @@ export async function createPdfAdditions(
 ): Promise<PdfAdditions | undefined> {
   if (certificate === undefined && printAddress === undefined) return undefined;
   const portalUrl = printAddress === undefined ? undefined : parsePortalAddress(printAddress);
-  const { addToPdf, createPdfSigner, hasAdditions, createNotaryStamper } = await import("@attestry/server/pades");
+  const { addToPdf, createPdfSigner, hasAdditions, createNotaryStamper } = await import(
+    "@attestry/notary/internal/pades"
+  );
   const signer = certificate && createPdfSigner(certificate, createNotaryStamper(serverUrl(server)));
   await signer?.check();
   return {

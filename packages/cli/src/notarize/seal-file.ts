@@ -16,7 +16,7 @@ import {
 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { hasEnded, printedNumberOf } from "@attestry/core/internal/versions";
-import type { AddressObstacle } from "@attestry/server/pades";
+import type { AddressObstacle } from "@attestry/notary/internal/pades";
 import { withFileErrors } from "../file-errors.ts";
 import { checkWritable } from "../files/check-writable.ts";
 import { siblingProofPath } from "../files/proof-location.ts";

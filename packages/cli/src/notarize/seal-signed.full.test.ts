@@ -11,10 +11,10 @@ import { judgePdf } from "../../../core/src/client/judging.ts";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { startCertificateAuthority } from "../../../server/test-kit/certificate-authority.ts";
+import { checkedSigner } from "../../../notary/test-kit/pdf-signatures.ts";
+import { startCertificateAuthority } from "../../../platform/test-kit/certificate-authority.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
-import { checkedSigner } from "../../../server/test-kit/pdf-signatures.ts";
-import { makeToken, missingHsm, softHsm } from "../../../server/test-kit/vault/softhsm.ts";
+import { makeToken, missingHsm, softHsm } from "../../../vault/test-kit/softhsm.ts";
 import { type Json, runJson, startSuite } from "../../test-kit/program.ts";
 import { loadKey, seal } from "../library/index.ts";
 

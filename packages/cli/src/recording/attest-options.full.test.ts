@@ -3,7 +3,7 @@ import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeHex, keyThumbprint, parseKeySet, thumbprintUri } from "@attestry/core";
-import { findAddOn } from "@attestry/server/add-ons";
+import { findAddOn } from "@attestry/platform/internal/add-ons";
 import { attestationService } from "../../../agent/test-kit/azure.ts";
 import { gramineFolder, intelService, lacksPipes } from "../../../agent/test-kit/platforms.ts";
 import { installWindows, lacksCompiler } from "../../../agent/test-kit/windows.ts";

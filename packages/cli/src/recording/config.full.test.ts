@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { MqttLibrary } from "@attestry/agent";
-import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
+import { findAddOn, loadAddOn } from "@attestry/platform/internal/add-ons";
 import { hasBroker, startBroker } from "../../../agent/test-kit/broker.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 

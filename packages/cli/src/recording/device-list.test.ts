@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createDeviceClient } from "@attestry/core/client";
-import { wellReport } from "../../../server/test-kit/device-report.ts";
+import { wellReport } from "../../../evidence/test-kit/device-report.ts";
 import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 

@@ -3,7 +3,7 @@ import { type Stats, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { detectContentKind, hasFfmpeg, type MqttLibrary, missingFfmpegError, peekStream } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
-import { loadAddOn } from "@attestry/server/add-ons";
+import { loadAddOn } from "@attestry/platform/internal/add-ons";
 import { fileError } from "../file-errors.ts";
 import { standardInput } from "../files/walk-files.ts";
 import { recordFolder } from "./dock/record-folder.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createRegisterClient, type RulesProposal } from "@attestry/core/client";
 import { newVersion, parseRules } from "@attestry/core/register";
-import { createPerson } from "../../../server/test-kit/register.ts";
+import { createPerson } from "../../../registers/test-kit/register.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { type RulesLies, startRulesStandIn } from "../../test-kit/rules-stand-in.ts";
 

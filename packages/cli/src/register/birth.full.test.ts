@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
+import { daysAgo } from "../../../registers/test-kit/vital.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 test("a declared birth stays on the work list until it is registered, and its parent can order the certificate", async (t) => {

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
+import { awaitLedger } from "../../../registers/test-kit/register-sale.ts";
 import { type Json, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const people = ["officer", "senior", "surveyor", "clerk", "bank", "buyer"];

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
+import { officeAt, paper, startInstruments } from "../../../registers/test-kit/counter.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 test("two clerks, repeated requests and SIGKILL lose and double nothing", async (t) => {

@@ -3,7 +3,7 @@
 import { AttestryError, type Signer } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
-import { claimsOwnLog } from "@attestry/server/internal/own-notary";
+import { claimsOwnLog } from "@attestry/platform/internal/own-notary";
 import type { Command } from "commander";
 import { namesAdminToken, readTokenFile } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";

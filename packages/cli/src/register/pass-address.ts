@@ -1,7 +1,7 @@
 /** Warns when a key's pass goes to a new address. A pass names only a log, and any server can repeat a log's status. */
 import { notarySource } from "@attestry/core/internal/judge";
 import { passSeconds } from "@attestry/core/register";
-import { matchOwnNotary } from "@attestry/server/internal/own-notary";
+import { matchOwnNotary } from "@attestry/platform/internal/own-notary";
 import { loadPinStore } from "../settings/pin-store.ts";
 
 /** Warns once for each address. Having verified a paper there does not count, since that sent no pass. */

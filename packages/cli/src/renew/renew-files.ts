@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { AttestryError, emptyTrust, equalBytes, parseProofFile, verify } from "@attestry/core";
 import { checkRenewals, encodeRenewal, renewalLeaf, renewalTree, withRenewal } from "@attestry/core/renewal";
-import { nativeHash, type Sealer } from "@attestry/server/renewal";
+import { nativeHash, type Sealer } from "@attestry/notary/internal/renewal";
 import { asAttestryError } from "../file-errors.ts";
 import { siblingProofPath } from "../files/proof-location.ts";
 import { readProofBytes } from "../files/read-proof.ts";

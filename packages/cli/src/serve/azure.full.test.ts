@@ -12,7 +12,7 @@ import { evmPathsOf, loadEvmNetwork } from "../../../network/src/evm/evm-network
 import { createNetwork, loadNetworkFolder } from "../../../network/src/network-operations.ts";
 import { describeBesu } from "../../../network/src/quorum/besu-deployment.ts";
 import { createPlan } from "../../../network/src/read-plan.ts";
-import { parseVaultConfig } from "../../../server/src/features/vault/vault-config.ts";
+import { parseVaultConfig } from "../../../vault/src/vault-config.ts";
 import { startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 /** The settings as the template fills them in, except for the sign-in address: `own` is the test's server. */

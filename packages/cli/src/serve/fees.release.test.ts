@@ -7,8 +7,8 @@ import { createAccessClient, createRegisterClient } from "@attestry/core/client"
 import { type Change, encodeStep } from "@attestry/core/register";
 import { createAccountFile } from "@attestry/ledger/evm";
 import { eventually, startChain } from "../../../ledger/test-kit/chain.ts";
-import { hashOf } from "../../../server/test-kit/register.ts";
-import { awaitLedger, partiesOfSale } from "../../../server/test-kit/register-sale.ts";
+import { hashOf } from "../../../registers/test-kit/register.ts";
+import { awaitLedger, partiesOfSale } from "../../../registers/test-kit/register-sale.ts";
 import { readStatus } from "../../test-kit/anchors.ts";
 import { launch, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 

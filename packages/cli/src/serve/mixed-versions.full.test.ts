@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { findSamples } from "../../../core/test-kit/samples.ts";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { installProgram } from "../../test-kit/released-program.ts";
 

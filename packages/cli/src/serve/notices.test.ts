@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { startMailServer } from "../../../server/test-kit/mail.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 test("an operator tests the mail; after a failed audit the status says so, and a backup removes nothing", async (t) => {

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodePemCertificates } from "@attestry/core";
-import { testAuthority } from "../../../server/test-kit/tsa.ts";
+import { testAuthority } from "../../../notary/test-kit/tsa.ts";
 import { environment, temporaryHome } from "../../test-kit/program.ts";
 import { listOfferedAuthorities } from "./offered-authorities.ts";
 

@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { encodePemCertificates, encodeUtf8, sha256 } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
+import { startStandInAuthority } from "../../../notary/test-kit/tsa.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
-import { startStandInAuthority } from "../../../server/test-kit/tsa.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 test("a bank sees both times of a backdated deed, and the choice outlasts a restore", async (t) => {

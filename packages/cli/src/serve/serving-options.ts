@@ -1,7 +1,7 @@
 /** Options that `up` and `witness` share: address, passphrase, TLS and logs. */
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { logLevels, type SettingGroup } from "@attestry/server/internal/settings";
+import { logLevels, type SettingGroup } from "@attestry/platform/internal/settings-schema";
 import type { Command } from "commander";
 import { type Logger, pino, stdSerializers } from "pino";
 import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";

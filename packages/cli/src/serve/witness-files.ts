@@ -1,8 +1,8 @@
 /** The files that connect logs and witnesses: a notary's policy, and a witness's lists of logs. */
 import { AttestryError, isAttestryError, parseVerifierKey } from "@attestry/core";
 import { groupOf, type ListedLog, parseLogList, satisfies } from "@attestry/core/tlog";
+import { defaultWitnessRequestsPerDay } from "@attestry/platform/internal/settings-schema";
 import type { ServerOptions, WitnessOption } from "@attestry/server";
-import { defaultWitnessRequestsPerDay } from "@attestry/server/internal/settings";
 import { parseOptionValue, parseWholeNumber, readText, serverUrl } from "../settings/cli-settings.ts";
 import { readPolicy } from "../trust/read-trust.ts";
 import { isSamePeer, readPeers, witnessListPath } from "../witness/peer-lists.ts";

@@ -2,9 +2,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, isAbsolute, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { isWitnessFolder, dataFolder as pathsOf } from "@attestry/server/folder";
+import { isWitnessFolder, dataFolder as pathsOf } from "@attestry/platform/internal/data-folder";
+import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { describeMissingShare, listSectionFiles } from "@attestry/server/internal/set-up";
-import { settingsByName } from "@attestry/server/internal/settings";
 import { Command } from "commander";
 import type { CommandModule } from "../command.ts";
 import { readFolderPassphrase } from "../serve/serving-options.ts";

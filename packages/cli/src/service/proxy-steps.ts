@@ -6,7 +6,7 @@ import {
   findInvalidVariable,
   proxyFileName,
   readProxyVariables,
-} from "@attestry/server/internal/proxy-variables";
+} from "@attestry/platform/internal/proxy-variables";
 import { createStep, createWarningStep, type ServiceStep } from "./service-manager.ts";
 
 /** Without such variables, an earlier file stays. */

@@ -1,7 +1,7 @@
 /** A service sees none of the terminal's variables for S3 and Blob Storage. They become settings, or cause a warning. */
 import { existsSync } from "node:fs";
+import type { SettingsFile } from "@attestry/platform/internal/settings-file";
 import { dataFolder, parseOption, readVaultConfig, writePrivateFile } from "@attestry/server/internal/set-up";
-import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { listBucketLocations, readBucketVariables } from "../backup/bucket-settings.ts";
 import type { SettingValues } from "./choose-tls.ts";
 import { createStep, createWarningStep, type ServiceStep } from "./service-manager.ts";

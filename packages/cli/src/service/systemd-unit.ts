@@ -2,8 +2,8 @@
 import { cpus } from "node:os";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { findMountPoint, type MountTable, readMountTable } from "@attestry/server/internal/set-up";
-import { settingsByName } from "@attestry/server/internal/settings";
 import { isPacked, nodeOptions, programRoot } from "../settings/program-paths.ts";
 import { checkUnitPath } from "../settings/service-folders.ts";
 import type { Service } from "./service-manager.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { writeAtomically } from "@attestry/files";
 import type { Account } from "@attestry/files/internal/owner";
-import { checkTlsDates, toTlsOptions } from "@attestry/server/internal/tls";
+import { checkTlsDates, toTlsOptions } from "@attestry/platform/internal/tls";
 import { readTls, type TlsFiles } from "../serve/read-tls.ts";
 import { saveRenewalRefusal } from "../serve/renewal-refusal.ts";
 import { readBytes } from "../settings/cli-settings.ts";

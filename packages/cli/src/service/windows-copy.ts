@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import { renameFile } from "@attestry/files";
-import { findAddOn } from "@attestry/server/add-ons";
+import { findAddOn } from "@attestry/platform/internal/add-ons";
 import manifest from "../../package.json" with { type: "json" };
 import { installLibraries } from "../settings/install-libraries.ts";
 import { isPacked, mainFile, nodeOptions, programRoot } from "../settings/program-paths.ts";

@@ -6,7 +6,7 @@
 import { spawn } from "node:child_process";
 import { runEvery } from "@attestry/core/internal/every";
 import { pause } from "@attestry/core/retry";
-import { loadAddOn } from "@attestry/server/add-ons";
+import { loadAddOn } from "@attestry/platform/internal/add-ons";
 import { appendToLog } from "./service-log.ts";
 import { readHostSettingsFile } from "./windows-host-settings.ts";
 

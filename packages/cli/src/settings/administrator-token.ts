@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { HttpOptions } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { createAdminTokenFetch, matchOwnNotary } from "@attestry/server/internal/own-notary";
+import { createAdminTokenFetch, matchOwnNotary } from "@attestry/platform/internal/own-notary";
 import type { Command } from "commander";
 import { chooseServer, type ServerChoice } from "./choose-server.ts";
 import { dataFolder, isLoopback, readText } from "./cli-settings.ts";

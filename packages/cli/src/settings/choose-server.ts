@@ -1,7 +1,7 @@
 /** Chooses the notary of a command or a library call. */
 
 import { resolve } from "node:path";
-import { findOwnNotary, listOwnIps } from "@attestry/server/internal/own-notary";
+import { findOwnNotary, listOwnIps } from "@attestry/platform/internal/own-notary";
 import { defaultDataFolder, serverUrl } from "./cli-settings.ts";
 
 export interface ServerChoice {

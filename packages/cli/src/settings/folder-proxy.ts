@@ -5,7 +5,7 @@ import {
   proxyFileName,
   readProxyFile,
   readProxyVariables,
-} from "@attestry/server/internal/proxy-variables";
+} from "@attestry/platform/internal/proxy-variables";
 import type { Command } from "commander";
 import { defaultDataFolder } from "./cli-settings.ts";
 
@@ -14,7 +14,7 @@ export async function useFolderProxy(command: Command): Promise<void> {
   const variables = readProxyVariables() ?? readSaved(command.opts()["data"] || defaultDataFolder());
   // A notary also observes its direct requests, to tell when a proxy is missing.
   if (variables === undefined && command.name() !== "up") return;
-  (await import("@attestry/server/internal/proxy")).routeRequests(variables);
+  (await import("@attestry/platform/internal/process-proxy")).routeRequests(variables);
 }
 
 function readSaved(folder: string | undefined): ProxyVariables | undefined {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { settingsByName } from "@attestry/server/internal/settings";
+import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { Command } from "commander";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { configure } from "../commands/up.ts";

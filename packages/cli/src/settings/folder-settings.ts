@@ -2,9 +2,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core/errors";
-import { findOwnNotary, isRehearsalFolder } from "@attestry/server/internal/own-notary";
-import { type Setting, type SettingGroup, settingsByName, settingsFileName } from "@attestry/server/internal/settings";
-import type { SettingsFile } from "@attestry/server/internal/settings-file";
+import { findOwnNotary, isRehearsalFolder } from "@attestry/platform/internal/own-notary";
+import type { SettingsFile } from "@attestry/platform/internal/settings-file";
+import {
+  type Setting,
+  type SettingGroup,
+  settingsByName,
+  settingsFileName,
+} from "@attestry/platform/internal/settings-schema";
 import { type Command, Option } from "commander";
 import { dataFolder, defaultDataFolder, serverUrl } from "./cli-settings.ts";
 
@@ -29,7 +34,7 @@ export function addSettings(
 /** Undefined if the folder has no settings file that this user can see. @throws as `loadSettings` */
 export async function loadFolderSettings(dataDir: string | undefined): Promise<SettingsFile | undefined> {
   if (dataDir === undefined || !existsSync(join(dataDir, settingsFileName))) return undefined;
-  return (await import("@attestry/server/internal/settings-file")).loadSettings(dataDir);
+  return (await import("@attestry/platform/internal/settings-file")).loadSettings(dataDir);
 }
 
 const isSetExplicitly = (command: Command, name: string): boolean =>

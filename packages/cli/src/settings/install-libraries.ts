@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
-import { type AddOnName, addOns } from "@attestry/server/add-ons";
+import { type AddOnName, addOns } from "@attestry/platform/internal/add-ons";
 
 /** @returns the folder that the add-on's libraries were installed in */
 export function installLibraries(name: AddOnName): string {

@@ -1,6 +1,6 @@
 /** The ceiling on a ledger's fees, and what anchoring costs. */
 import { AttestryError } from "@attestry/core";
-import { settingsByName } from "@attestry/server/internal/settings";
+import { settingsByName } from "@attestry/platform/internal/settings-schema";
 
 /** @throws USAGE */
 export function parseMaxGasPrice(text: string | undefined): string | undefined {

@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
-import { findOwnNotary, matchOwnNotary } from "@attestry/server/internal/own-notary";
+import { findOwnNotary, matchOwnNotary } from "@attestry/platform/internal/own-notary";
 import { listBackupFiles } from "../../../server/src/app/backup/backup-files.ts";
 import { serve } from "../../test-kit/http.ts";
 import { startLosingProxy } from "../../test-kit/lost/proxy.ts";

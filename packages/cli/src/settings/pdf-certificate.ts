@@ -1,6 +1,6 @@
 /** The options that name the agency's certificate for PDF signatures. */
 import { AttestryError, type Signer } from "@attestry/core";
-import type { PdfCertificate } from "@attestry/server/pades";
+import type { PdfCertificate } from "@attestry/notary/internal/pades";
 import { promptPassphrase } from "../terminal/prompt-passphrase.ts";
 import { parseOptionValue, readBytes, readCertificates, rethrowAsUsageError } from "./cli-settings.ts";
 import { importKeysModule } from "./import-keys-module.ts";

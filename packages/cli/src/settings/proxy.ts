@@ -1,5 +1,5 @@
 /** Sends requests through the proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY name, with Node's own support. */
-import { bypassHosts, readProxyVariables } from "@attestry/server/internal/proxy-variables";
+import { bypassHosts, readProxyVariables } from "@attestry/platform/internal/proxy-variables";
 
 /**
  * Applies to every later `fetch` and `http.request` of the process; does nothing when no proxy is set. It is for clients;

@@ -9,7 +9,7 @@ import { after, test } from "node:test";
 import { publicKey, sha256, signStatement } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
-import { makeToken, missingHsm, softHsm } from "../../../server/test-kit/vault/softhsm.ts";
+import { makeToken, missingHsm, softHsm } from "../../../vault/test-kit/softhsm.ts";
 import { type Json, runJson, startSuite } from "../../test-kit/program.ts";
 import { readPublicKey } from "./public-key.ts";
 

@@ -17,7 +17,7 @@ export async function openWindowsKey(key: string | undefined): Promise<VbsKey> {
   if (key === prefix) throw new AttestryError("USAGE", "Name the key: --key vbs:NAME");
   const [{ openVbsKey }, { loadAddOn }] = await Promise.all([
     import("@attestry/agent"),
-    import("@attestry/server/add-ons"),
+    import("@attestry/platform/internal/add-ons"),
   ]);
   return openVbsKey(loadAddOn<Koffi>("windows", "koffi"), key?.slice(prefix.length));
 }

@@ -12,9 +12,9 @@ import { test } from "node:test";
 import { equalBytes, parseProofFile, sha256 } from "@attestry/core";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { builtPortal } from "../../../portal/test-kit/browser.ts";
+import { officeAt, startInstruments } from "../../../registers/test-kit/counter.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { now } from "../../../server/test-kit/notary.ts";
-import { officeAt, startInstruments } from "../../../server/test-kit/registers/counter.ts";
 import { kinds } from "../../test-kit/exhibits.ts";
 import {
   type County,

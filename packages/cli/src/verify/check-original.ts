@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { formatSpan } from "@attestry/core/internal/report";
-import { compareWithOriginal, openScratchFile } from "@attestry/server/internal/render";
+import { compareWithOriginal, openScratchFile } from "@attestry/evidence/internal/render";
 import type { ExitCode } from "../command.ts";
 import { withContent } from "../files/file-content.ts";
 import { readProof } from "../files/read-proof.ts";

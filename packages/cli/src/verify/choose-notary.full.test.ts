@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { parseTrustFile } from "@attestry/core";
-import { settingsFileName } from "@attestry/server/internal/settings";
+import { settingsFileName } from "@attestry/platform/internal/settings-schema";
 import { encodeAddresses } from "../../../core/src/trust/notary-addresses.ts";
 import { testZip } from "../../../core/test-kit/containers.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";

@@ -4,9 +4,9 @@ import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { findSamples } from "../../../core/test-kit/samples.ts";
+import { countyAt, createPeople, opening, populate } from "../../../registers/test-kit/county.ts";
+import { caption, openCourt, register } from "../../../registers/test-kit/court.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
-import { countyAt, createPeople, opening, populate } from "../../../server/test-kit/registers/county.ts";
-import { caption, openCourt, register } from "../../../server/test-kit/registers/court.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 import { installVerifier } from "../../test-kit/released-verifier.ts";
 

@@ -7,10 +7,10 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { parseProofFile } from "@attestry/core";
 import { findSamples } from "../../../core/test-kit/samples.ts";
+import { serve } from "../../../notary/test-kit/tsa.ts";
 import { awaitCosigned, createOffices, recordDeed, restoreOffice } from "../../../server/test-kit/confirmed-offices.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { pairOffices, startOffice } from "../../../server/test-kit/pairing.ts";
-import { serve } from "../../../server/test-kit/tsa.ts";
 import { environment, run } from "../../test-kit/program.ts";
 import { installVerifier } from "../../test-kit/released-verifier.ts";
 

@@ -8,9 +8,9 @@ import { craftZip, unicodePathField } from "../../../core/test-kit/crafted-zip.t
 import { laterStatementSample, statementSample } from "../../../core/test-kit/later-formats/proof-samples.ts";
 import { pdfWithAttachments } from "../../../core/test-kit/pdf.ts";
 import { builtPortal, checkNoSideways, look, screenshot, widths } from "../../../portal/test-kit/browser.ts";
+import { officeAt, paper, secretArea, startInstruments } from "../../../registers/test-kit/counter.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { now } from "../../../server/test-kit/notary.ts";
-import { officeAt, paper, secretArea, startInstruments } from "../../../server/test-kit/registers/counter.ts";
 import { befall, type Made, register, sealed, stamped } from "../../test-kit/exhibits.ts";
 import { drop, noPlaces, openReader, type Reader, save } from "../../test-kit/places.ts";
 import { run } from "../../test-kit/program.ts";

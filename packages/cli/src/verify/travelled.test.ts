@@ -10,7 +10,7 @@ import { testZip } from "../../../core/test-kit/containers.ts";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { startCertificateAuthority } from "../../../server/test-kit/certificate-authority.ts";
+import { startCertificateAuthority } from "../../../platform/test-kit/certificate-authority.ts";
 import { type Json, run, runJson, startSuite } from "../../test-kit/program.ts";
 
 const ca = await startCertificateAuthority({ after }, temporaryFolder({ after }));

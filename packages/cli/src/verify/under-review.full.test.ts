@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { startRecorder } from "../../../server/test-kit/publishing-office.ts";
+import { startRecorder } from "../../../../extensions/feeds/test-kit/server/publishing-office.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
 test("the copy of a record under review gets no check mark", async (t) => {

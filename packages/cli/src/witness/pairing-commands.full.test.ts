@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createNotaryClient } from "@attestry/core/client";
-import { waitUntil } from "../../../server/test-kit/postgres/until.ts";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import { launch, nextLine, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 test("a witness and a notary start without each other, and are paired by address and fingerprint while they run", async (t) => {

@@ -96,7 +96,7 @@ async function addWitness(output: Output, options: PairingOptions, url: string):
 
 async function acceptLog(output: Output, options: PairingOptions, url: string): Promise<ExitCode> {
   const dataDir = dataFolder(options.data);
-  const folderModule = await import("@attestry/server/folder");
+  const folderModule = await import("@attestry/platform/internal/data-folder");
   if (!folderModule.isWitnessFolder(folderModule.dataFolder(dataDir)))
     throw new AttestryError(
       "USAGE",

@@ -2,10 +2,11 @@
  * Every command, and every `function()` of the library: with a scenario if it signs, votes or downloads on a notary's
  * word, otherwise declared here.
  */
+
+import { guardCalls } from "../../../../extensions/guard/test-kit/commands/changed/guard.ts";
 import { below } from "../lost/scenarios.ts";
 import { approvalCalls } from "./approvals.ts";
 import { downloadCalls } from "./downloads.ts";
-import { guardCalls } from "./guard.ts";
 import { statementCalls } from "./statements.ts";
 import type { CallScenario } from "./trial.ts";
 import { voteCalls } from "./votes.ts";

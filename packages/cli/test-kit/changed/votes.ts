@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { parseRules } from "@attestry/core/register";
 import { type Chain, fundedAccount, startChain } from "../../../ledger/test-kit/chain.ts";
-import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
+import { awaitLedger } from "../../../registers/test-kit/register-sale.ts";
 import { newKey } from "../lost/access.ts";
 import type { Office } from "../lost/trial.ts";
 import { type Json, startNotary, temporaryHome } from "../program.ts";

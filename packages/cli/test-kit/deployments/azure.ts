@@ -7,7 +7,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { blobFixture } from "../../../azure/test-kit/emulators.ts";
-import type { TestPostgres } from "../../../server/test-kit/postgres/server.ts";
+import type { TestPostgres } from "../../../platform/test-kit/postgres/server.ts";
 import type { Json, Scope } from "../program.ts";
 import { createEvaluator } from "./arm-expression.ts";
 import { checkPaths, createSandbox, findTool, type Outcome, type Sandbox } from "./sandbox.ts";

@@ -4,11 +4,11 @@ import { sha256 } from "@attestry/core";
 import { createNotaryClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Change } from "@attestry/core/register";
+import { officeAt, startInstruments } from "../../../registers/test-kit/counter.ts";
+import { createPerson, fillOffices, tokenWith } from "../../../registers/test-kit/register.ts";
+import { recordDeed } from "../../../registers/test-kit/restored-office.ts";
 import { randomContent } from "../../../server/test-kit/http/vault.ts";
 import { createIssuer } from "../../../server/test-kit/notary.ts";
-import { createPerson, fillOffices, tokenWith } from "../../../server/test-kit/register.ts";
-import { officeAt, startInstruments } from "../../../server/test-kit/registers/counter.ts";
-import { recordDeed } from "../../../server/test-kit/registers/restored-office.ts";
 
 /** What a citizen takes home: a stamped deed, which has its proof inside, or a file with its proof. */
 export interface Paper {

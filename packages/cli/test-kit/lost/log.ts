@@ -5,7 +5,7 @@ import { encodeHex, encodeUtf8, sha256, signStatement } from "@attestry/core";
 import { createFileSigner } from "@attestry/server/keys";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { startCertificateAuthority } from "../../../server/test-kit/certificate-authority.ts";
+import { startCertificateAuthority } from "../../../platform/test-kit/certificate-authority.ts";
 import type { Json } from "../program.ts";
 import type { Office, Scenario } from "./trial.ts";
 

@@ -1,7 +1,8 @@
 /** Every command of the program: with a scenario if it sends a change to a notary, otherwise declared here. */
+
+import { feedScenarios } from "../../../../extensions/feeds/test-kit/commands/lost/feed.ts";
+import { guardScenarios } from "../../../../extensions/guard/test-kit/commands/lost/guard.ts";
 import { accessScenarios } from "./access.ts";
-import { feedScenarios } from "./feed.ts";
-import { guardScenarios } from "./guard.ts";
 import { logScenarios } from "./log.ts";
 import { registerScenarios } from "./register.ts";
 import { staffScenarios } from "./staff.ts";

@@ -1,5 +1,5 @@
 /** The commands that change the staff. */
-import { acceptLink } from "../../../server/test-kit/access/staff.ts";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
 import type { Json } from "../program.ts";
 import type { Office, Scenario } from "./trial.ts";
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { HttpOptions } from "@attestry/core/client";
-import { dataFolder } from "@attestry/server/folder";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
 import type { DemoFolder } from "./demo-folder.ts";
 import type { DemoNotary } from "./demo-notary.ts";
 import { findMissingTools } from "./find-missing-tools.ts";

@@ -10,7 +10,7 @@ import { AttestryError } from "@attestry/core";
 import { looseObject, v } from "@attestry/core/internal/schema";
 import { writeAtomicallySync } from "@attestry/files";
 import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
-import { createDataFolder } from "@attestry/server/folder";
+import { createDataFolder } from "@attestry/platform/internal/data-folder";
 
 export interface DemoFolder extends Disposable {
   readonly path: string;

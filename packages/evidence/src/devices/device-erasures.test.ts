@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
 import { createDeviceClient, createVaultClient } from "@attestry/core/client";
 import { storeBytes } from "@attestry/core/internal/store";
-import { createIssuer, startTestServer } from "../../../../test-kit/notary.ts";
+import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
 
 test("a device is told once of each erasure of its own uploads, and of no other", async (t) => {
   const { url, token, issuer } = await startTestServer(t, { registers: [] });

@@ -6,13 +6,11 @@ import { randomBytes } from "node:crypto";
 import { decodeUtf8, encodeHex, encodeUtf8 } from "@attestry/core";
 import type { DeviceErasurePage } from "@attestry/core/client";
 import { createKeyedLock } from "@attestry/core/lock";
+import { deviceNameOfLabel } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Fact, FactStore, StatedVersion } from "@attestry/notary/internal/map";
+import { stateFacts, type Vault } from "@attestry/vault/internal/vault";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../../access/access-control.ts";
-import { deviceNameOfLabel } from "../../../access/roles.ts";
-import type { StatedVersion } from "../../../log/map/fact-versions.ts";
-import type { Fact, FactStore } from "../../../log/map/notary-state.ts";
-import { stateFacts } from "../../vault/state/owner-facts.ts";
-import type { Vault } from "../../vault/vault.ts";
 
 export interface DeviceErasures {
   /** @param cursor of the page before. If the list does not have it, as after a restore, the first page is returned. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DeviceReport, DeviceRun } from "@attestry/core/client";
-import { wellReport } from "../../../../test-kit/device-report.ts";
+import { wellReport } from "../../test-kit/device-report.ts";
 import { continueReports, type DeviceHealth, judgeDevice, type ReceivedReport } from "./device-health.ts";
 
 const [minute, hour, day] = [60, 3600, 86_400];

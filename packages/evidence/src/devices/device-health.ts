@@ -1,6 +1,6 @@
 /** Whether a device works, by its last report and by how long it may be silent. */
 import type { DeviceReport, DeviceRun } from "@attestry/core/client";
-import { judgeRecency } from "../../../platform/system/last-success.ts";
+import { judgeRecency } from "@attestry/platform/internal/system";
 
 export interface ReceivedReport {
   readonly report: DeviceReport;

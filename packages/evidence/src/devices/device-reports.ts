@@ -1,9 +1,8 @@
 /** Each device's last report: in the folder, so that it survives a restart, and for the other notaries of a database. */
 import { v } from "@attestry/core/internal/schema";
+import { openKeyedNotes, type SealedNotes } from "@attestry/notary/internal/peers";
+import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { SealedNotes } from "../../../notary/peers/sealed-notes.ts";
-import { openKeyedNotes } from "../../../notary/peers/state-store.ts";
-import { createJsonSaver, readSavedJson } from "../../../platform/system/saved-file.ts";
 import { continueReports, daySeconds, defaultSilenceSecondsOf, isBrief, type ReceivedReport } from "./device-health.ts";
 
 export interface DeviceReports {

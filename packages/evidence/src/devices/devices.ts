@@ -6,17 +6,19 @@
 import { AttestryError, encodeBase64Url, keyThumbprint, type PublicKey } from "@attestry/core";
 import type { DeviceReport, DeviceRun } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
+import {
+  type Credential,
+  createAbsentPrincipal,
+  generateSecret,
+  hashSecret,
+  type Principal,
+  refusalOf,
+  signInMethodOf,
+} from "@attestry/notary/internal/access";
+import { type AccessControl, checkNoLookAlike, enrollmentCodeTtlSeconds } from "@attestry/notary/internal/access-store";
+import type { Issuers } from "@attestry/notary/internal/log";
+import type { SealedNotes } from "@attestry/notary/internal/peers";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../../access/access-control.ts";
-import type { Credential } from "../../../access/access-store.ts";
-import { checkNoLookAlike } from "../../../access/credential-store.ts";
-import { enrollmentCodeTtlSeconds } from "../../../access/invitations.ts";
-import { signInMethodOf } from "../../../access/principal.ts";
-import { refusalOf } from "../../../access/principal-check.ts";
-import { createAbsentPrincipal, type Principal } from "../../../access/roles.ts";
-import { generateSecret, hashSecret } from "../../../access/secrets.ts";
-import type { Issuers } from "../../../log/issuers/issuers.ts";
-import type { SealedNotes } from "../../../notary/peers/sealed-notes.ts";
 import { type DeviceFacts, type DeviceHealth, judgeDevice } from "./device-health.ts";
 import { loadDeviceReports } from "./device-reports.ts";
 import { createStatedSilences, type MaxSilence } from "./stated-silences.ts";

@@ -1,7 +1,5 @@
 /** How long each device may be silent, as administrators have said in logged actions (docs/format/administration.md). */
-import type { Credential } from "../../../access/access-store.ts";
-import type { ActionLog } from "../../../access/action-log.ts";
-import type { Principal } from "../../../access/roles.ts";
+import type { ActionLog, Credential, Principal } from "@attestry/notary/internal/access";
 
 /** Seconds; or any length; or as the device's reports suggest. */
 export type MaxSilence = number | "unlimited" | "default";

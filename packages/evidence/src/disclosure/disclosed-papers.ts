@@ -1,8 +1,8 @@
 /** Asks the registers whether a package or a disclosure may serve their papers. */
 import { AttestryError } from "@attestry/core";
-import type { Principal } from "../../../access/roles.ts";
-import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
-import type { DisclosureDecision } from "../../vault/papers/paper-owner.ts";
+import type { Principal } from "@attestry/notary/internal/access";
+import { createBoundedCache } from "@attestry/platform/internal/system";
+import type { DisclosureDecision } from "@attestry/vault/internal/papers";
 import type { Disclosure } from "./disclosure-collections.ts";
 import type { DisclosureDeps } from "./disclosure-deps.ts";
 import type { Archive } from "./package/archive.ts";

@@ -1,7 +1,11 @@
 /** What the notary stores about packages and disclosures. */
-import { type AccessRow, accessSchema } from "../../../access/access-schema.ts";
-import { type DerivedCollection, defineDerivedCollection } from "../../../log/state/derived-collection.ts";
-import { defineSealedCollection, type SealedCollection } from "../../../log/state/sealed-collection.ts";
+import { type AccessRow, accessSchema } from "@attestry/notary/internal/access";
+import {
+  type DerivedCollection,
+  defineDerivedCollection,
+  defineSealedCollection,
+  type SealedCollection,
+} from "@attestry/notary/internal/collections";
 
 /** `exhibits` and `objects` are ids with spaces between them. */
 export type Disclosure = AccessRow<"disclosures">;

@@ -1,10 +1,10 @@
 /** What packages and disclosures are made with. */
 import { createHmac } from "node:crypto";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { PublicMail } from "@attestry/notary/internal/notices";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../../access/access-control.ts";
-import type { PublicMail } from "../../../access/notices/notices.ts";
-import type { Notary } from "../../../notary/notary.ts";
-import type { Vault } from "../../vault/vault.ts";
 
 export interface DisclosureDeps {
   readonly notary: Notary;

@@ -3,13 +3,10 @@
 import { setTimeout } from "node:timers/promises";
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import { isMailAddress } from "../../../access/notices/notice-config.ts";
-import { ownerKeyOf } from "../../../access/principal.ts";
-import { labelOf, type Principal } from "../../../access/roles.ts";
-import { hashSecret } from "../../../access/secrets.ts";
-import { leaderDuty } from "../../../notary/peers/peers.ts";
-import { checkWereShown } from "../../vault/check-were-shown.ts";
-import { repeatedRequestSeconds } from "../../vault/custody-actions.ts";
+import { hashSecret, labelOf, ownerKeyOf, type Principal } from "@attestry/notary/internal/access";
+import { isMailAddress } from "@attestry/notary/internal/notices";
+import { leaderDuty } from "@attestry/notary/internal/peers";
+import { checkWereShown, repeatedRequestSeconds } from "@attestry/vault/internal/vault";
 import { createExportCheck } from "../check-may-export.ts";
 import { createDisclosedPapers, type DisclosedPapers } from "./disclosed-papers.ts";
 import type { Disclosure } from "./disclosure-collections.ts";

@@ -5,9 +5,13 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { nodeOptions } from "../../../../../../scripts/test/node-options.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { eventually } from "../../../../test-kit/bare-features.ts";
+import { nodeOptions } from "../../../../scripts/test/node-options.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { eventually } from "../../../server/test-kit/bare-features.ts";
+import { smallPortal } from "../../../server/test-kit/http/portal.ts";
+import { codeOf, randomContent } from "../../../server/test-kit/http/vault.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import {
   codeAfter,
   type Discloser,
@@ -17,11 +21,7 @@ import {
   startDiscloser,
   unpack,
   wishFor,
-} from "../../../../test-kit/disclosure.ts";
-import { smallPortal } from "../../../../test-kit/http/portal.ts";
-import { codeOf, randomContent } from "../../../../test-kit/http/vault.ts";
-import { startMailServer } from "../../../../test-kit/mail.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
+} from "../../test-kit/disclosure.ts";
 
 const address = "counsel@defense.example";
 const [over, refused] = [{ code: "NOT_FOUND" }, { code: "POLICY_SIGN_IN" }];
@@ -179,7 +179,7 @@ test("after SIGKILL just before or after its package is whole, a disclosure has 
   // Its entries: the row, the hold, eight papers, the row, the delivery, the row.
   for (const count of [10, 11]) {
     const to = `counsel-${count}@defense.example`;
-    const doomed = join(import.meta.dirname, "../../../../test-kit/doomed-disclosure.ts");
+    const doomed = join(import.meta.dirname, "../../test-kit/doomed-disclosure.ts");
     const child = spawn(process.execPath, [...nodeOptions, doomed, data, portal, id, to, String(count)], {
       stdio: "inherit",
     });

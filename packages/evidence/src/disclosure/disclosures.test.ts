@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { eventually, override } from "../../../../test-kit/bare-features.ts";
-import { custodian, openDisclosureFixture, sampleArchive } from "../../../../test-kit/disclosure-fixture.ts";
+import { eventually, override } from "../../../server/test-kit/bare-features.ts";
+import { custodian, openDisclosureFixture, sampleArchive } from "../../test-kit/disclosure-fixture.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { createDisclosures } from "./disclosures.ts";
 import { createArchiveStore } from "./package/archive-store.ts";

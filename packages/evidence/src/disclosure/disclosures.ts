@@ -9,9 +9,9 @@
 import { AttestryError, type CustodyAct } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock, createLock } from "@attestry/core/lock";
-import { createLocalPrincipal, labelOf, type Principal } from "../../../access/roles.ts";
-import { createDerivedStore } from "../../../log/state/derived-collection.ts";
-import type { Actor } from "../../vault/vault.ts";
+import { createLocalPrincipal, labelOf, type Principal } from "@attestry/notary/internal/access";
+import { createDerivedStore } from "@attestry/notary/internal/collections";
+import type { Actor } from "@attestry/vault/internal/vault";
 import { type Disclosure, disclosureRows } from "./disclosure-collections.ts";
 import { type DisclosureDeps, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
 import type { ArchiveStore } from "./package/archive-store.ts";

@@ -4,8 +4,8 @@
  */
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { createSealedStore } from "../../../log/state/sealed-collection.ts";
-import { createRateLimiter, type RateLimit } from "../../../platform/http/rate-limit.ts";
+import { createSealedStore } from "@attestry/notary/internal/collections";
+import { createRateLimiter, type RateLimit } from "@attestry/platform/internal/http";
 import { type Disclosure, packageRows } from "./disclosure-collections.ts";
 import type { DisclosureDeps } from "./disclosure-deps.ts";
 

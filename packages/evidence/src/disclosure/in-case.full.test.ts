@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../../test-kit/access/staff.ts";
-import { startDiscloser, wishFor } from "../../../../test-kit/disclosure.ts";
-import { randomContent } from "../../../../test-kit/http/vault.ts";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
+import { randomContent } from "../../../server/test-kit/http/vault.ts";
+import { startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
 
 test("a custodian of some cases", async (t) => {
   const server = await startDiscloser(t);

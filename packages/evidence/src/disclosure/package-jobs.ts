@@ -6,10 +6,9 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
-import { decryptWithSecret, encryptWithSecret } from "../../../access/secrets.ts";
-import { exchangeNow } from "../../../notary/peers/exchange-now.ts";
-import type { Peers } from "../../../notary/peers/peers.ts";
-import { withTimeout } from "../../../platform/system/with-timeout.ts";
+import { decryptWithSecret, encryptWithSecret } from "@attestry/notary/internal/access";
+import { exchangeNow, type Peers } from "@attestry/notary/internal/peers";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { PackingProgress } from "./package/inspect-exhibits.ts";
 
 type PackageWork = (progress: PackingProgress, signal: AbortSignal) => Promise<void>;

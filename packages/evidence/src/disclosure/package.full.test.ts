@@ -6,9 +6,9 @@ import { test } from "node:test";
 import { decodeUtf8, encodeHex, encodeUtf8, parseTrustFile, sha256 } from "@attestry/core";
 import { judgeContent } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
-import { readZip } from "../../../../../portal/test-kit/zip.ts";
-import { startDiscloser, unpack, wishFor } from "../../../../test-kit/disclosure.ts";
-import { randomContent } from "../../../../test-kit/http/vault.ts";
+import { readZip } from "../../../portal/test-kit/zip.ts";
+import { randomContent } from "../../../server/test-kit/http/vault.ts";
+import { startDiscloser, unpack, wishFor } from "../../test-kit/disclosure.ts";
 
 test("a stored message, as of a counter's scan, is named as one, and verifies by its own proof", async (t) => {
   const server = await startDiscloser(t);

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { override } from "../../../../test-kit/bare-features.ts";
-import { openDisclosureFixture } from "../../../../test-kit/disclosure-fixture.ts";
-import { createSealedStore } from "../../../log/state/sealed-collection.ts";
+import { createSealedStore } from "../../../notary/src/log/state/sealed-collection.ts";
+import { override } from "../../../server/test-kit/bare-features.ts";
+import { openDisclosureFixture } from "../../test-kit/disclosure-fixture.ts";
 import { type Disclosure, packageRows } from "./disclosure-collections.ts";
 import { deriveDisclosureSecret } from "./disclosure-deps.ts";
 import { createDisclosureService } from "./disclosure-service.ts";

@@ -8,10 +8,9 @@
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { refusalOf } from "../../../access/principal-check.ts";
-import { createSecretMatcher, generateSecret } from "../../../access/secrets.ts";
-import { createSealedStore } from "../../../log/state/sealed-collection.ts";
-import { createRateLimiter } from "../../../platform/http/rate-limit.ts";
+import { createSecretMatcher, generateSecret, refusalOf } from "@attestry/notary/internal/access";
+import { createSealedStore } from "@attestry/notary/internal/collections";
+import { createRateLimiter } from "@attestry/platform/internal/http";
 import { type Disclosure, packageRows } from "./disclosure-collections.ts";
 import { deriveDisclosureSecret } from "./disclosure-deps.ts";
 import type { DisclosureService } from "./disclosure-service.ts";

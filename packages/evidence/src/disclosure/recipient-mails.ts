@@ -1,7 +1,7 @@
 /** The mails to a recipient. They name no exhibit and no case, since mail passes through others' hands. */
 
 import { formatTime } from "@attestry/core/internal/format";
-import type { PublicMailMessage } from "../../../access/notices/notice-channels.ts";
+import type { PublicMailMessage } from "@attestry/notary/internal/notices";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { type DisclosureDeps, deriveDisclosureSecret } from "./disclosure-deps.ts";
 

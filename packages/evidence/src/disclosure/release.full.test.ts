@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { decodeUtf8 } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
-import { ffmpeg, withoutFfmpeg } from "../../../../../agent/test-kit/videos.ts";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
-import { startDiscloser, unpack, wishFor } from "../../../../test-kit/disclosure.ts";
+import { ffmpeg, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { startDiscloser, unpack, wishFor } from "../../test-kit/disclosure.ts";
 
 test("the papers say which exhibit is a redacted copy, of what, and by whom", { skip: withoutFfmpeg }, async (t) => {
   const [server, path] = [await startDiscloser(t), join(temporaryFolder(t), "talk.wav")];

@@ -6,16 +6,9 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
 import { pino } from "pino";
-import {
-  enterByCode,
-  holderOf,
-  linkMailedTo,
-  startDiscloser,
-  unpack,
-  wishFor,
-} from "../../../../test-kit/disclosure.ts";
-import { startMailServer } from "../../../../test-kit/mail.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { enterByCode, holderOf, linkMailedTo, startDiscloser, unpack, wishFor } from "../../test-kit/disclosure.ts";
 
 const address = "counsel@defense.example";
 /** Without what is random, or follows from the time or from the log's size. */

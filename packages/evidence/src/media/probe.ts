@@ -1,7 +1,7 @@
 /** Asks ffprobe what a file holds. */
 import { buffer } from "node:stream/consumers";
 import { type Schema, v } from "@attestry/core/internal/schema";
-import { parseStoredJson } from "../platform/system/stored-json.ts";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 import { type FfmpegOptions, type MediaInput, runFfmpeg } from "./ffmpeg.ts";
 
 /** ffprobe's description of a track. */

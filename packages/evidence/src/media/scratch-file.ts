@@ -6,7 +6,7 @@ import { createCipheriv, randomBytes } from "node:crypto";
 import { open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, type Content } from "@attestry/core";
-import { roomCheckIntervalBytes } from "../platform/folder/spare-room.ts";
+import { roomCheckIntervalBytes } from "@attestry/platform/internal/folder";
 
 export interface ScratchFile extends AsyncDisposable {
   /** Stores one stream at a time. @throws UNAVAILABLE_STORAGE; the stream's errors */

@@ -8,10 +8,10 @@ import { type TestContext, test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { ffmpeg, withoutFfmpeg } from "../../../../../agent/test-kit/videos.ts";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
-import { acceptLink } from "../../../../test-kit/access/staff.ts";
-import { startDiscloser, wishFor } from "../../../../test-kit/disclosure.ts";
+import { ffmpeg, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
+import { startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
 
 const options = { skip: withoutFfmpeg };
 const request = { purpose: "informant Smith", recipe: { boxes: [], mutes: [{ reason: "a name", from: 0, to: 1 }] } };

@@ -24,13 +24,13 @@ import { isHiddenFileSubject, isPublicFileSubject, parseFileSubject } from "@att
 import { ifValid } from "@attestry/core/internal/fallback";
 import { standingSubjects } from "@attestry/core/internal/proofs";
 import { withBlockCache } from "@attestry/core/internal/rendering";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import { isOnlyStored } from "../../../log/only-stored.ts";
-import { encodeUnprovenSource, type RedactedCopy, render } from "../../../media/render.ts";
-import { openScratchFile } from "../../../media/scratch-file.ts";
-import type { Notary } from "../../../notary/notary.ts";
-import { checkRoom } from "../../../platform/folder/spare-room.ts";
-import type { Actor, CompleteUpload, Vault, VaultObject } from "../../vault/vault.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { isOnlyStored } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { checkRoom } from "@attestry/platform/internal/folder";
+import type { Actor, CompleteUpload, Vault, VaultObject } from "@attestry/vault/internal/vault";
+import { encodeUnprovenSource, type RedactedCopy, render } from "../media/render.ts";
+import { openScratchFile } from "../media/scratch-file.ts";
 
 export interface RedactedCopyDeps {
   readonly vault: Vault;

@@ -6,10 +6,10 @@ import { encodeUtf8, parseProofFile } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { createRedactionClient, type PageChanges } from "@attestry/core/internal/redaction";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { readRedactionProgress } from "../../../../../core/src/client/read-redaction-progress.ts";
-import { acceptLink } from "../../../../test-kit/access/staff.ts";
-import { startDiscloser } from "../../../../test-kit/disclosure.ts";
-import { paper, secretArea } from "../../../../test-kit/registers/counter.ts";
+import { readRedactionProgress } from "../../../core/src/client/read-redaction-progress.ts";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
+import { paper, secretArea } from "../../../registers/test-kit/counter.ts";
+import { startDiscloser } from "../../test-kit/disclosure.ts";
 
 const purpose = "discovery";
 const area = { ...secretArea, reason: "a victim" };
@@ -71,7 +71,7 @@ test("redacted copies without ffmpeg", async (t) => {
   });
 
   await t.test("a TIFF becomes a PDF", async () => {
-    const tiff = readFileSync(new URL("../../../../test-kit/tiff/group4.tif", import.meta.url));
+    const tiff = readFileSync(new URL("../../../notary/test-kit/tiff/group4.tif", import.meta.url));
     const copy = await vault.object(await redact(await store(tiff, "scan-1", "image/tiff"), { areas: [area] }));
     assert.match(copy.subject, /^redacted-\w+\.pdf$/);
     assert.equal(copy.contentType, "application/pdf");

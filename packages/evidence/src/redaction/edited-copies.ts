@@ -2,9 +2,9 @@
 import { AttestryError, equalBytes, type RecipeEdit } from "@attestry/core";
 import type { PageChanges } from "@attestry/core/internal/redaction";
 import { downloadFileName, formatHeadBytes } from "@attestry/core/internal/saved-name";
-import { createRecipeMismatchError } from "../../../media/render-job.ts";
-import type { PicturePage } from "../../../pdf/scan/picture-pdf.ts";
-import type { Vault, VaultObject } from "../../vault/vault.ts";
+import type { PicturePage } from "@attestry/notary/internal/scans";
+import type { Vault, VaultObject } from "@attestry/vault/internal/vault";
+import { createRecipeMismatchError } from "../media/render-job.ts";
 import type { EditedCopyPlan } from "./create-redacted-copy.ts";
 import type { StoredPapers } from "./stored-papers.ts";
 

@@ -1,10 +1,9 @@
 /** Shows the pages of a stored PDF or scan, as the notary draws them for a redacted copy. */
 import { AttestryError } from "@attestry/core";
+import { actorOf, refParams, refSchema, strict } from "@attestry/vault/internal/routes";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { actorOf } from "../../vault/routes/object-routes.ts";
-import { refParams, refSchema, strict } from "../../vault/routes/vault-schemas.ts";
-import type { Vault } from "../../vault/vault.ts";
 import { pageNumberSchema, purposeSchema, turnsSchema } from "./redaction-schemas.ts";
 import type { StoredPapers } from "./stored-papers.ts";
 import { readUnerased } from "./working-copy-routes.ts";

@@ -5,8 +5,8 @@
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { FastifyBaseLogger } from "fastify";
-import type { Vault } from "../../vault/vault.ts";
 import type { FiledCopy } from "./create-redacted-copy.ts";
 import type { Failure, Work } from "./work-queue.ts";
 

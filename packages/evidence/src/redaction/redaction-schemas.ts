@@ -1,8 +1,9 @@
 /** The schemas that the routes of working copies and redactions share. */
+
+import { maxScanPages } from "@attestry/notary/internal/scans";
+import { defineResource } from "@attestry/platform/internal/http";
+import { refSchema, strict } from "@attestry/vault/internal/routes";
 import { Type } from "typebox";
-import { maxScanPages } from "../../../pdf/scan/scan-error.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { refSchema, strict } from "../../vault/routes/vault-schemas.ts";
 
 const secondsSchema = Type.Number({ minimum: 0, maximum: 1e7, description: "Seconds of the recording" });
 const fractionSchema = Type.Number({ minimum: 0, maximum: 1, description: "Share of the picture as it is shown" });

@@ -1,12 +1,9 @@
 /** The PDFs and scans in the vault, page by page. The counter's thread reads and draws them. */
 import { AttestryError, equalBytes, sha256 } from "@attestry/core";
-import { createScanError } from "../../../pdf/scan/scan-error.ts";
-import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
-import { readMimeWrapped } from "../../registers/applications/application-documents.ts";
-import { createPdfWorker, type PdfWorker } from "../../registers/counter/pdf-worker.ts";
-import { createScanMemory } from "../../registers/counter/scan-memory.ts";
-import { scanHeadBytes } from "../../registers/counter/scan-store.ts";
-import type { Actor, Vault, VaultObject } from "../../vault/vault.ts";
+import { createScanError, type ParsedScan } from "@attestry/notary/internal/scans";
+import { readMimeWrapped } from "@attestry/registers/internal/applications";
+import { createPdfWorker, createScanMemory, type PdfWorker, scanHeadBytes } from "@attestry/registers/internal/counter";
+import type { Actor, Vault, VaultObject } from "@attestry/vault/internal/vault";
 
 export interface StoredPapers {
   readonly pdfWorker: PdfWorker;

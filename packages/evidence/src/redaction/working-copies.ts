@@ -5,11 +5,11 @@ import { setTimeout } from "node:timers/promises";
 import type { Content } from "@attestry/core";
 import { withBlockCache } from "@attestry/core/internal/rendering";
 import { createLock } from "@attestry/core/lock";
-import { type FileTrack, type MediaFile, openMediaFile } from "../../../media/media-file.ts";
-import { openScratchFile } from "../../../media/scratch-file.ts";
-import { makeWorkingCopy, type TrackChoice, type WorkingCopy } from "../../../media/working-copy.ts";
-import { checkRoom } from "../../../platform/folder/spare-room.ts";
-import type { Vault, VaultObject } from "../../vault/vault.ts";
+import { checkRoom } from "@attestry/platform/internal/folder";
+import type { Vault, VaultObject } from "@attestry/vault/internal/vault";
+import { type FileTrack, type MediaFile, openMediaFile } from "../media/media-file.ts";
+import { openScratchFile } from "../media/scratch-file.ts";
+import { makeWorkingCopy, type TrackChoice, type WorkingCopy } from "../media/working-copy.ts";
 import type { Failure, Work, WorkQueue } from "./work-queue.ts";
 import type { WorkingFile, WorkingFiles } from "./working-files.ts";
 

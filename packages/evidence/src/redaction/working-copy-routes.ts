@@ -6,17 +6,20 @@ import { Readable } from "node:stream";
 import { AttestryError, checkCustodyText, decodeHex } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { hasCode } from "@attestry/core/internal/fallback";
+import { defineResource, forbidCaching, parseRange } from "@attestry/platform/internal/http";
+import {
+  actorOf,
+  authorizeRefs,
+  type RefParams,
+  refParams,
+  sendContent,
+  strict,
+  type VaultRouteContext,
+} from "@attestry/vault/internal/routes";
+import type { Vault, VaultObject } from "@attestry/vault/internal/vault";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { parseRange } from "../../../platform/http/range.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { authorizeRefs } from "../../vault/routes/case-scope.ts";
-import { actorOf, sendContent } from "../../vault/routes/object-routes.ts";
-import type { VaultRouteContext } from "../../vault/routes/vault-route-context.ts";
-import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
-import type { Vault, VaultObject } from "../../vault/vault.ts";
 import { failureSchema, progressSchema, purposeSchema } from "./redaction-schemas.ts";
 import { createWorkQueue, toFailure } from "./work-queue.ts";
 import { createWorkingCopies, type StoredCopy } from "./working-copies.ts";

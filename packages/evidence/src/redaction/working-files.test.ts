@@ -7,8 +7,8 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
-import type { VaultObject } from "../../vault/vault.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import type { VaultObject } from "../../../vault/src/vault.ts";
 import { createWorkingFiles } from "./working-files.ts";
 
 const content = Buffer.from("a bare face ".repeat(50_000));

@@ -8,10 +8,10 @@ import { mkdir, open, readdir, readFile, rename, rm, stat, utimes, writeFile } f
 import { join } from "node:path";
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { toBlocks } from "../../../media/ffmpeg.ts";
-import { checkRoom, roomCheckIntervalBytes } from "../../../platform/folder/spare-room.ts";
-import { decrypt, encrypt, encryptionOverheadBytes } from "../../../platform/keys/gcm.ts";
-import type { Vault } from "../../vault/vault.ts";
+import { checkRoom, roomCheckIntervalBytes } from "@attestry/platform/internal/folder";
+import { decrypt, encrypt, encryptionOverheadBytes } from "@attestry/platform/internal/keys";
+import type { Vault } from "@attestry/vault/internal/vault";
+import { toBlocks } from "../media/ffmpeg.ts";
 
 export interface WorkingFile<Facts> {
   readonly facts: Facts;

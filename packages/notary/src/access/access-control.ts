@@ -4,17 +4,15 @@
  */
 
 import { isAttestryError } from "@attestry/core";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import type { Tables } from "@attestry/platform/internal/db";
+import { createSealCheck, type LegacyMarkerReader, readNotaryKeys } from "@attestry/platform/internal/keys";
 import type { Logger } from "pino";
 import type { Collection, NotaryEvent } from "../log/state/collection.ts";
 import { applyEvent, checkEventFits } from "../log/state/collection-store.ts";
 import { createTablesOpener } from "../log/state/stored-rows.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leaderDuty } from "../notary/peers/peers.ts";
-import type { Tables } from "../platform/db/sql/schema-types.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
-import type { LegacyMarkerReader } from "../platform/keys/marker-file.ts";
-import { readNotaryKeys } from "../platform/keys/own-keys.ts";
-import { createSealCheck } from "../platform/keys/row-seal.ts";
 import { type AccessTables, accessSchema } from "./access-schema.ts";
 import { type RecordedAction, startPrincipal } from "./action-event.ts";
 import { type ActionLog, createActionLog } from "./action-log.ts";

@@ -4,9 +4,9 @@
  */
 import type { TLSSocket } from "node:tls";
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
+import { logRefusals } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { isRestrictedModeError } from "../notary/restricted-mode/restricted-mode.ts";
-import { logRefusals } from "../platform/http/security-hook.ts";
 import type { IdentifyRequest } from "./identify.ts";
 import { signInMethodOf } from "./principal.ts";
 import { can, type Permission, type Principal, permittedCaseNumbers, withRegisterRoles } from "./roles.ts";

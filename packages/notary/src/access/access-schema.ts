@@ -1,6 +1,7 @@
 /** The tables of access control: `access.db`, or part of a shared database. */
+
+import type { DatabaseSchema, Migrator } from "@attestry/platform/internal/db";
 import type { Generated, Selectable } from "kysely";
-import type { DatabaseSchema, Migrator } from "../platform/db/sql/schema-types.ts";
 
 export interface AccessTables {
   credentials: {

@@ -9,10 +9,10 @@
 
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
+import { writeAdminToken } from "@attestry/platform/internal/data-folder";
 import type { Logger } from "pino";
 import type { NotaryState } from "../log/map/notary-state.ts";
 import type { Peers } from "../notary/peers/peers.ts";
-import { writeAdminToken } from "../platform/folder/data-folder.ts";
 import type { PendingRevocation, PendingRevocations } from "./pending-revocations.ts";
 import { localName } from "./principal.ts";
 import { createSecretMatcher, hashSecret } from "./secrets.ts";

@@ -1,8 +1,8 @@
 // What the portal needs to keep typed work: when the session ends, and a key that only its user gets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { type Browser, createBrowser } from "../../test-kit/access/browser.ts";
-import { startTestServer } from "../../test-kit/notary.ts";
 
 test("a session's end and its key for drafts", async (t) => {
   let time = Date.now();

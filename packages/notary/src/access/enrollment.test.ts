@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { pino } from "pino";
-import { createIssuer, temporaryFolder } from "../../test-kit/notary.ts";
+import { createIssuer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { filesIn } from "../../test-kit/storage.ts";
 import { createIssuers } from "../log/issuers/issuers.ts";
 import { openIssuerStore } from "../log/issuers/sql-issuer-store.ts";

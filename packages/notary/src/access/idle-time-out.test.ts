@@ -1,8 +1,8 @@
 // Only what the user does keeps a session alive. What a page asks for by itself does not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { createBrowser } from "../../test-kit/access/browser.ts";
-import { startTestServer } from "../../test-kit/notary.ts";
 
 test("the idle time-out counts only the user's own acts", async (t) => {
   let time = Date.now();

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { acceptLink } from "../../test-kit/access/staff.ts";
-import { startTestServer } from "../../test-kit/notary.ts";
 
 test("grants, resets and withdrawals are in the security log, without their secrets", async (t) => {
   const { url, token, data } = await startTestServer(t, { registers: [] });

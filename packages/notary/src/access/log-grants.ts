@@ -1,5 +1,5 @@
 /** Copies the actions that give or take access into the security log, which is what a security team collects. */
-import { grantEvents, type SecurityLog } from "../platform/http/security-log.ts";
+import { grantEvents, type SecurityLog } from "@attestry/platform/internal/http";
 import type { ActionName } from "./action-event.ts";
 import type { ActionLog } from "./action-log.ts";
 

@@ -2,11 +2,11 @@
 
 import { runEvery } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
+import { createMarkerWriter, type MarkerLocation } from "@attestry/platform/internal/keys";
 import type { Logger } from "pino";
 import { joinHeadRanges } from "../log/head-range.ts";
 import type { Issuer } from "../log/issuers/issuer-store.ts";
 import type { Notary } from "../notary/notary.ts";
-import { createMarkerWriter, type MarkerLocation } from "../platform/keys/marker-file.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import { encodeMarker, type NotaryMarker, readNotaryMarker } from "./notary-marker.ts";
 

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, type TestContext, test } from "node:test";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
-import { refusal, startTestServer, type TestServer } from "../../test-kit/notary.ts";
+import { refusal, startTestServer, type TestServer } from "../../../server/test-kit/notary.ts";
 
 interface Pair {
   readonly cert: string;

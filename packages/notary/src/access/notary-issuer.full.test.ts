@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeBase64Url, equalBytes, keyThumbprint, sha256, verify } from "@attestry/core";
-import { now, refusal, startTestServer, type TestServer, trustIn } from "../../test-kit/notary.ts";
+import { now, refusal, startTestServer, type TestServer, trustIn } from "../../../server/test-kit/notary.ts";
 import { loadNotaryIssuer, type NotaryIssuer } from "./notary-issuer.ts";
 
 const about = { contentType: "application/vnd.attestry.custody+cbor", subject: "record 17" };

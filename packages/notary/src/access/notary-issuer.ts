@@ -14,14 +14,18 @@ import {
   signStatement,
   thumbprintUri,
 } from "@attestry/core";
+import {
+  createSealer,
+  deriveSecret,
+  openOrCreateSigner,
+  readNotaryKeys,
+  type SealCheck,
+  type SealedContent,
+  withSigningThread,
+} from "@attestry/platform/internal/keys";
 import type { NotaryState } from "../log/map/notary-state.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { RegistrationOutcome } from "../notary/register-statements.ts";
-import { withSigningThread } from "../platform/keys/batch-signer.ts";
-import { deriveSecret } from "../platform/keys/derived-keys.ts";
-import { openOrCreateSigner } from "../platform/keys/file-signer.ts";
-import { readNotaryKeys } from "../platform/keys/own-keys.ts";
-import { createSealer, type SealCheck, type SealedContent } from "../platform/keys/row-seal.ts";
 
 export interface NotaryIssuer {
   /** The statements' `iss`: the key's thumbprint URI. */

@@ -13,8 +13,8 @@ import {
   encodeCbor,
 } from "@attestry/core";
 import { checkJson, type Schema, v } from "@attestry/core/internal/schema";
+import { type MarkerLocation, readMarker } from "@attestry/platform/internal/keys";
 import type { HeadRange } from "../log/head-range.ts";
-import { type MarkerLocation, readMarker } from "../platform/keys/marker-file.ts";
 
 /** Counts of what is stored beside the log. They only grow. */
 export interface MarkerCounts {

@@ -10,9 +10,9 @@ import { type TestContext, test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { pino } from "pino";
+import { startTestServer, type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { type Browser, createBrowser } from "../../test-kit/access/browser.ts";
 import { type OpenId, type ServeOptions, startOpenId } from "../../test-kit/access/open-id.ts";
-import { startTestServer, type TestServer, temporaryFolder } from "../../test-kit/notary.ts";
 
 interface Scene {
   readonly server: TestServer;

@@ -8,8 +8,8 @@ import { createPrivateKey } from "node:crypto";
 import { resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
+import { readPrivateFile } from "@attestry/platform/internal/system";
 import type * as OpenIdClient from "openid-client";
-import { readPrivateFile } from "../platform/system/private-file.ts";
 import type { Role } from "./roles.ts";
 import { isLoopbackHttp, type ProviderConfig } from "./sign-in-config.ts";
 

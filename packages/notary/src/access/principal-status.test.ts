@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { acceptLink } from "../../test-kit/access/staff.ts";
-import { startTestServer } from "../../test-kit/notary.ts";
 
 test("an invitation ends when its maker's passkey is reset, and a new passkey does not revive it", async (t) => {
   const { url, token } = await startTestServer(t);

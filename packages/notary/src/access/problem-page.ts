@@ -1,8 +1,8 @@
 /** The page after a failed sign-in: one sentence, and links to continue. No scripts, no external assets. */
 
 import type { ErrorCode } from "@attestry/core";
+import { sendPlainPage } from "@attestry/platform/internal/http";
 import type { FastifyReply } from "fastify";
-import { sendPlainPage } from "../platform/http/plain-page.ts";
 
 type Language = "en" | "es";
 

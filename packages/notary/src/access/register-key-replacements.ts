@@ -3,10 +3,10 @@
  * (docs/format/custody.md).
  */
 import { encodeCoseKey, equalBytes, handOverKind, keyThumbprint, thumbprintUri } from "@attestry/core";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { readNotaryKeys } from "@attestry/platform/internal/keys";
 import type { Logger } from "pino";
 import type { Notary } from "../notary/notary.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
-import { readNotaryKeys } from "../platform/keys/own-keys.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 
 /** An earlier key, and the entry in which a later one replaced it. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { openBareFeatures } from "../../test-kit/bare-features.ts";
+import { openBareFeatures } from "../../../server/test-kit/bare-features.ts";
 import { createRequestKeyGuard, type KeyedRequest } from "./request-keys.ts";
 
 const conflict = { code: "CONFLICT_EXISTS" };

@@ -6,8 +6,8 @@
 import { createHmac } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { batchCalls } from "@attestry/platform/internal/system";
 import { createSealedStore, defineSealedCollection, type SealedCollection } from "../log/state/sealed-collection.ts";
-import { batchCalls } from "../platform/system/batch-calls.ts";
 import type { AccessControl } from "./access-control.ts";
 import { type AccessRow, accessSchema } from "./access-schema.ts";
 

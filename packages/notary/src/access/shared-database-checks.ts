@@ -1,11 +1,11 @@
 /** The extra checks that access control needs when several notaries share its tables. */
 import { AttestryError, type PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
+import { thumbprintUrisOf } from "@attestry/platform/internal/keys";
 import type { HeadRange } from "../log/head-range.ts";
 import type { NotaryState } from "../log/map/notary-state.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { SealedNotes } from "../notary/peers/sealed-notes.ts";
-import { thumbprintUrisOf } from "../platform/keys/own-keys.ts";
 import type { AccessStore, StoredAction } from "./access-store.ts";
 import { type ActionHistory, readActionHistory } from "./state/action-history.ts";
 

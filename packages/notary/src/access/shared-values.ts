@@ -4,8 +4,8 @@
  */
 import { AttestryError, encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { countRows } from "@attestry/platform/internal/sql";
 import { createSealedStore, defineSealedCollection, type SealedCollection } from "../log/state/sealed-collection.ts";
-import { countRows } from "../platform/db/sql/simple-queries.ts";
 import type { AccessControl } from "./access-control.ts";
 import { type AccessRow, accessSchema } from "./access-schema.ts";
 import { decryptWithSecret, deriveSecret, encryptWithSecret, hashSecret } from "./secrets.ts";

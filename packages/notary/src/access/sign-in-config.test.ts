@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
-import { refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { refusal, startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { parseSignInConfig, readSignInConfig } from "./sign-in-config.ts";
 
 const entra = {

@@ -13,7 +13,7 @@ import {
   textMatching,
   v,
 } from "@attestry/core/internal/schema";
-import { locateSetting, readSettingsSection } from "../platform/settings/settings-file.ts";
+import { locateSetting, readSettingsSection } from "@attestry/platform/internal/settings-file";
 import { type Role, roles } from "./roles.ts";
 
 export interface ProviderConfig {

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { acceptLink, newMember } from "../../test-kit/access/staff.ts";
-import { startTestServer } from "../../test-kit/notary.ts";
 import { delayMsAfter } from "./slow-failed-sign-ins.ts";
 
 test("the fifth failure waits a second, and each further one twice as long, up to eight", () => {

@@ -4,9 +4,8 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError } from "@attestry/core";
+import { logSecurityEvent, networkOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { networkOf } from "../platform/http/rate-limit.ts";
-import { logSecurityEvent } from "../platform/http/security-hook.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {

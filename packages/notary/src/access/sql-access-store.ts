@@ -1,6 +1,7 @@
 /** The `AccessStore` in `access.db` or in a shared database; every write is durable before it resolves. */
-import { limitRows } from "../platform/db/sql/dialect.ts";
-import type { Sql, Tables } from "../platform/db/sql/schema-types.ts";
+
+import type { Sql, Tables } from "@attestry/platform/internal/db";
+import { limitRows } from "@attestry/platform/internal/sql";
 import type { AccessRow, AccessTables } from "./access-schema.ts";
 import type { AccessStore, Credential, StoredAction, StoredSession } from "./access-store.ts";
 import { isRole, type Role } from "./roles.ts";

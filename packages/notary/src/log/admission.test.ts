@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isAttestryError } from "@attestry/core";
-import { createIssuer, temporaryFolder } from "../../test-kit/notary.ts";
+import { createIssuer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { filesIn } from "../../test-kit/storage.ts";
 import { createAdmission, type StatementSource, withIssuerRefresh } from "./admission.ts";
 import { createIssuers } from "./issuers/issuers.ts";

@@ -14,7 +14,7 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
-import { batchCalls } from "../platform/system/batch-calls.ts";
+import { batchCalls } from "@attestry/platform/internal/system";
 import type { CheckEntitled } from "./entitlement.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/check-pool.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { findArchivedNote, listLastArchivedNotes } from "./archived-notes.ts";
 
 for (const sizes of [[], [4], [2, 3, 7, 9], [9, 7, 3, 2]])

@@ -8,8 +8,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { uptime } from "node:os";
 import { AttestryError } from "@attestry/core";
 import { v } from "@attestry/core/internal/schema";
+import { readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { readSavedJson } from "../platform/system/saved-file.ts";
 import type { UnconfirmedTime } from "./unconfirmed-time.ts";
 
 /** Another server's clock. */

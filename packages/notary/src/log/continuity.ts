@@ -19,8 +19,8 @@ import {
 } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { readPrivateFile, replacePrivateFile } from "../platform/system/private-file.ts";
 import type { HeadVerifier } from "./head-signer.ts";
 import { createLogReader } from "./log-reader.ts";
 import type { Head, LogStore } from "./store/log-store.ts";

@@ -5,8 +5,14 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { decodeUtf8, encodeUtf8, parseNote, parseProofFile, verify } from "@attestry/core";
 import { pino } from "pino";
-import { bytesOf, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
-import { auditData } from "../app/audit/audit-data.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import {
+  bytesOf,
+  startTestServer,
+  type TestServer,
+  temporaryFolder,
+  trustIn,
+} from "../../../server/test-kit/notary.ts";
 import { startWitness } from "../notary/witness/start-witness.ts";
 
 /** A notary whose entry 0 two witnesses cosigned. Returns the stored note, and a function that replaces it. */

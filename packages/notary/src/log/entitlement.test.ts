@@ -17,6 +17,8 @@ import {
 import { checkNotary, reachNotary } from "@attestry/core/client/judge";
 import { scanContentType } from "@attestry/core/row";
 import { freeClaims, notarysClaims } from "../../../core/test-kit/owned.ts";
+import { createFileSigner } from "../../../platform/src/keys/file-signer.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
 import {
   claimsOf,
   createIssuer,
@@ -27,10 +29,8 @@ import {
   type TestServer,
   temporaryFolder,
   trustIn,
-} from "../../test-kit/notary.ts";
+} from "../../../server/test-kit/notary.ts";
 import { loadNotaryIssuer } from "../access/notary-issuer.ts";
-import { auditData } from "../app/audit/audit-data.ts";
-import { createFileSigner } from "../platform/keys/file-signer.ts";
 
 const agency = { name: "Kent County" };
 const refused = "POLICY_AUTHORITY";

@@ -13,7 +13,7 @@ import {
 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { pino } from "pino";
-import { bytesOf, startTestServer, type TestServer, trustIn } from "../../test-kit/notary.ts";
+import { bytesOf, startTestServer, type TestServer, trustIn } from "../../../server/test-kit/notary.ts";
 
 const checkNotBefore = async (
   proof: Uint8Array,

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { leafHash, parseStatement, type Relation, type StatementClaims } from "@attestry/core";
 import fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
-import { createIssuer, randomDigest } from "../../test-kit/notary.ts";
+import { createIssuer, randomDigest } from "../../../server/test-kit/notary.ts";
 import { createNotary } from "../notary/create-notary.ts";
 import type { Notary } from "../notary/notary.ts";
 import { type EntryQuery, findEntries } from "./find-entries.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
-import { testCases } from "../../test-kit/cases.ts";
+import { testCases } from "../../../server/test-kit/cases.ts";
 import { createFirstCosignedFinder } from "./first-cosigned.ts";
 
 const rowOf = (size: number, name: string) => ({ size, note: encodeUtf8(`log\n\n— ${name} AAAAAAAAAAAA\n`) });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { parseNote } from "@attestry/core";
-import { randomDigest, temporaryFolder } from "../../test-kit/notary.ts";
+import { randomDigest, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { createHeadSigner, type LogKeys, openLogKeys } from "./head-signer.ts";
 import type { SignedHead } from "./store/log-store.ts";
 

@@ -31,8 +31,8 @@ import {
   type VerifierKey,
   verifySignature,
 } from "@attestry/core";
-import { createFileSigner, openOrCreateSigner, type Passphrase, readPublicKey } from "../platform/keys/file-signer.ts";
-import { createBoundedCache } from "../platform/system/bounded-cache.ts";
+import { createFileSigner, openOrCreateSigner, type Passphrase, readPublicKey } from "@attestry/platform/internal/keys";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 import { readKeyChanges } from "./key-change-files.ts";
 import type { CurrentHead, Head, SignedHead } from "./store/log-store.ts";
 

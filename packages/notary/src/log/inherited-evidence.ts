@@ -15,8 +15,8 @@ import {
   type VerifierKey,
 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { createBoundedCache } from "../platform/system/bounded-cache.ts";
 import type { AnchoredHead } from "./anchored-head.ts";
 import { type ArchivedNote, findArchivedNote, listLastArchivedNotes } from "./archived-notes.ts";
 import { findInvalidSignatures } from "./cosigned-notes.ts";

@@ -20,7 +20,7 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
-import { readPrivateFile, replacePrivateFile } from "../platform/system/private-file.ts";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
 import { issuerKey } from "./look-up-keys.ts";
 import type { LogStore, SignedHead } from "./store/log-store.ts";
 

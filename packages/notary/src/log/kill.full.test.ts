@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { checkConsistency, checkInclusion, decodeHex } from "@attestry/core";
 import { isFullDepth } from "../../../core/test-kit/runs.ts";
-import { bundled } from "../../test-kit/bundled.ts";
+import { bundled } from "../../../server/test-kit/bundled.ts";
 import { checkWholeLog, readAll } from "../../test-kit/log/check-whole-log.ts";
 import { collectAudit, temporaryFolder } from "../../test-kit/log/sample-log.ts";
 import { createLogReader } from "./log-reader.ts";

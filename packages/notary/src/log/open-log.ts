@@ -1,13 +1,9 @@
 /** Opens a notary's log with its keys and issuers, and checks that they belong together. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { checkMayMigrate } from "../platform/db/shared/shared-tables.ts";
-import { createVersionWatch } from "../platform/db/shared/version-watch.ts";
-import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
-import { lockFolder } from "../platform/db/sqlite/folder-lock-and-errors.ts";
-import type { Storage } from "../platform/db/storage.ts";
-import { openStorage } from "../platform/db/storage.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { type DatabaseSchema, lockFolder, openStorage, type Storage } from "@attestry/platform/internal/db";
+import { checkMayMigrate, createVersionWatch } from "@attestry/platform/internal/sql";
 import {
   createHeadSigner,
   createHeadVerifier,

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { v } from "@attestry/core/internal/schema";
-import { parseStoredJson } from "../platform/system/stored-json.ts";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 
 export const announcementName = "succession.json";
 

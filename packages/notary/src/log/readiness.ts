@@ -4,7 +4,7 @@
  */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { withTimeout } from "../platform/system/with-timeout.ts";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { Sequencer } from "./sequencer.ts";
 
 /** The time-out of the test write. */

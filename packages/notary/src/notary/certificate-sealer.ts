@@ -1,6 +1,6 @@
 /** Seals certificates as they are issued, so that each verifies like any other document of this notary. */
 import { isAttestryError, sealPdf } from "@attestry/core";
-import { createRateLimiter, type RateLimit } from "../platform/http/rate-limit.ts";
+import { createRateLimiter, type RateLimit } from "@attestry/platform/internal/http";
 import type { Notary } from "./notary.ts";
 
 /** Signs with the notary's own key, and registers. */

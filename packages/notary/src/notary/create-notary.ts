@@ -1,6 +1,14 @@
 /** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
 
 import { emptyTrust, type Trust, thumbprintUri } from "@attestry/core";
+import { createDataFolder, type DataFolder } from "@attestry/platform/internal/data-folder";
+import {
+  isRehearsalFolder,
+  readReopeningTime,
+  readRetirementReason,
+  warnOfNetworkShare,
+} from "@attestry/platform/internal/folder";
+import { readNotaryKeys } from "@attestry/platform/internal/keys";
 import { pino } from "pino";
 import { createAdmission, withIssuerRefresh } from "../log/admission.ts";
 import { createContinuityCheck, hasSignedHead } from "../log/continuity.ts";
@@ -24,12 +32,6 @@ import { createCheckPool } from "../log/signatures/check-pool.ts";
 import { createMapRoots, type MapRootsOptions } from "../log/status/map-roots.ts";
 import { createStatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
-import { createDataFolder, type DataFolder } from "../platform/folder/data-folder.ts";
-import { readReopeningTime } from "../platform/folder/last-reopening.ts";
-import { warnOfNetworkShare } from "../platform/folder/network-share.ts";
-import { readRetirementReason } from "../platform/folder/restore-markers.ts";
-import { readNotaryKeys } from "../platform/keys/own-keys.ts";
-import { isRehearsalFolder } from "../platform/own-notary/address-note.ts";
 import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";

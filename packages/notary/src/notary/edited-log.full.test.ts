@@ -5,7 +5,13 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeHex, leafHash, parseProofFile, parseStatement, withStatusProof } from "@attestry/core";
 import { judge, reachNotary, reachNotaryForMany } from "@attestry/core/client";
-import { bytesOf, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
+import {
+  bytesOf,
+  startTestServer,
+  type TestServer,
+  temporaryFolder,
+  trustIn,
+} from "../../../server/test-kit/notary.ts";
 import { createGroupedRegistration } from "./group-statements.ts";
 
 /** Starts a notary with four entries, each in its own batch. Entry 2 revokes entry 0. */

@@ -2,9 +2,9 @@
 import { encodeHex, type Statement } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import type { EntrySource } from "@attestry/core/internal/versions";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { type FoundEntry, findAllEntries } from "../log/find-entries.ts";
 import { digestIndexKeyOf, type WritableDigestIndex } from "../log/map/digest-index.ts";
-import { toIsoTime } from "../platform/system/iso-time.ts";
 import type { Notary } from "./notary.ts";
 
 type EntryReader = Pick<Notary, "find" | "statusesOf" | "entry">;

@@ -1,10 +1,11 @@
 /** The check of a notary's clock, against the servers that it uses anyway: witnesses, ledgers' nodes, the shared database. */
+
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { isLoopback } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import { type ClockCheck, createClockCheck, createHttpClock, type OtherClock } from "../log/clock-check.ts";
 import type { LogStore } from "../log/store/log-store.ts";
 import { loadUnconfirmedTime, type UnconfirmedTime } from "../log/unconfirmed-time.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
-import { isLoopback } from "../platform/system/loopback.ts";
 import type { NotaryOptions } from "./notary.ts";
 
 export async function createNotaryClockCheck(

@@ -3,6 +3,7 @@
 import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress, Trust } from "@attestry/core";
 import type { HistorySpan, TrustSources } from "@attestry/core/client";
 import type { WitnessGroup } from "@attestry/core/tlog";
+import type { DatabaseSchema, Storage } from "@attestry/platform/internal/db";
 import type { Logger } from "pino";
 import type { StatementSource } from "../log/admission.ts";
 import type { MissingHead } from "../log/continuity.ts";
@@ -23,8 +24,6 @@ import type { ExtractOptions } from "../pdf/extract.ts";
 import type { IssuedPaper } from "../pdf/paper.ts";
 import type { Letterhead } from "../pdf/paper-heading.ts";
 import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
-import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
-import type { Storage } from "../platform/db/storage.ts";
 import type { AnchoringStatus, AnchorSummary, ChosenAuthorities } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { RegisterContracts, RunBy } from "./anchoring/trust-sources.ts";

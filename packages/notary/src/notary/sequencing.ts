@@ -1,4 +1,6 @@
 /** Opens the sequencer, with the check of its clock and the maps that follow what it appends. */
+
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import type { Logger } from "pino";
 import { createClockCorrection } from "../log/clock-correction.ts";
 import type { ContinuityCheck } from "../log/continuity.ts";
@@ -10,7 +12,6 @@ import type { MismatchTracker } from "../log/map/mismatches.ts";
 import type { OpenedLog } from "../log/open-log.ts";
 import { createSequencer, type Sequencer } from "../log/sequencer.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
 import type { Notary, NotaryOptions } from "./notary.ts";
 import { createNotaryClockCheck } from "./notary-clock-check.ts";

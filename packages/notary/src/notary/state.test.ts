@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { concatBytes, decodeHex, encodeHex, encodeUtf8, parseStatement, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import { createIssuer, temporaryFolder } from "../../test-kit/notary.ts";
+import { createIssuer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { createNotaryState, padFacts } from "../log/map/notary-state.ts";
 import { createNotary } from "./create-notary.ts";
 

@@ -1,6 +1,7 @@
 /** The metrics of a notary's log, witnesses and anchors. */
+
+import { listWriteAheadFiles } from "@attestry/platform/internal/sqlite";
 import type { Registry } from "prom-client";
-import { listWriteAheadFiles } from "../platform/db/sqlite/wal-files.ts";
 import { addGauge, addLabeledGauge } from "./metrics/gauge.ts";
 import type { NotaryStatus } from "./notary.ts";
 

@@ -14,10 +14,10 @@ import {
 import { encodeStatusProof, parseStatusProof } from "@attestry/core/map";
 import { recordSubject, stepContentType } from "@attestry/core/register";
 import { positions } from "../../../core/test-kit/runs.ts";
-import { claimsOf, createIssuer, now, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { claimsOf, createIssuer, now, temporaryFolder, trustIn } from "../../../server/test-kit/notary.ts";
 import { loadNotaryIssuer } from "../access/notary-issuer.ts";
 import { successionKind } from "../log/log-succession.ts";
-import { dataFolder } from "../platform/folder/data-folder.ts";
 import { createNotary } from "./create-notary.ts";
 
 /** A notary with a clock that the test sets, and a clerk. */

@@ -4,8 +4,8 @@
  */
 import { AttestryError, encodeHex, equalBytes, parseStatement, type Statement } from "@attestry/core";
 import { checkMayRegister, type EntrySource } from "@attestry/core/internal/versions";
+import { alwaysAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 import type { AdmissionResult } from "../log/admission.ts";
-import { alwaysAwaited, yieldToRequests } from "../platform/system/yield-to-requests.ts";
 
 /** Checks the statements of one request. Dispose of it when they are in the log, or have failed. */
 export interface VersionCheck extends Disposable {

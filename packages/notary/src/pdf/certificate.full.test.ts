@@ -39,7 +39,7 @@ import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../../core/test-kit/log.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../../core/test-kit/time-stamps.ts";
-import { bytesOf, createIssuer, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { bytesOf, createIssuer, refusal, startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import type { AccessControl } from "../access/access-control.ts";
 import { createCertificateSealer } from "../notary/certificate-sealer.ts";
 import { createCertificate } from "./certificate.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
-import { builtInNames, extractOf, furtherNames } from "../../test-kit/names.ts";
+import { builtInNames, extractOf, furtherNames } from "../../../server/test-kit/names.ts";
 import { createExtract } from "./extract.ts";
 import { createRecordCertificate } from "./record-certificate.ts";
 import { loadFontsAddOn } from "./type/fonts-add-on.ts";

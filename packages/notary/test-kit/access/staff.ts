@@ -3,7 +3,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/internal/staff-client";
 import { type Hash, type PasskeyApproval, partyOf, type RegisterParty, writeApproval } from "@attestry/core/register";
 import { approveByPhone, type Said } from "../../../core/test-kit/passkey.ts";
-import { signerOf } from "../notary.ts";
+import { signerOf } from "../../../server/test-kit/notary.ts";
 import { type Browser, createBrowser } from "./browser.ts";
 
 export interface Member {

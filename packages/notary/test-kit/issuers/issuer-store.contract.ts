@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
+import { refusal } from "../../../server/test-kit/notary.ts";
 import type { Issuer, IssuerStore } from "../../src/log/issuers/issuer-store.ts";
-import { refusal } from "../notary.ts";
 
 /** A test's issuer storage: `open` opens the same one each time. */
 export interface IssuerFixture {

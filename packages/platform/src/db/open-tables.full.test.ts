@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { addMigration, first, second, testMigrations } from "../../../test-kit/migrations.contract.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { addMigration, first, second, testMigrations } from "../../test-kit/migrations.contract.ts";
+import { postgresForTests } from "../../test-kit/postgres/server.ts";
 import { dataFolder } from "../folder/data-folder.ts";
 import { openTables } from "./open-tables.ts";
 import { openStorage, type Storage } from "./storage.ts";

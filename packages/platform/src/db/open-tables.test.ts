@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { addMigration, first, second, testMigrations } from "../../../test-kit/migrations.contract.ts";
-import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
-import { filesIn } from "../../../test-kit/storage.ts";
+import { filesIn } from "../../../notary/test-kit/storage.ts";
+import { refusal, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { addMigration, first, second, testMigrations } from "../../test-kit/migrations.contract.ts";
 import { openTables } from "./open-tables.ts";
 
 testMigrations("SQLite", async (t) => filesIn(temporaryFolder(t)));

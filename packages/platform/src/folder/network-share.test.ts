@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { test } from "node:test";
 import { pino } from "pino";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { createNotary } from "../../notary/create-notary.ts";
-import { startWitness } from "../../notary/witness/start-witness.ts";
+import { createNotary } from "../../../notary/src/notary/create-notary.ts";
+import { startWitness } from "../../../notary/src/notary/witness/start-witness.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 
 const skip = process.platform === "win32" && "Windows tells a share by its path";
 

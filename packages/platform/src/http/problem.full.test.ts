@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError, type ErrorCode, errorCatalogue } from "@attestry/core";
-import { startVaultServer } from "../../../test-kit/http/vault.ts";
-import { startTestServer } from "../../../test-kit/notary.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { toProblem } from "./problem.ts";
 
 test("every code has its status, and Retry-After if a retry may help", () => {

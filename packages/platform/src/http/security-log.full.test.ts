@@ -3,8 +3,8 @@ import { mkdirSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pino } from "pino";
-import { startVaultServer } from "../../../test-kit/http/vault.ts";
-import { createIssuer, refusal, temporaryFolder } from "../../../test-kit/notary.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { createIssuer, refusal, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { openSecurityLog } from "./security-log.ts";
 
 /** Returns these members' values for each line of the security log. */

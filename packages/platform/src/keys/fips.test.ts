@@ -3,7 +3,7 @@ import crypto from "node:crypto";
 import { readdirSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
-import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 
 test("a FIPS provider with only ECDSA is refused before anything is created, and what it lacks is named", async (t) => {
   const pair = crypto.generateKeyPairSync("ec", { namedCurve: "P-256" });

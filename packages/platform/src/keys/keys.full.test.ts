@@ -5,8 +5,8 @@ import { chmod, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type ErrorCode, encodeUtf8, equalBytes, isAttestryError, verifySignature } from "@attestry/core";
-import { noOpenssl } from "../../../../core/test-kit/openssl.ts";
-import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { noOpenssl } from "../../../core/test-kit/openssl.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import {
   createFileSigner,
   createKeyFile,

@@ -3,9 +3,9 @@ import { createPrivateKey, generateKeyPairSync } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { deriveKeyringKey, encryptKeyring, newKdfParams } from "../../features/vault/keys/keyring-file.ts";
-import { openKeyring } from "../../features/vault/keys/local-keyring.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { deriveKeyringKey, encryptKeyring, newKdfParams } from "../../../vault/src/keys/keyring-file.ts";
+import { openKeyring } from "../../../vault/src/keys/local-keyring.ts";
 import { encodeKeyPem, parseKeyPem } from "./pkcs8.ts";
 
 const [typed, normal] = ["Mu\u0308ller\u00a0\uff11", "M\u00fcller 1"];

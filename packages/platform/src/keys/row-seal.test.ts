@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createIssuer } from "../../../test-kit/notary.ts";
+import { createIssuer } from "../../../server/test-kit/notary.ts";
 import { createSeal, createSealCheck, createSealer } from "./row-seal.ts";
 
 test("a seal that was just made or checked passes for no other content, and under no other keys", async () => {

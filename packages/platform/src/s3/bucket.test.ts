@@ -3,18 +3,18 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
-import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { checkBackupStore } from "../../../test-kit/backup-store.contract.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { openBackupStore } from "../../../server/src/app/backup/repository/open-backup-store.ts";
+import { checkBackupStore } from "../../../server/test-kit/backup-store.contract.ts";
 import {
   checkBucket,
   checkLockedBackup,
   checkLockedVault,
   checkRepeatedWrites,
-} from "../../../test-kit/s3/bucket.contract.ts";
-import { type MockAnswer, type MockS3, refuse, startMockS3 } from "../../../test-kit/s3/mock.ts";
-import { randomSegment } from "../../../test-kit/vault/segments.ts";
-import { openBackupStore } from "../../app/backup/repository/open-backup-store.ts";
-import { openS3Store } from "../../features/vault/objects/s3-store.ts";
+} from "../../../server/test-kit/s3/bucket.contract.ts";
+import { openS3Store } from "../../../vault/src/objects/s3-store.ts";
+import { randomSegment } from "../../../vault/test-kit/segments.ts";
+import { type MockAnswer, type MockS3, refuse, startMockS3 } from "../../test-kit/s3/mock.ts";
 import { openBucket } from "./bucket.ts";
 import { bucketUrl } from "./s3-address.ts";
 

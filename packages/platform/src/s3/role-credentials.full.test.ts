@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
-import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { type MockAnswer, refuse, startMockS3 } from "../../../test-kit/s3/mock.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { type MockAnswer, refuse, startMockS3 } from "../../test-kit/s3/mock.ts";
 import { findAddOn } from "../system/add-ons.ts";
 import { openBucket } from "./bucket.ts";
 

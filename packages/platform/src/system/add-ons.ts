@@ -24,29 +24,35 @@ export interface AddOn {
 }
 
 export const addOns: Readonly<Record<AddOnName, AddOn>> = {
-  access: { folder: new URL("../../../add-ons/access/", import.meta.url), about: "Access files, for attestry guard" },
-  aws: { folder: new URL("../../../add-ons/aws/", import.meta.url), about: "roles of ECS, EKS and EC2, for S3" },
-  azure: { folder: new URL("../../../../azure/sdk/", import.meta.url), about: "Azure's storage and keys; SQL Server" },
+  access: {
+    folder: new URL("../../../server/add-ons/access/", import.meta.url),
+    about: "Access files, for attestry guard",
+  },
+  aws: { folder: new URL("../../../server/add-ons/aws/", import.meta.url), about: "roles of ECS, EKS and EC2, for S3" },
+  azure: { folder: new URL("../../../azure/sdk/", import.meta.url), about: "Azure's storage and keys; SQL Server" },
   fabric: {
-    folder: new URL("../../../add-ons/fabric/", import.meta.url),
+    folder: new URL("../../../server/add-ons/fabric/", import.meta.url),
     about: "Hyperledger Fabric, for attestry up --fabric",
   },
   fonts: {
-    folder: new URL("../../../add-ons/fonts/", import.meta.url),
+    folder: new URL("../../../server/add-ons/fonts/", import.meta.url),
     about: "further scripts on extracts and certificates",
   },
   hsm: {
-    folder: new URL("../../../add-ons/hsm/", import.meta.url),
+    folder: new URL("../../../server/add-ons/hsm/", import.meta.url),
     about: "hardware modules (PKCS#11); needs a C++ compiler",
   },
-  mqtt: { folder: new URL("../../../add-ons/mqtt/", import.meta.url), about: "MQTT topics, for attestry record" },
+  mqtt: {
+    folder: new URL("../../../server/add-ons/mqtt/", import.meta.url),
+    about: "MQTT topics, for attestry record",
+  },
   mysql: {
-    folder: new URL("../../../add-ons/mysql/", import.meta.url),
+    folder: new URL("../../../server/add-ons/mysql/", import.meta.url),
     about: "MySQL and MariaDB, for attestry guard",
   },
-  postgres: { folder: new URL("../../../add-ons/postgres/", import.meta.url), about: "PostgreSQL" },
+  postgres: { folder: new URL("../../../server/add-ons/postgres/", import.meta.url), about: "PostgreSQL" },
   windows: {
-    folder: new URL("../../../add-ons/windows/", import.meta.url),
+    folder: new URL("../../../server/add-ons/windows/", import.meta.url),
     about: "Windows services; keys in Windows' VBS, for attestry record",
   },
 };

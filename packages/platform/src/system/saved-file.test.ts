@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { v } from "@attestry/core/internal/schema";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { readSavedJson } from "./saved-file.ts";
 
 test("a saved file that is missing or has another form reads as none, and one that cannot be read is an error", (t) => {

@@ -18,10 +18,10 @@ import {
   parseTimeStampToken,
 } from "@attestry/core/timestamp";
 import fc from "fast-check";
-import { pem } from "../../../../core/test-kit/certificates.ts";
-import { noOpenssl, opensslFolder } from "../../../../core/test-kit/openssl.ts";
-import { runs } from "../../../../core/test-kit/runs.ts";
-import { day, now, testAuthority, testSigner } from "../../../test-kit/tsa.ts";
+import { pem } from "../../../core/test-kit/certificates.ts";
+import { noOpenssl, opensslFolder } from "../../../core/test-kit/openssl.ts";
+import { runs } from "../../../core/test-kit/runs.ts";
+import { day, now, testAuthority, testSigner } from "../../../notary/test-kit/tsa.ts";
 import { createAuthorityCertificates } from "./authority-certificates.ts";
 import { createTimeStampAuthority } from "./time-stamp-authority.ts";
 

@@ -3,9 +3,16 @@ import { after, test } from "node:test";
 import { encodeBase64, encodeCheckpoint, sha256 } from "@attestry/core";
 import { checkTimeStamp } from "@attestry/core/timestamp";
 import { type AnchorTarget, awaitFinality, type Ledger } from "@attestry/ledger";
-import { noOpenssl, opensslAuthority, opensslFolder } from "../../../../core/test-kit/openssl.ts";
-import { refusal } from "../../../test-kit/notary.ts";
-import { now, serve, serveAnswers, type TestAuthority, testAuthority, testSigner } from "../../../test-kit/tsa.ts";
+import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
+import {
+  now,
+  serve,
+  serveAnswers,
+  type TestAuthority,
+  testAuthority,
+  testSigner,
+} from "../../../notary/test-kit/tsa.ts";
+import { refusal } from "../../../server/test-kit/notary.ts";
 import { createTimeStampLedger } from "./time-stamp-ledger.ts";
 
 const openssl = opensslFolder();

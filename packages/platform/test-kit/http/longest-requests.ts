@@ -1,7 +1,8 @@
 /** Requests that each give one of a route's texts the greatest length that its schema allows. */
-import { columnWidths } from "../../src/platform/db/sql/dialect.ts";
-import { type Schema, sample } from "../registers/probes.ts";
-import type { Route } from "../simulation/withdrawals/world.ts";
+
+import { type Schema, sample } from "../../../registers/test-kit/probes.ts";
+import type { Route } from "../../../server/test-kit/simulation/withdrawals/world.ts";
+import { columnWidths } from "../../src/db/sql/dialect.ts";
 
 /** One text that a route takes. */
 export interface TextInput {

@@ -5,7 +5,7 @@ import { chmodSync, existsSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { TestContext } from "node:test";
 import { findPort } from "../../../network/src/free-ports.ts";
-import { temporaryFolder } from "../notary.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { unprivilegedUser } from "./server.ts";
 
 const pgbouncer = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin"]

@@ -8,8 +8,8 @@ import { once } from "node:events";
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { encodeHex } from "@attestry/core";
-import { openSequencer, origin, sampleEntry } from "../log/sample-log.ts";
-import { openLogAt } from "../storage.ts";
+import { openSequencer, origin, sampleEntry } from "../../../notary/test-kit/log/sample-log.ts";
+import { openLogAt } from "../../../notary/test-kit/storage.ts";
 
 const [url = "", word = ""] = process.argv.slice(2);
 let isEnding = false;

@@ -1,6 +1,6 @@
 /** Stands in for SQL Server's connections: it records every statement, and answers each with the same rows. */
-import type { Database } from "../../src/platform/db/shared/shared-database.ts";
-import { openDatabase, serverInfoQuery } from "../../src/platform/db/sqlserver/sqlserver-database.ts";
+import type { Database } from "../../src/db/shared/shared-database.ts";
+import { openDatabase, serverInfoQuery } from "../../src/db/sqlserver/sqlserver-database.ts";
 import type { NamedStatement } from "./named-statement.ts";
 
 type Rows = readonly Readonly<Record<string, unknown>>[];

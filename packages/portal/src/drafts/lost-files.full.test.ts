@@ -1,7 +1,7 @@
 // A form whose attached file the browser has deleted, as it may when the disk fills up.
 import { test } from "node:test";
-import { countyAt } from "../../../server/test-kit/registers/county.ts";
-import { register } from "../../../server/test-kit/registers/court.ts";
+import { countyAt } from "../../../registers/test-kit/county.ts";
+import { register } from "../../../registers/test-kit/court.ts";
 import { look, openPage, startPortal } from "../../test-kit/browser.ts";
 import { attach, fill, follow, sees } from "../../test-kit/office/day.ts";
 import { passkeyHolder } from "../../test-kit/passkeys.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { Page } from "playwright-core";
-import { paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
+import { paper, startInstruments } from "../../../registers/test-kit/counter.ts";
 import {
   checkAccessibility,
   checkReflow,

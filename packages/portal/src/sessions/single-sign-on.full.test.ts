@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { startOpenId } from "../../../server/test-kit/access/open-id.ts";
+import { startOpenId } from "../../../notary/test-kit/access/open-id.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { openBrowser, openPage, screenshot, startPortal } from "../../test-kit/browser.ts";
 import { endSession } from "../../test-kit/staff.ts";

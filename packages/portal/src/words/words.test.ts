@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { test } from "node:test";
-import { en } from "../../../server/src/pdf/words/en.ts";
-import { es } from "../../../server/src/pdf/words/es.ts";
+import { en } from "../../../notary/src/pdf/words/en.ts";
+import { es } from "../../../notary/src/pdf/words/es.ts";
 
 /** Every text by its key. For a function, the string literals in its source. */
 function textsOf(value: unknown, key: string): [key: string, text: string][] {
@@ -124,10 +124,10 @@ test("pages, papers, mails and profiles use none of the retired English words", 
   const sources = readLines(
     dictionariesOf("en"),
     "packages/demo/src/page/**/*.{ts,tsx}",
-    "packages/server/src/pdf/*.ts",
-    "packages/server/src/pdf/words/en.ts",
+    "packages/notary/src/pdf/*.ts",
+    "packages/notary/src/pdf/words/en.ts",
     "packages/server/src/features/**/{*-messages,*-texts,*-mails,describe-*}.ts",
-    "packages/server/templates/*/{profile,changes,comparisons}.json",
+    "packages/registers/templates/*/{profile,changes,comparisons}.json",
     "packages/core/src/register/profile/profile-labels.ts",
   );
   const retiredInPages: RetiredWords = [
@@ -144,7 +144,7 @@ test("the portal, the emails and the server's checks use the glossary's vocabula
   const sources = readLines(
     dictionariesOf("en"),
     "packages/server/src/app/checks/codes/*.ts",
-    "packages/server/src/features/guards/alarm-notices.ts",
+    "extensions/guard/src/server/alarm-notices.ts",
     "packages/server/src/features/staff/recovery-recorder.ts",
     "packages/server/src/features/**/{*-messages,*-texts,*-mails}.ts",
   );
@@ -205,7 +205,7 @@ test("the Spanish is that of the United States", () => {
     "packages/{portal,server,demo}/src/**/*.{ts,tsx}",
     "extensions/*/src/{server,pages,words}/**/*.{ts,tsx}",
     "packages/core/src/{text,register}/**/*.ts",
-    "packages/server/templates/*/*.json",
+    "packages/registers/templates/*/*.json",
   );
   const hasSpanish = /[áéíóúñ¿«]|\bes\b/;
   const fileOf = (place: string): string => place.replace(/:\d+$/, "");

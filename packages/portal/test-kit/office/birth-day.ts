@@ -1,7 +1,7 @@
 /** A day at a register of births: from a parent's declaration on a phone to the certificate. */
 import assert from "node:assert/strict";
 import { localize, parseProfile, profileLabelOf } from "@attestry/core/internal/register";
-import { countyAt, opening } from "../../../server/test-kit/registers/county.ts";
+import { countyAt, opening } from "../../../registers/test-kit/county.ts";
 import { words as en } from "../../src/words/en/register-application.ts";
 import { words as es } from "../../src/words/es/register-application.ts";
 import {

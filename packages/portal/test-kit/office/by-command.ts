@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Json, runJson } from "../../../cli/test-kit/program.ts";
-import { officeAt, paper } from "../../../server/test-kit/registers/counter.ts";
+import { officeAt, paper } from "../../../registers/test-kit/counter.ts";
 import type { Office } from "./office.ts";
 import type { Task, Way } from "./walker.ts";
 

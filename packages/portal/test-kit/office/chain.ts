@@ -5,8 +5,8 @@
 import type { TestContext } from "node:test";
 import { anvilAccountKey, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
-import { evmLedger } from "../../../server/src/notary/anchoring/evm/evm-ledger.ts";
-import type { LedgerConfig } from "../../../server/src/notary/anchoring/ledger-config.ts";
+import { evmLedger } from "../../../notary/src/notary/anchoring/evm/evm-ledger.ts";
+import type { LedgerConfig } from "../../../notary/src/notary/anchoring/ledger-config.ts";
 
 export interface Chain {
   readonly ledger: LedgerConfig;

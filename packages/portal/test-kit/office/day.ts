@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
-import type { Mail } from "../../../server/test-kit/mail.ts";
+import type { Mail } from "../../../notary/test-kit/mail.ts";
 import type { PasskeyHolder } from "../passkeys.ts";
 import { type TestFile, testFile } from "../records.ts";
 import type { Device } from "./device.ts";

@@ -4,8 +4,8 @@
  * halves the cost of some fifty forms.
  */
 import type { Page } from "playwright-core";
-import { passOf } from "../../../server/test-kit/register.ts";
-import { paper } from "../../../server/test-kit/registers/counter.ts";
+import { paper } from "../../../registers/test-kit/counter.ts";
+import { passOf } from "../../../registers/test-kit/register.ts";
 import { words } from "../../src/words/en/register-application.ts";
 import { words as counter } from "../../src/words/en/register-counter.ts";
 import { words as importing } from "../../src/words/en/register-import.ts";

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import type { RegisterRecord } from "@attestry/core/client";
 import { hasCounter, parseProfile } from "@attestry/core/internal/register";
 import { parseRules, type RegisterParty, type StepRule } from "@attestry/core/register";
-import { loadTemplates } from "../../../server/src/features/registers/store/state/templates.ts";
-import { paper } from "../../../server/test-kit/registers/counter.ts";
+import { loadTemplates } from "../../../registers/src/store/state/templates.ts";
+import { paper } from "../../../registers/test-kit/counter.ts";
 import type { Move, Walk } from "./moves.ts";
 import type { Office } from "./office.ts";
 

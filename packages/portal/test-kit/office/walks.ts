@@ -6,8 +6,8 @@
 
 import { parseProfile } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
-import { loadTemplates } from "../../../server/src/features/registers/store/state/templates.ts";
-import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
+import { loadTemplates } from "../../../registers/src/store/state/templates.ts";
+import { daysAgo } from "../../../registers/test-kit/vital.ts";
 import { deriveWalk } from "./derived-walk.ts";
 import type { Walk } from "./moves.ts";
 

@@ -7,7 +7,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { shippedRules } from "@attestry/core/register";
-import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import { look, openBrowser, screenshot } from "../browser.ts";
 import { sessionOf } from "../staff.ts";
 import { declareBirth } from "./birth-day.ts";

@@ -4,15 +4,15 @@ import { randomBytes } from "node:crypto";
 import type { TestContext } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
 import type { Page } from "playwright-core";
-import type { Role } from "../../../server/src/access/roles.ts";
+import { startFeed } from "../../../../extensions/feeds/test-kit/pages/county-feed.ts";
+import type { Role } from "../../../notary/src/access/roles.ts";
+import { officeAt, paper, startInstruments } from "../../../registers/test-kit/counter.ts";
+import { countyAt, createPeople, populate } from "../../../registers/test-kit/county.ts";
 import { startVaultServer, type VaultServer } from "../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
-import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
-import { countyAt, createPeople, populate } from "../../../server/test-kit/registers/county.ts";
 import { builtPortal, type OpenOptions, openPage } from "../browser.ts";
 import { register } from "../records.ts";
 import { sessionOf } from "../staff.ts";
-import { startFeed } from "./county-feed.ts";
 
 export interface BusyCounty {
   readonly server: VaultServer;

@@ -1,6 +1,6 @@
 /** Types into every form of the open page, and checks that neither an ended session nor a reload loses the input. */
 import type { Page } from "playwright-core";
-import type { Role } from "../../../server/src/access/roles.ts";
+import type { Role } from "../../../notary/src/access/roles.ts";
 import { endSession, signInElsewhere } from "../staff.ts";
 import type { BusyCounty } from "./busy-county.ts";
 

@@ -2,7 +2,7 @@
  * The mails about registers, in each language. Mail is not confidential, so they contain no text that a subscriber typed.
  * They have a record's number only if its register is public, and a name only as the public index shows it.
  */
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
+import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 
 export type AlertKind =
   | "approval"

@@ -10,16 +10,17 @@ import type { NewFollow } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { partiesOf } from "@attestry/core/register";
-import type { Logger } from "pino";
-import type { RestrictedModeWatch } from "../../../notary/restricted-mode/restricted-mode.ts";
-import { countRows, selectRows } from "../../../platform/db/sql/simple-queries.ts";
-import type { PostResponse, PrivateNetworks } from "../../../platform/http/public-address.ts";
+import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
 import {
   encodeWebhookSecret,
   maxRetryDelaySeconds,
+  type PostResponse,
+  type PrivateNetworks,
   postWebhook,
   retryDelaySecondsAfter,
-} from "../../../platform/http/webhook.ts";
+} from "@attestry/platform/internal/http";
+import { countRows, selectRows } from "@attestry/platform/internal/sql";
+import type { Logger } from "pino";
 import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
 import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store/register-store.ts";
 import { alertCheckWindowSeconds, followTargetsOf, newsOf, sentAlertSealContentOf } from "../store/state/due-alerts.ts";

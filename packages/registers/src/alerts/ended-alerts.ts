@@ -5,10 +5,10 @@
 import { hasCode } from "@attestry/core/internal/fallback";
 import { localize } from "@attestry/core/internal/register";
 import { isGranted, type Rules } from "@attestry/core/register";
+import type { PublicMail } from "@attestry/notary/internal/notices";
+import { limitRows } from "@attestry/platform/internal/sql";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { PublicMail } from "../../../access/notices/notices.ts";
-import { limitRows } from "../../../platform/db/sql/dialect.ts";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { RegisterStore, Subscription } from "../store/register-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { alertMailTexts } from "./alert-mail-texts.ts";

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import crypto, { randomUUID } from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { folderWithKeysOf } from "../../../../test-kit/notary.contract.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
-import { clerk, openCounter, type TestCounter } from "../../../../test-kit/registers/open-counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { folderWithKeysOf } from "../../../server/test-kit/notary.contract.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { clerk, openCounter, type TestCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 
 const postgres = postgresForTests();

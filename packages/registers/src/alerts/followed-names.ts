@@ -3,7 +3,7 @@
  * name would give the name away. All are read once; after that, the log says whose followers any notary has changed.
  */
 import { createLock } from "@attestry/core/lock";
-import { alwaysAwaited, inChunks } from "../../../platform/system/yield-to-requests.ts";
+import { alwaysAwaited, inChunks } from "@attestry/platform/internal/system";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { createTypedNameIndex, type TypedNameIndex } from "../fields/names/name-index.ts";
 import type { RegisterStore } from "../store/register-store.ts";

@@ -2,9 +2,8 @@
 import { addAbortListener } from "node:events";
 import { hasCode } from "@attestry/core/internal/fallback";
 import { isPublicRegister, recordsOf } from "@attestry/core/register";
+import type { PublicMail, PublicMailMessage } from "@attestry/notary/internal/notices";
 import type { Logger } from "pino";
-import type { PublicMailMessage } from "../../../access/notices/notice-channels.ts";
-import type { PublicMail } from "../../../access/notices/notices.ts";
 import { isRecordParty } from "../records/audience/viewer-grants.ts";
 import type { NewsItem, Subscription } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";

@@ -6,8 +6,8 @@
 import { createHash, hkdfSync } from "node:crypto";
 import { type Schema, tryParseJson, v } from "@attestry/core/internal/schema";
 import type { RegisterParty } from "@attestry/core/register";
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
+import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 import type { Secrets } from "../store/secrets/secrets.ts";
 
 export interface Mailbox {

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { IndexLine } from "@attestry/core/client";
 import fc from "fast-check";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { runs } from "../../../../../core/test-kit/runs.ts";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { personArbitrary } from "../../../../test-kit/registers/name-pairs.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { runs } from "../../../core/test-kit/runs.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { personArbitrary } from "../../test-kit/name-pairs.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

@@ -1,5 +1,5 @@
 /** Finds alerts that are missing from the queue according to proved state, raises an alarm, and queues them again. */
-import { createSealCheck } from "../../../platform/keys/row-seal.ts";
+import { createSealCheck } from "@attestry/platform/internal/keys";
 import type { RegisterStore } from "../store/register-store.ts";
 import { alertCheckWindowSeconds, filterQueueable, findMissingAlerts } from "../store/state/due-alerts.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import type { Change } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { startMailServer } from "../../../../test-kit/mail.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { clientOf, createPerson, fillOffices } from "../../../../test-kit/register.ts";
-import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { clientOf, createPerson, fillOffices } from "../../test-kit/register.ts";
+import { startOnLedger } from "../../test-kit/voting-ledger.ts";
 
 test("a removed official is no longer asked by mail to approve", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { decodeBase64Url } from "@attestry/core";
 import { encodeStep, matchesRequest, parseRules, parseStep, type Step } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { hashOf } from "../../../../test-kit/register.ts";
-import { approveLedger } from "../../../../test-kit/registers/approve-ledger.ts";
-import { countyAt, createPeople, opening } from "../../../../test-kit/registers/county.ts";
-import { localLedger } from "../../../notary/anchoring/evm/local-ledger.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { localLedger } from "../../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { approveLedger } from "../../test-kit/approve-ledger.ts";
+import { countyAt, createPeople, opening } from "../../test-kit/county.ts";
+import { hashOf } from "../../test-kit/register.ts";
 
 test("a parent can check the commitment to a hidden report, and a wrong number gets a similar answer", async (t) => {
   const data = temporaryFolder(t);

@@ -14,7 +14,7 @@ import {
   partyOf,
   signApproval,
 } from "@attestry/core/register";
-import { createIssuer, startTestServer } from "../../../../test-kit/notary.ts";
+import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
 
 const day = 24 * 3600;
 

@@ -20,7 +20,7 @@ import {
   type Step,
   type WrittenApproval,
 } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { findFieldFault, findStorageFault, newNumbersOf, newParcelsOf } from "../fields/field-faults.ts";
 import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";

@@ -7,9 +7,9 @@
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
 import { type RegisterParty, recordsOf } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
-import type { Actor, Vault } from "../../vault/vault.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { paperContentTypes } from "@attestry/vault/internal/papers";
+import type { Actor, Vault } from "@attestry/vault/internal/vault";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { mayAnswerRequests } from "../records/audience/viewer-grants.ts";
 import type { ApplicationNote, DocumentNote } from "../store/register-store.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import { type Change, changeHash, encodeStep, orderHash, parseRules } from "@attestry/core/register";
-import { answer, clientOf, createPerson, hashOf, phone, startRegister } from "../../../../test-kit/register.ts";
+import { answer, clientOf, createPerson, hashOf, phone, startRegister } from "../../test-kit/register.ts";
 
 const transfer = (from: string, to: string, share: readonly [number, number] = [1, 1]): Change[] => [
   { verb: "move", from: { party: from }, to: { party: to }, share },

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import type { ApplicationState, RegisterValue } from "@attestry/core/client";
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { clientOf, createPerson, hashOf, startRegister } from "../../../../test-kit/register.ts";
-import { countyAt } from "../../../../test-kit/registers/county.ts";
+import { clockFrom } from "../../../server/test-kit/clock.ts";
+import { countyAt } from "../../test-kit/county.ts";
+import { clientOf, createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
 
 const unnamed = "It looks like another record. A registrar can see which.";
 

@@ -1,6 +1,6 @@
 import { decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { liftsOf, partyOf, type RegisterParty, readApproval, type WrittenApproval } from "@attestry/core/register";
-import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 
 /** Approvals as input to the engine: who signed, and which blocking entries they waive for the step. */
 export interface ApprovalInput {

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { AttestryError } from "@attestry/core";
 import { renameRules } from "@attestry/core/internal/register";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { hashOf } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, opening } from "../../../../test-kit/registers/county.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { clockFrom } from "../../../server/test-kit/clock.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening } from "../../test-kit/county.ts";
+import { hashOf } from "../../test-kit/register.ts";
 import { loadTemplates } from "../store/state/templates.ts";
 
 const { officer, clerk, owner, stranger } = createPeople();

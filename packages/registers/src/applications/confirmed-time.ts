@@ -1,6 +1,6 @@
 /** Prevents unconfirmed time (`log/unconfirmed-time.ts`) from deciding an application. */
 import { type Decision, recordsOf, type Step } from "@attestry/core/register";
-import { confirmClockHint } from "../../../log/unconfirmed-time.ts";
+import { confirmClockHint } from "@attestry/notary/internal/log";
 import type { ApplicationStatus } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { isUnsigned } from "./evaluator.ts";

@@ -14,13 +14,13 @@ import {
   writeApproval,
 } from "@attestry/core/register";
 import { pino } from "pino";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { createPerson, hashOf, startRegister } from "../../../../test-kit/register.ts";
-import { filesIn } from "../../../../test-kit/storage.ts";
-import { loadNotaryIssuer } from "../../../access/notary-issuer.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
-import { createNotary } from "../../../notary/create-notary.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../notary/src/notary/create-notary.ts";
+import { filesIn } from "../../../notary/test-kit/storage.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
 import { openRegisters } from "../open-registers.ts";
 import { anonymousViewer as publicViewer } from "../records/audience/viewer.ts";
 import { openRegisterStore } from "../store/register-store.ts";

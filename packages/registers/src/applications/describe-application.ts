@@ -5,7 +5,7 @@
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
 import { type Decision, findVacancies, type Missing, type RegisterParty, type Rules } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { isDecided, isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { ApplicationOutcome } from "./advance-application.ts";

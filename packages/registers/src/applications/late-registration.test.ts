@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { createPeople, opening } from "../../../../test-kit/registers/county.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../test-kit/registers/vital.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { createPeople, opening } from "../../test-kit/county.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../test-kit/vital.ts";
 
 test("a birth of more than a year ago is registered only by its own step, with a senior officer", async (t) => {
   const people = createPeople();

@@ -3,7 +3,7 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import type { RegisterParty } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { readActingRules } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";

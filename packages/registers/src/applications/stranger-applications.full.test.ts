@@ -5,7 +5,8 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type ApplicationState, createRegisterClient } from "@attestry/core/client";
 import { type Change, encodeStep, writeApproval } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
 import {
   answer,
   clientOf,
@@ -15,8 +16,7 @@ import {
   type RegisterStage,
   startRegister,
   tokenWith,
-} from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../../test-kit/registers/county.ts";
+} from "../../test-kit/register.ts";
 import { checkWebhookLimits } from "../alerts/subscription-limits.ts";
 import { defaultStrangerLimits } from "../store/state/stranger-quota.ts";
 

@@ -2,8 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import { createThreadPool } from "@attestry/files/internal/threads";
-import type { AuditBookmarks } from "../../../log/audit/bookmarks.ts";
-import type { AuditFinding } from "../../../log/audit/finding.ts";
+import type { AuditBookmarks, AuditFinding } from "@attestry/notary/internal/audit";
 import type { RegisterStore } from "../store/register-store.ts";
 import { findNthRecordAfter } from "../store/tables/record-queries.ts";
 import { type CheckedRange, createRangeCheck, type RecordRange, recordsPerRange } from "./check-record-range.ts";

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import type { Change } from "@attestry/core/register";
-import { createPerson, startRegister } from "../../../../test-kit/register.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
 
 test("the audit reports a title that was reverted to its seller by removing the sale from its history", async (t) => {
   const { server, apply, ownTitle, officer } = await startRegister(t);

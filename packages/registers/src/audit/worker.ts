@@ -2,8 +2,8 @@
 
 import { workerData } from "node:worker_threads";
 import { serveTasks } from "@attestry/files/internal/serve";
-import { openStorage } from "../../../platform/db/storage.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { openStorage } from "@attestry/platform/internal/db";
 import { openRegisterStore } from "../store/register-store.ts";
 import { createRangeCheck } from "./check-record-range.ts";
 import type { StorageLocation } from "./check-records.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { IndexCorrection, Shielding } from "@attestry/core/client";
 import { counterFields } from "@attestry/core/internal/register";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer, type Viewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

@@ -2,7 +2,7 @@
 import { type CheckName, openSealedPdf, parseProofFile, sha256, type Trust, verify } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { listSeals } from "@attestry/core/internal/proofs";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import { counterRefusalError } from "./record-instrument.ts";
 import { findStampFacts, type StampFacts } from "./stamp-facts.ts";
 

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leafHash, openSealedPdf, parseProofFile, sealPdf, sha256 } from "@attestry/core";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { noPdfText, officeAt, startInstruments, textOf } from "../../../../test-kit/registers/counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { noPdfText, officeAt, startInstruments, textOf } from "../../test-kit/counter.ts";
 
 test("a copy's certificate says that it is a copy, and falls with its sealed original", {
   skip: noPdfText,

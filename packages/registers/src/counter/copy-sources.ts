@@ -11,7 +11,7 @@ import {
 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { type CopySource, listSeals, upgradeNoticeSubject } from "@attestry/core/internal/proofs";
-import { createThreadSigner } from "../../../platform/keys/file-signer.ts";
+import { createThreadSigner } from "@attestry/platform/internal/keys";
 
 /**
  * The seals are not verified here, since verifiers check each entry that a copy names. The hash of another log's

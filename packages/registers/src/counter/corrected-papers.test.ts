@@ -1,9 +1,9 @@
 // The papers of an instrument whose index was corrected.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { noPdfText, paper, textOf } from "../../../../test-kit/registers/counter.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../../access/roles.ts";
+import { localPrincipal } from "../../../notary/src/access/roles.ts";
+import { noPdfText, paper, textOf } from "../../test-kit/counter.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { registrarViewer } from "../records/audience/viewer.ts";
 import type { PaperKind } from "./render-paper.ts";
 

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { CounterTerms, RegisterProfile } from "@attestry/core/client";
 import { checkCounterTerms, hasCounter, parseProfile } from "@attestry/core/internal/register";
 import type { RegisterParty } from "@attestry/core/register";
-import { can, type Principal } from "../../../access/roles.ts";
+import { can, type Principal } from "@attestry/notary/internal/access";
 import { holdsOffice } from "../records/audience/viewer-grants.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { ReadContext } from "../store/state/register-context.ts";

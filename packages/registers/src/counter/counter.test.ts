@@ -3,16 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, openSealedPdf, sha256, verify } from "@attestry/core";
 import { createCounterClient, createRegisterClient } from "@attestry/core/client";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { startTestServer, trustIn } from "../../../../test-kit/notary.ts";
-import {
-  noPdfText,
-  officeAt,
-  paper,
-  secretArea,
-  startInstruments,
-  textOf,
-} from "../../../../test-kit/registers/counter.ts";
+import { clockFrom } from "../../../server/test-kit/clock.ts";
+import { startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
+import { noPdfText, officeAt, paper, secretArea, startInstruments, textOf } from "../../test-kit/counter.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 
 test("the time of receipt is the office's own", () => {

@@ -4,11 +4,14 @@ import type { LaterInstrument } from "@attestry/core/client";
 import { formatDay } from "@attestry/core/internal/format";
 import { publishableGrantsOf } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
-import { laterInstrumentSections, onRecordNoticeOf } from "../../../pdf/on-record.ts";
-import type { Paper } from "../../../pdf/paper.ts";
-import { certificationOf } from "../../../pdf/profile-certification.ts";
-import { reviewNoticeOf } from "../../../pdf/review-notice.ts";
-import { voidNoticesOf } from "../../../pdf/void-notice.ts";
+import type { Paper } from "@attestry/notary/internal/pdf";
+import {
+  certificationOf,
+  laterInstrumentSections,
+  onRecordNoticeOf,
+  reviewNoticeOf,
+  voidNoticesOf,
+} from "@attestry/notary/internal/pdf-text";
 import { fieldRows, type PaperInput, portalLinkOf, timeStyleOf } from "./paper-input.ts";
 
 const copyMessages = {

@@ -4,10 +4,8 @@ import type { InstrumentVersion, RegisterRecord } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatTime } from "@attestry/core/internal/format";
 import { type Bill, describeBill, localize, profileLabelOf } from "@attestry/core/internal/register";
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
-import type { Paper } from "../../../pdf/paper.ts";
-import { paperMessages } from "../../../pdf/paper-messages.ts";
-import type { LabeledRow } from "../../../pdf/paper-sections.ts";
+import type { LabeledRow, Paper } from "@attestry/notary/internal/pdf";
+import { type CertificateLanguage, paperMessages } from "@attestry/notary/internal/pdf-text";
 import { billOf, fieldRows, type PaperInput, portalLinkOf, timeStyleOf } from "./paper-input.ts";
 
 export type IndexLine = Pick<RegisterRecord["entries"][number], "kind" | "name">;

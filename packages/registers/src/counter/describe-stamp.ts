@@ -7,9 +7,8 @@ import { choiceLabel, formatStampLines, publishableGrantsOf, type StampLayout } 
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
-import { officeLanguage } from "../../../pdf/localization.ts";
-import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
-import { paperMessages } from "../../../pdf/paper-messages.ts";
+import type { Endorsement } from "@attestry/notary/internal/pdf";
+import { officeLanguage, paperMessages } from "@attestry/notary/internal/pdf-text";
 import { billOf, formatRecorded, type PaperInput, timeStyleOf } from "./paper-input.ts";
 
 /**

@@ -4,11 +4,11 @@ import { test } from "node:test";
 import { createCounterClient, type NewInstrument } from "@attestry/core/client";
 import { formatDayBookTable } from "@attestry/core/internal/day-book";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { acceptLink, type Member } from "../../../../test-kit/access/staff.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../../access/roles.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { localPrincipal } from "../../../notary/src/access/roles.ts";
+import { acceptLink, type Member } from "../../../notary/test-kit/access/staff.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

@@ -2,7 +2,7 @@
 import type { UnshieldedInstrument, UnshieldedInstruments, UnshieldedText } from "@attestry/core/client";
 import { isTypedField, parcelRole } from "@attestry/core/internal/register";
 import { type RecordState, recordsOf } from "@attestry/core/register";
-import { alwaysAwaited, inChunks } from "../../../platform/system/yield-to-requests.ts";
+import { alwaysAwaited, inChunks } from "@attestry/platform/internal/system";
 import { compareNames, type Name, type NameMatch, parseName } from "../fields/names/compare-names.ts";
 import { readSearchedFields } from "../records/search-by-words.ts";
 import { conditionsOf } from "../records/search-conditions.ts";

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeHex, openSealedPdf, sha256 } from "@attestry/core";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { type Mail, startMailServer } from "../../../../test-kit/mail.ts";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { officeAt, paper, secretArea, startInstruments } from "../../../../test-kit/registers/counter.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { type Mail, startMailServer } from "../../../notary/test-kit/mail.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { officeAt, paper, secretArea, startInstruments } from "../../test-kit/counter.ts";
 
 const names = ["QUILLFEATHER, INEZ", "ZORN, AL"] as const;
 const time = Date.now();

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inflateSync } from "node:zlib";
 import type { NewInstrument } from "@attestry/core/client";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

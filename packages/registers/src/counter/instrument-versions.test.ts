@@ -5,10 +5,10 @@ import { encodeHex, sha256 } from "@attestry/core";
 import type { NewInstrument, Rescan } from "@attestry/core/client";
 import { formatDayBookTable } from "@attestry/core/internal/day-book";
 import { recordSubject } from "@attestry/core/register";
-import { noPdfText, paper, secretArea, textOf } from "../../../../test-kit/registers/counter.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../../access/roles.ts";
-import { findNewestEntry } from "../../../log/find-entries.ts";
+import { localPrincipal } from "../../../notary/src/access/roles.ts";
+import { findNewestEntry } from "../../../notary/src/log/find-entries.ts";
+import { noPdfText, paper, secretArea, textOf } from "../../test-kit/counter.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

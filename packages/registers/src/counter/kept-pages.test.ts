@@ -4,11 +4,11 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { KeptPage } from "@attestry/core/client";
 import { createPdfReader, pagesOf } from "@attestry/core/internal/pdf";
-import { noPdfText, paper, textOf } from "../../../../test-kit/registers/counter.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
+import { noPdfText, paper, textOf } from "../../test-kit/counter.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { registrarViewer } from "../records/audience/viewer.ts";
 
-const tiff = readFileSync(new URL("../../../../test-kit/tiff/group4.tif", import.meta.url));
+const tiff = readFileSync(new URL("../../../notary/test-kit/tiff/group4.tif", import.meta.url));
 const kept = (...pages: [page: number, turns: number][]): KeptPage[] => pages.map(([page, turns]) => ({ page, turns }));
 const rotationsOf = (pdf: Uint8Array): number[] =>
   Array.from(pagesOf(createPdfReader(pdf)), (page) => Number(page.inheritedAttribute("/Rotate") ?? 0));

@@ -2,10 +2,9 @@
 import { formatIsoDate, type formatTime } from "@attestry/core/internal/format";
 import { type Bill, choiceLabel, type Profile, parseBill, profileLabelOf } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import type { Notary } from "../../../notary/notary.ts";
-import type { CertificateLanguage, TimeStyle } from "../../../pdf/localization.ts";
-import type { PaperOfficer } from "../../../pdf/paper-certification.ts";
-import type { LabeledRow } from "../../../pdf/paper-sections.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { LabeledRow, PaperOfficer } from "@attestry/notary/internal/pdf";
+import type { CertificateLanguage, TimeStyle } from "@attestry/notary/internal/pdf-text";
 import type { RegisterContext } from "../store/state/register-context.ts";
 
 export interface PaperInput {

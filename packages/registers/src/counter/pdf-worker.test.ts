@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import type { Endorsement } from "../../../notary/src/pdf/pades/endorsement.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 
 const pdf = Buffer.from(testPdf("The secret"));
@@ -52,7 +52,7 @@ test("the thread", async (t) => {
   await t.test("turns a TIFF into a PDF", async () => {
     const scan = await press.run(
       "read",
-      readFileSync(new URL("../../../../test-kit/tiff/group4.tif", import.meta.url)),
+      readFileSync(new URL("../../../notary/test-kit/tiff/group4.tif", import.meta.url)),
     );
     assert.deepEqual([Buffer.from(scan.pdf).toString("latin1", 0, 5), scan.pages], ["%PDF-", 3]);
   });

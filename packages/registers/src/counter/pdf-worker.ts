@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { createThreadPool } from "@attestry/files/internal/threads";
-import { createScanError } from "../../../pdf/scan/scan-error.ts";
+import { createScanError } from "@attestry/notary/internal/scans";
 import type { PdfJobs } from "./worker.ts";
 
 export interface PdfWorker {

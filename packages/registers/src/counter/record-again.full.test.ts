@@ -8,10 +8,10 @@ import type { NewInstrument } from "@attestry/core/client";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { describeResult } from "@attestry/core/internal/report";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { noPdfText, officeAt, paper, startInstruments, textOf } from "../../../../test-kit/registers/counter.ts";
-import { recordDeed, restoreOffice } from "../../../../test-kit/registers/restored-office.ts";
-import { backUp } from "../../../app/backup/backup.ts";
+import { backUp } from "../../../server/src/app/backup/backup.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { noPdfText, officeAt, paper, startInstruments, textOf } from "../../test-kit/counter.ts";
+import { recordDeed, restoreOffice } from "../../test-kit/restored-office.ts";
 
 const lineOf = (name: string) => [{ role: "grantor", name }];
 

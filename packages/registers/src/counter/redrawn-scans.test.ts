@@ -1,7 +1,7 @@
 // Which pages of a copy are drawn anew, what is left of them, and who waits meanwhile.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createLongScan } from "../../../../test-kit/long-scan.ts";
+import { createLongScan } from "../../../notary/test-kit/long-scan.ts";
 import { createPdfWorker, type PdfWorker } from "./pdf-worker.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
 import { createScanMemory } from "./scan-memory.ts";

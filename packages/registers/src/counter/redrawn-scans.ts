@@ -1,7 +1,6 @@
 /** Scans as pictures, with areas blacked out. Drawing is slow, so the latest results are kept. */
 import type { HiddenArea } from "@attestry/core/client";
-import type { PicturePage } from "../../../pdf/scan/picture-pdf.ts";
-import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
+import type { ParsedScan, PicturePage } from "@attestry/notary/internal/scans";
 import type { PdfWorker } from "./pdf-worker.ts";
 import type { ScanMemory } from "./scan-memory.ts";
 

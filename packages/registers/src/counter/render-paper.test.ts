@@ -5,11 +5,11 @@ import { openSealedPdf, parseProofFile } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
 import { parseProfile, type StampLayout } from "@attestry/core/internal/register";
 import { closedSubject, parseRules, recordSubject } from "@attestry/core/register";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import type { CopyCertificate } from "../../../pdf/pades/certified-copy.ts";
-import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
-import type { IssuedPaper, Paper } from "../../../pdf/paper.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import type { CopyCertificate } from "../../../notary/src/pdf/pades/certified-copy.ts";
+import type { Endorsement } from "../../../notary/src/pdf/pades/endorsement.ts";
+import type { IssuedPaper, Paper } from "../../../notary/src/pdf/paper.ts";
+import { openCounter } from "../../test-kit/open-counter.ts";
 import { loadTemplates } from "../store/state/templates.ts";
 import { type PaperKind, type PaperRequest, renderPaper, renderSpecimen } from "./render-paper.ts";
 

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import type { NewInstrument } from "@attestry/core/client";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { localPrincipal } from "../../../access/roles.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { localPrincipal } from "../../../notary/src/access/roles.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer, type Viewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

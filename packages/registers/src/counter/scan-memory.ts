@@ -3,7 +3,7 @@
  * backup, and is dropped when its record changes or anything is erased.
  */
 import { runEvery } from "@attestry/core/internal/every";
-import type { Vault } from "../../vault/vault.ts";
+import type { Vault } from "@attestry/vault/internal/vault";
 
 /** Returns the value under that key, or else loads and keeps it. */
 export type ScanCache<T> = (key: string, load: () => Promise<T>) => Promise<T>;

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { createScanError } from "../../../pdf/scan/scan-error.ts";
+import { createScanError } from "../../../notary/src/pdf/scan/scan-error.ts";
+import { openCounter } from "../../test-kit/open-counter.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 import { createScanMemory } from "./scan-memory.ts";

@@ -2,9 +2,8 @@
 
 import { AttestryError, concatBytes, decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
-import { createUndrawableError, isUndrawable } from "../../../pdf/scan/scan-error.ts";
-import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
-import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
+import { createUndrawableError, isUndrawable, type ParsedScan } from "@attestry/notary/internal/scans";
+import { paperContentTypes } from "@attestry/vault/internal/papers";
 import { type DocumentVault, readMimeWrapped, storeMimeWrapped } from "../applications/application-documents.ts";
 import { findRecordedScan } from "../records/record-scans.ts";
 import { computeScanHashes, scanHashesOf, scanSubjectOf } from "../records/scan-hashes.ts";

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { edit } from "../../../../test-kit/tampering.ts";
-import { toProblem } from "../../../platform/http/problem.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { toProblem } from "../../../platform/src/http/problem.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { edit } from "../../../server/test-kit/tampering.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;

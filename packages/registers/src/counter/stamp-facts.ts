@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { encodeHex, encodeUtf8, type Statement, sha256 } from "@attestry/core";
 import { type Schema, tryParseJson, v } from "@attestry/core/internal/schema";
-import { recordingKey } from "../../../pdf/pades/endorsement.ts";
+import { recordingKey } from "@attestry/notary/internal/pdf";
 
 export interface StampFacts {
   readonly register: string;

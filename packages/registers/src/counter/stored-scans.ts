@@ -2,8 +2,8 @@
 
 import { AttestryError } from "@attestry/core";
 import { choiceLabel } from "@attestry/core/internal/register";
-import type { Paper } from "../../vault/papers/paper-owner.ts";
-import type { Actor } from "../../vault/vault.ts";
+import type { Paper } from "@attestry/vault/internal/papers";
+import type { Actor } from "@attestry/vault/internal/vault";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { setsScan } from "../records/scan-hashes.ts";

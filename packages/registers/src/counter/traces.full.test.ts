@@ -8,9 +8,9 @@ import { sha256 } from "@attestry/core";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { describeResult, type FileReport } from "@attestry/core/internal/report";
-import { startVaultServer } from "../../../../test-kit/http/vault.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { officeAt, paper, startInstruments } from "../../../../test-kit/registers/counter.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { officeAt, paper, startInstruments } from "../../test-kit/counter.ts";
 
 const skip = spawnSync("qpdf", ["--version"]).status !== 0 && "qpdf is not installed";
 

@@ -18,11 +18,11 @@ import { createRegisterClient, createRegisterDataClient } from "@attestry/core/c
 import { type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { describeResult } from "@attestry/core/internal/report";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { startVaultServer } from "../../../../test-kit/http/vault.ts";
-import { officeAt, paper, secretArea, startInstruments } from "../../../../test-kit/registers/counter.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
-import { openOrCreateSigner } from "../../../platform/keys/file-signer.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { openOrCreateSigner } from "../../../platform/src/keys/file-signer.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { officeAt, paper, secretArea, startInstruments } from "../../test-kit/counter.ts";
 
 test("a recorded or copied paper", async (t) => {
   const server = await startVaultServer(t);

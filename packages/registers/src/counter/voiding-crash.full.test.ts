@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { findAllEntries } from "../../../log/find-entries.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { findAllEntries } from "../../../notary/src/log/find-entries.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 
 test("after a crash, a lien is struck and its copies are revoked, or neither", async (t) => {

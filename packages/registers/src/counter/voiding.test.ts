@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, openSealedPdf, parseProofFile, sha256 } from "@attestry/core";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
-import { findAllEntries } from "../../../log/find-entries.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { findAllEntries } from "../../../notary/src/log/find-entries.ts";
+import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 
 test("copies end when their instrument becomes void, gets another order or stands again, and the scan's step says so", async (t) => {

@@ -1,15 +1,25 @@
 /** The thread of `pdf-worker.ts`. */
 import { isAttestryError } from "@attestry/core";
 import { serveTasks } from "@attestry/files/internal/serve";
-import { type CopyCertificate, certifyCopy } from "../../../pdf/pades/certified-copy.ts";
-import { type Endorsement, stampEndorsement } from "../../../pdf/pades/endorsement.ts";
-import { createPaper } from "../../../pdf/paper.ts";
-import { arrangePages } from "../../../pdf/scan/arrange-pages.ts";
-import { isPageBundle, unbundlePages } from "../../../pdf/scan/page-bundle.ts";
-import { countPages, redrawPage, renderPagePng } from "../../../pdf/scan/render-pages.ts";
-import { replacePages } from "../../../pdf/scan/replace-pages.ts";
-import { createScanError } from "../../../pdf/scan/scan-error.ts";
-import { convertTiffsToPdf, countTiffPages, isTiff, type ParsedScan } from "../../../pdf/scan/tiff.ts";
+import {
+  type CopyCertificate,
+  certifyCopy,
+  createPaper,
+  type Endorsement,
+  stampEndorsement,
+} from "@attestry/notary/internal/pdf";
+import { countPages, redrawPage, renderPagePng } from "@attestry/notary/internal/render-pages";
+import {
+  arrangePages,
+  convertTiffsToPdf,
+  countTiffPages,
+  createScanError,
+  isPageBundle,
+  isTiff,
+  type ParsedScan,
+  replacePages,
+  unbundlePages,
+} from "@attestry/notary/internal/scans";
 
 export interface PdfJobs {
   /** The scan as a PDF. */

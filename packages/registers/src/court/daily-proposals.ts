@@ -1,7 +1,7 @@
 /** Makes the applications that a court's orders call for as time passes. */
 import { freezesLinks } from "@attestry/core/internal/draft";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { proposeClosing } from "./propose-closing.ts";

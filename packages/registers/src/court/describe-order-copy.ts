@@ -1,10 +1,8 @@
 /** What a certified copy adds to a judge's document: the certificate before it, and a line on each of its pages. */
 import { formatDay } from "@attestry/core/internal/format";
 import { choiceLabel, localize, type Profile, profileLabelOf } from "@attestry/core/internal/register";
-import { formatIfDate, type TimeStyle } from "../../../pdf/localization.ts";
-import type { Paper } from "../../../pdf/paper.ts";
-import { paperMessages } from "../../../pdf/paper-messages.ts";
-import { reviewNoticeOf } from "../../../pdf/review-notice.ts";
+import type { Paper } from "@attestry/notary/internal/pdf";
+import { formatIfDate, paperMessages, reviewNoticeOf, type TimeStyle } from "@attestry/notary/internal/pdf-text";
 import type { OrderOutcome } from "../records/order-status.ts";
 
 const messagesByLanguage = {

@@ -1,7 +1,7 @@
 /** Finds in the log which records have had a step, whichever notary of the database took it. */
 import { recordsOf } from "@attestry/core/register";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import type { RecordName } from "../../vault/papers/paper-owner.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { RecordName } from "@attestry/vault/internal/papers";
 import { createLogPager, type LoggedEvent, readEventRows } from "../search/logged-events.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { parseHistoryStep } from "../store/state/prove-history.ts";

@@ -5,13 +5,13 @@ import { type TestContext, test } from "node:test";
 import { concatBytes, encodeHex, encodeUtf8, sealPdf, sha256 } from "@attestry/core";
 import { createRegisterDataClient, createVaultClient, type Standing } from "@attestry/core/client";
 import { appoint, type Change, courtOrderRules, orderHash } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
-import { checkTags, noTagReader } from "../../../../test-kit/pdf-tags.ts";
-import { createPerson, hashOf } from "../../../../test-kit/register.ts";
-import { paper, textOf } from "../../../../test-kit/registers/counter.ts";
-import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
-import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../../test-kit/registers/court.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { checkTags, noTagReader } from "../../../notary/test-kit/pdf-tags.ts";
+import { startTestServer, type TestServer } from "../../../server/test-kit/notary.ts";
+import { paper, textOf } from "../../test-kit/counter.ts";
+import { countyAt, opening } from "../../test-kit/county.ts";
+import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../test-kit/court.ts";
+import { createPerson, hashOf } from "../../test-kit/register.ts";
 
 const add = (kind: string): { change: Change[] } => ({ change: [{ verb: "add", kind }] });
 
@@ -388,10 +388,7 @@ test("a register with the rules of 0.4.0 works as before, and its orders go on u
   const { server, admin, anybody, apply } = await startCourt(t);
   const [judge, clerk] = [createPerson(), createPerson()];
   const officials = { judge: [judge.party], clerk: [clerk.party] };
-  const released = readFileSync(
-    new URL("../../../../test-kit/registers/court-orders-0.4.0.json", import.meta.url),
-    "utf8",
-  );
+  const released = readFileSync(new URL("../../test-kit/court-orders-0.4.0.json", import.meta.url), "utf8");
   await admin.proposeRules(register, appoint(released, officials));
   const court = await openCourt(server, { judge, clerk });
   const original = await court.take("C-1", "make", { change: [opening], set: { text: "Stay away." } });

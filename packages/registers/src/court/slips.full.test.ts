@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { appoint, type Change } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { createPerson, hashOf, type Person } from "../../../../test-kit/register.ts";
-import { textOf } from "../../../../test-kit/registers/counter.ts";
-import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
-import { caption, judgeAsOfficer, openCourt, register } from "../../../../test-kit/registers/court.ts";
-import { readReleasedTemplate } from "../../../../test-kit/registers/released-template.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { textOf } from "../../test-kit/counter.ts";
+import { countyAt, opening } from "../../test-kit/county.ts";
+import { caption, judgeAsOfficer, openCourt, register } from "../../test-kit/court.ts";
+import { createPerson, hashOf, type Person } from "../../test-kit/register.ts";
+import { readReleasedTemplate } from "../../test-kit/released-template.ts";
 
 const add = (kind: string): { change: Change[] } => ({ change: [{ verb: "add", kind }] });
 const until = (day: string): { set: Record<string, string> } => ({ set: { "last-day": day } });

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { OldRecord } from "@attestry/core/client";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { createPeople } from "../../../../test-kit/registers/county.ts";
-import { appointVitalOfficials, vitalOfficeAt } from "../../../../test-kit/registers/vital.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { createPeople } from "../../test-kit/county.ts";
+import { appointVitalOfficials, vitalOfficeAt } from "../../test-kit/vital.ts";
 
 const people = createPeople();
 const { clerk, officer } = people;

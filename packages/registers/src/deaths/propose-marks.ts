@@ -6,7 +6,7 @@
  */
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import type { RecordState } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import { applyAsNotary, endApplication } from "../applications/application-actions.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { createIndexUpdater } from "../store/state/index-updater.ts";

@@ -14,7 +14,7 @@ import {
   type Step,
   valuesIn,
 } from "@attestry/core/register";
-import { measureJson } from "../../../platform/system/json-shape.ts";
+import { measureJson } from "@attestry/platform/internal/system";
 import { isOutlineField, maxOutlineDepth } from "./place-fields.ts";
 
 /** Browsers and proxies treat "." and ".." in a URL as path steps, even when they are escaped (RFC 3986 §5.2.4). */

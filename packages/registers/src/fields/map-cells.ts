@@ -4,7 +4,7 @@
  * it. That square is the search key of the outline's stored value.
  */
 import { anyObject, tryParseJson, v } from "@attestry/core/internal/schema";
-import { measureJson } from "../../../platform/system/json-shape.ts";
+import { measureJson } from "@attestry/platform/internal/system";
 import { maxOutlineDepth } from "./place-fields.ts";
 
 /** In degrees, or in meters of an office's own grid. */

@@ -1,6 +1,6 @@
 /** The location of land, which is public and searchable. */
 import { type Grants, isGranted, nameFieldOf, type RecordState } from "@attestry/core/register";
-import { measureJson } from "../../../platform/system/json-shape.ts";
+import { measureJson } from "@attestry/platform/internal/system";
 
 /** The deepest nesting allowed in an outline's JSON. A collection of multipolygons has seven levels. */
 export const maxOutlineDepth = 8;

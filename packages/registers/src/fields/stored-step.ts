@@ -1,6 +1,6 @@
 /** Parses the steps of stored applications. Each approval reads and writes the same step several times. */
 import { parseStep, type Step } from "@attestry/core/register";
-import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 
 const maxCachedSteps = 1024;
 const maxCachedStepBytes = 2048;

@@ -4,7 +4,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ExportPage, OldRecord } from "@attestry/core/client";
 import { isSealed } from "@attestry/core/internal/register";
 import { type RecordState, withoutExpiredEntries } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import { decryptNames } from "../records/describe-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RecordPage } from "../store/state/register-reader.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { tokenWith } from "../../../../test-kit/register.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { tokenWith } from "../../test-kit/register.ts";
 
 test("an imported entry needs a valid ISO 8601 end date, and imported fields obey the rule file", async (t) => {
   const { url, token } = await startTestServer(t);

@@ -7,7 +7,7 @@ import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
 import { hasCounterSteps } from "@attestry/core/internal/register";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import { readComparisons } from "../applications/compare-dates.ts";
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
 import { withProtectedNames } from "../counter/protect-record.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { publicKey } from "@attestry/core";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import type { NotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
 import type { ImportedStep } from "./import-step.ts";
 import { registerImportedSteps } from "./register-imported-steps.ts";
 

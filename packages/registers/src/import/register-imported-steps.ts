@@ -4,7 +4,7 @@
  */
 import { encodeHex, sha256 } from "@attestry/core";
 import { encodeRegisteredStep, signApproval } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { NewStep } from "../store/state/draft-changes.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import type { ImportedStep } from "./import-step.ts";

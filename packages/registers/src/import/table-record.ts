@@ -12,7 +12,7 @@ import {
   type RecordState,
   type RegisterParty,
 } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { RecordNames } from "../records/describe-record.ts";
 
 /** @param record the record's current state */

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeStep } from "@attestry/core/register";
-import { now, startTestServer } from "../../../../test-kit/notary.ts";
-import { loadNotaryIssuer } from "../../../access/notary-issuer.ts";
+import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
+import { now, startTestServer } from "../../../server/test-kit/notary.ts";
 import { createAdmissionLog } from "./admissions.ts";
 
 test("a notary knows when another one that shares the register applied for a step again", async (t) => {

@@ -4,9 +4,9 @@
  */
 import { encodeHex, parseStatement, sha256 } from "@attestry/core";
 import { type Hash, recordSubject, type Step } from "@attestry/core/register";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import { findNewestEntry } from "../../../log/find-entries.ts";
-import type { Notary } from "../../../notary/notary.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { findNewestEntry } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
 
 /** The content type of the entries that record applications. */
 export const appliedContentType = "application/vnd.attestry.register-application+cbor";

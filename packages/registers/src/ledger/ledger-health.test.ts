@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { RegisterLedger } from "@attestry/ledger";
-import { rulesFor } from "../../../../../core/test-kit/register-stage.ts";
-import { createMemoryRegisterLedger } from "../../../../../ledger/test-kit/memory-register-ledger.ts";
+import { rulesFor } from "../../../core/test-kit/register-stage.ts";
+import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
 import { readLedgerConditions } from "./ledger-health.ts";
 
 const rules = rulesFor("land", createMemoryRegisterLedger().address);

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { Rules } from "@attestry/core/register";
 import type { RegisterLedger } from "@attestry/ledger";
-import { signer } from "../../../../../core/test-kit/register-people.ts";
-import { rulesFor } from "../../../../../core/test-kit/register-stage.ts";
-import { createMemoryRegisterLedger } from "../../../../../ledger/test-kit/memory-register-ledger.ts";
+import { signer } from "../../../core/test-kit/register-people.ts";
+import { rulesFor } from "../../../core/test-kit/register-stage.ts";
+import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
 import { createLedgerWaits } from "./ledger-waits.ts";
 
 const rules: Rules = { ...rulesFor("land"), version: 2 };

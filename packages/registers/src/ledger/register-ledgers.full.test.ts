@@ -11,10 +11,12 @@ import { decodeBase64Url, type EvmLedger, encodeHex, sha256, verify } from "@att
 import { createRegisterClient } from "@attestry/core/client";
 import { encodeStep, signApproval } from "@attestry/core/register";
 import type { RegisterLedger } from "@attestry/ledger";
-import { nodeOptions } from "../../../../../../scripts/test/node-options.ts";
-import { testSigner } from "../../../../../core/test-kit/log.ts";
-import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../../test-kit/notary.ts";
-import { createPerson, startRegister } from "../../../../test-kit/register.ts";
+import { nodeOptions } from "../../../../scripts/test/node-options.ts";
+import { testSigner } from "../../../core/test-kit/log.ts";
+import { localLedger } from "../../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import type { LedgerConfig } from "../../../notary/src/notary/anchoring/ledger-config.ts";
+import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../server/test-kit/notary.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
 import {
   awaitConnected,
   awaitLedger,
@@ -22,9 +24,7 @@ import {
   moveTitle,
   partiesOfSale,
   sellTitle,
-} from "../../../../test-kit/register-sale.ts";
-import { localLedger } from "../../../notary/anchoring/evm/local-ledger.ts";
-import type { LedgerConfig } from "../../../notary/anchoring/ledger-config.ts";
+} from "../../test-kit/register-sale.ts";
 import { appliedContentType } from "./admissions.ts";
 
 async function start(t: TestContext, data: string): Promise<TestServer> {
@@ -141,7 +141,7 @@ test("a sale that came too early by the ledger's clock is sent again", { timeout
 });
 
 async function sellAndDie(data: string, moment: string): Promise<void> {
-  const doomed = fileURLToPath(new URL("../../../../test-kit/doomed-register.ts", import.meta.url));
+  const doomed = fileURLToPath(new URL("../../test-kit/doomed-register.ts", import.meta.url));
   const child = spawn(process.execPath, [...nodeOptions, doomed, data, moment], {
     stdio: ["ignore", "ignore", "inherit"],
   });

@@ -26,8 +26,8 @@ import {
 } from "@attestry/core/register";
 import { backOff, retry } from "@attestry/core/retry";
 import type { ApprovedStep, LedgerVersion, RegisterLedger } from "@attestry/ledger";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { Notary } from "../../../notary/notary.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Notary } from "@attestry/notary/internal/notary";
 import { createAdmissionLog, type EncodedStep } from "./admissions.ts";
 import { createLedgerQueue, type LedgerQueue, type LedgerQueueDeps } from "./ledger-queue.ts";
 import { createLedgerWaits, type WaitingRules } from "./ledger-waits.ts";

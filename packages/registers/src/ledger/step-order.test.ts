@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { startMailServer } from "../../../../test-kit/mail.ts";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { clientOf, createPerson, fillOffices, hashOf } from "../../../../test-kit/register.ts";
-import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { clientOf, createPerson, fillOffices, hashOf } from "../../test-kit/register.ts";
+import { startOnLedger } from "../../test-kit/voting-ledger.ts";
 
 test("of a sale and a freeze, the one that was complete first takes effect", async (t) => {
   const [data, smtp] = [temporaryFolder(t), await startMailServer(t)];

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { type Office, officeAt, startInstruments } from "../../../../test-kit/registers/counter.ts";
-import { recordDeed, restoreOffice } from "../../../../test-kit/registers/restored-office.ts";
-import { backUp } from "../../../app/backup/backup.ts";
-import { markAsCopied } from "../../../app/backup/require-confirmation.ts";
+import { backUp } from "../../../server/src/app/backup/backup.ts";
+import { markAsCopied } from "../../../server/src/app/backup/require-confirmation.ts";
+import { clockFrom } from "../../../server/test-kit/clock.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { type Office, officeAt, startInstruments } from "../../test-kit/counter.ts";
+import { recordDeed, restoreOffice } from "../../test-kit/restored-office.ts";
 
 /** The backup has 2026-000001. Two more deeds are lost. */
 async function loseTwoDeeds(t: TestContext) {

@@ -5,13 +5,13 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../test-kit/registers/county.ts";
-import { requireConfirmation } from "../../../app/backup/require-confirmation.ts";
-import { repair } from "../../../app/repair/repair.ts";
-import type { UnconfirmedRestore } from "../../../platform/folder/unconfirmed-restores.ts";
+import type { UnconfirmedRestore } from "../../../platform/src/folder/unconfirmed-restores.ts";
+import { requireConfirmation } from "../../../server/src/app/backup/require-confirmation.ts";
+import { repair } from "../../../server/src/app/repair/repair.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { clockFrom } from "../../../server/test-kit/clock.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening, populate } from "../../test-kit/county.ts";
 
 async function restoreCounty(t: TestContext, facts: Partial<UnconfirmedRestore>) {
   const clock = clockFrom("2026-06-01T09:00:00Z");

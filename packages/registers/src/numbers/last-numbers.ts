@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { LastNumber, LastNumberQuestion } from "@attestry/core/client";
 import { formatSeriesNumber } from "@attestry/core/internal/register";
-import type { UnconfirmedRestore } from "../../../platform/folder/unconfirmed-restores.ts";
+import type { UnconfirmedRestore } from "@attestry/platform/internal/folder";
 import { findHighestCount, maxInstrumentCount } from "../counter/instrument-numbers.ts";
 import type { NumberGap, SkippedRange, YearSeries } from "../store/state/gap-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";

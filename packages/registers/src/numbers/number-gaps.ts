@@ -6,8 +6,8 @@
 import { AttestryError } from "@attestry/core";
 import type { LastNumber, LastNumberQuestion } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
-import { createLocalPrincipal, type Principal } from "../../../access/roles.ts";
-import type { PendingRestores } from "../../../notary/restricted-mode/pending-restores.ts";
+import { createLocalPrincipal, type Principal } from "@attestry/notary/internal/access";
+import type { PendingRestores } from "@attestry/notary/internal/notary";
 import type { NumberGap } from "../store/state/gap-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { describeQuestion, isChangeable, listAskedRanges, withAnswer } from "./last-numbers.ts";

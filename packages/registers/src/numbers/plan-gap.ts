@@ -1,7 +1,7 @@
 /** Works out the gap that a register must leave after a restore, if nobody gives its last number. */
 import { hasCounterSteps, parseSeriesNumber } from "@attestry/core/internal/register";
 import { recordSubject } from "@attestry/core/register";
-import type { UnconfirmedRestore } from "../../../platform/folder/unconfirmed-restores.ts";
+import type { UnconfirmedRestore } from "@attestry/platform/internal/folder";
 import { findHighestCount, maxInstrumentCount, seriesOf, yearOf } from "../counter/instrument-numbers.ts";
 import {
   lastSkippedApplicationOf,

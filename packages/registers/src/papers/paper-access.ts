@@ -1,7 +1,7 @@
 /** Decides by a record's rules who gets one of its papers from the stored files. */
 import { isExpunged } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
-import type { Paper, PaperClaim } from "../../vault/papers/paper-owner.ts";
+import type { Paper, PaperClaim } from "@attestry/vault/internal/papers";
 import { documentsOf } from "../applications/application-documents.ts";
 import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";

@@ -1,7 +1,7 @@
 /** Staff may hand a closed paper over. But their decision does not cover what happens to its record afterwards. */
 import { hasPublicCopies, isSealed } from "@attestry/core/internal/register";
 import type { RecordState, Rules } from "@attestry/core/register";
-import type { DisclosureDecision, Paper } from "../../vault/papers/paper-owner.ts";
+import type { DisclosureDecision, Paper } from "@attestry/vault/internal/papers";
 import { confidentialityOf } from "../records/audience/confidential.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
 import { registrarViewer } from "../records/audience/viewer.ts";

@@ -1,7 +1,7 @@
 /** Finds a record's papers, for erasing them. */
 import { AttestryError } from "@attestry/core";
-import type { RecordName } from "../../vault/papers/paper-owner.ts";
-import type { Vault } from "../../vault/vault.ts";
+import type { RecordName } from "@attestry/vault/internal/papers";
+import type { Vault } from "@attestry/vault/internal/vault";
 import { documentsOf } from "../applications/application-documents.ts";
 import { wasEverFed } from "../records/audience/withdrawals.ts";
 import { listScanSubjects } from "../records/record-scans.ts";

@@ -5,9 +5,9 @@ import type { ErasureAnswer } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { hasCounterSteps } from "@attestry/core/internal/register";
 import { isPublicRegister } from "@attestry/core/register";
-import type { AccessControl } from "../../../access/access-control.ts";
-import { labelOf, type Principal, withRegisterRoles } from "../../../access/roles.ts";
-import { isObjectId } from "../../vault/objects/object-store.ts";
+import { labelOf, type Principal, withRegisterRoles } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { isObjectId } from "@attestry/vault/internal/objects";
 import type {
   Paper,
   PaperAccess,
@@ -15,8 +15,8 @@ import type {
   PaperOwner,
   RecordName,
   Requester,
-} from "../../vault/papers/paper-owner.ts";
-import type { Vault } from "../../vault/vault.ts";
+} from "@attestry/vault/internal/papers";
+import type { Vault } from "@attestry/vault/internal/vault";
 import { accountViewerFor, type KeyProof, type Viewer } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { isDamaged } from "../records/erase-values.ts";

@@ -15,7 +15,7 @@ import {
   type RegisterParty,
   withoutExpiredEntries,
 } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { parseOutline } from "../fields/map-cells.ts";
 import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";

@@ -17,7 +17,7 @@ import {
   type RegisterParty,
   valuesIn,
 } from "@attestry/core/register";
-import { requireComplete } from "../../../log/map/incomplete.ts";
+import { requireComplete } from "@attestry/notary/internal/map";
 import { parseProtectedNames, protectedField, toProtectedName } from "../fields/protected-field.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
 import { importedHashesOf } from "../store/state/imported-step.ts";

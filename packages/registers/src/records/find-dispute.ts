@@ -2,8 +2,8 @@
 import { decodeHex, parseThumbprintUri } from "@attestry/core";
 import type { RecordStanding } from "@attestry/core/client";
 import type { Hash } from "@attestry/core/register";
-import { type FoundEntry, findAllEntries, findNewestEntry } from "../../../log/find-entries.ts";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { type FoundEntry, findAllEntries, findNewestEntry } from "@attestry/notary/internal/log";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** The most entries of one paper that are read. No genuine paper is registered this often. */

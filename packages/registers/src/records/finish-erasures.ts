@@ -1,7 +1,7 @@
 /** Completes the erasures of values that a failure or a crash has left half done. */
 import { parseErasure } from "@attestry/core/register";
-import { selectMax, selectRows } from "../../../platform/db/sql/simple-queries.ts";
-import type { RecordName } from "../../vault/papers/paper-owner.ts";
+import { selectMax, selectRows } from "@attestry/platform/internal/sql";
+import type { RecordName } from "@attestry/vault/internal/papers";
 import type { RegisterStore } from "../store/register-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import type { RegisterLogWriter } from "../store/state/register-log-writer.ts";

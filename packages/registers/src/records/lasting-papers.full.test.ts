@@ -6,9 +6,9 @@ import { createRegisterDataClient } from "@attestry/core/client";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import type { Change } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { createPeople } from "../../../../test-kit/registers/county.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../test-kit/registers/vital.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { createPeople } from "../../test-kit/county.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../test-kit/vital.ts";
 
 test("a birth's papers outlast the steps that change nothing in them", async (t) => {
   const [server, people] = [await startTestServer(t), createPeople()];

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseRules, type RecordState } from "@attestry/core/register";
-import births from "../../../../../core/src/register/rules/births.json" with { type: "json" };
+import births from "../../../core/src/register/rules/births.json" with { type: "json" };
 import { findUnchangedKinds } from "./lasting-papers.ts";
 
 const rules = parseRules(JSON.stringify({ ...births, entries: { ...births.entries, freeze: { stops: ["certify"] } } }));

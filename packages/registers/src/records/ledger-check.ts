@@ -2,8 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { RecordOnLedger } from "@attestry/core/client";
 import { headOf, isSameAddress, ledgerRecord, type RecordState, recordsOf, type Step } from "@attestry/core/register";
-import { ledgerPart } from "../../../log/map/mismatches.ts";
-import { describeStoredItem, type StoredItem } from "../../../log/map/stored-item.ts";
+import { describeStoredItem, ledgerPart, type StoredItem } from "@attestry/notary/internal/map";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 type RecordRef = Pick<RecordState, "register" | "number">;

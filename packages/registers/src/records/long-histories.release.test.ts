@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { sha256, verify } from "@attestry/core";
 import { recordStateOf } from "@attestry/core/client";
 import { buildSuccession, type Change, type Successor } from "@attestry/core/register";
-import { trustIn } from "../../../../test-kit/notary.ts";
-import { createPerson, startRegister } from "../../../../test-kit/register.ts";
+import { trustIn } from "../../../server/test-kit/notary.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
 
 test("titles that are split and merged", async (t) => {
   const { server, registrar, apply, officer, surveyor } = await startRegister(t);

@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { LostNumbers } from "@attestry/core/client";
 import { findLostRange, formatSeriesNumber } from "@attestry/core/internal/register";
 import type { Step } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { newNumbersOf } from "../fields/field-faults.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 

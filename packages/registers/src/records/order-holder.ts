@@ -2,7 +2,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { AttestryError, decodeHex, encodeUtf8 } from "@attestry/core";
 import { type Hash, isPublicRegister, type Rules } from "@attestry/core/register";
-import { findNewestEntry } from "../../../log/find-entries.ts";
+import { findNewestEntry } from "@attestry/notary/internal/log";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";

@@ -1,7 +1,7 @@
 /** A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy. */
 import { isRewriteStep, voidLinkKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
-import { findAllEntries } from "../../../log/find-entries.ts";
+import { findAllEntries } from "@attestry/notary/internal/log";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { NewStep } from "../store/state/draft-changes.ts";
 import { type LoggedPaper, replaced } from "../store/state/paper-endings.ts";

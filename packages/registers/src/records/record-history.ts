@@ -14,7 +14,7 @@ import {
   type RegisterParty,
   type Rules,
 } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { isRespelling } from "../fields/names/respelling.ts";
 import { isFieldGranted, isOutlineField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";

@@ -2,8 +2,8 @@
 
 import { hasPublicCopies } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
-import type { ObjectFacts } from "../../vault/catalogue/catalogue.ts";
-import type { RecordName } from "../../vault/papers/paper-owner.ts";
+import type { RecordName } from "@attestry/vault/internal/papers";
+import type { ObjectFacts } from "@attestry/vault/internal/tables";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { readAccess } from "./audience/restricted-kinds.ts";
 import { isImageWithdrawn } from "./audience/withdrawals.ts";

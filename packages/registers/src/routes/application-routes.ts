@@ -1,8 +1,8 @@
 /** Applications to registers: everybody may apply, and sign with their own key. */
 
 import { decodeBase64Url } from "@attestry/core";
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { maxOutlineDepth } from "../fields/place-fields.ts";
 import type { Registers } from "../registers.ts";
 import {

@@ -1,9 +1,8 @@
 /** JSON schemas of applications and court orders. */
 
+import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import type { Static } from "typebox";
 import { type TSchema, Type } from "typebox";
-import { oneOf } from "../../../platform/http/common-schemas.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 import type { StoredApproval } from "../store/register-store.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
 import {

@@ -1,13 +1,16 @@
 /** Routes for casework: finding parties without a key, an application's documents, and requests for more documents. */
 
 import { AttestryError } from "@attestry/core";
+import { labelOf } from "@attestry/notary/internal/access";
+import {
+  commonLimits,
+  defineResource,
+  logSecurityEvent,
+  oneOf,
+  optionalTokenSecurity,
+} from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { labelOf } from "../../../access/roles.ts";
-import { oneOf, optionalTokenSecurity } from "../../../platform/http/common-schemas.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
-import { logSecurityEvent } from "../../../platform/http/security-hook.ts";
 import type { Casework, CaseworkRequest } from "../casework.ts";
 import type { Registers } from "../registers.ts";
 import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";

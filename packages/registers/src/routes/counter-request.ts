@@ -1,7 +1,8 @@
 /** What the routes of a counter share. */
+
+import { labelOf } from "@attestry/notary/internal/access";
 import type { FastifyRequest, RouteShorthandOptions } from "fastify";
 import type { TSchema } from "typebox";
-import { labelOf } from "../../../access/roles.ts";
 import type { CounterRequest } from "../counter/counter.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import type { RegisterParams } from "./value-schemas.ts";

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Worker } from "node:worker_threads";
 import { createCounterClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { tokenWith } from "../../../../test-kit/register.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { tokenWith } from "../../test-kit/register.ts";
 import { loadTemplates } from "../store/state/templates.ts";
 
 const template = loadTemplates().get("instruments") ?? assert.fail();

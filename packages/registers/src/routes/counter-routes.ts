@@ -2,10 +2,10 @@
 
 import { AttestryError } from "@attestry/core";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
+import { isLoopback } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import { isLoopback } from "../../../platform/system/loopback.ts";
 import type { Counter } from "../counter/counter.ts";
 import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
 import {

@@ -1,6 +1,7 @@
 /** JSON schemas of a register's counter. */
+
+import { defineResource } from "@attestry/platform/internal/http";
 import { Type } from "typebox";
-import { defineResource } from "../../../platform/http/resource.ts";
 import { maxShieldedTogether } from "../counter/find-unshielded.ts";
 import {
   hashSchema,

@@ -1,7 +1,7 @@
 /** Court orders about records. The court's signature authenticates them, so no account is needed. */
 import { decodeBase64Url } from "@attestry/core";
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import { orderBody, orderParams, orderSchema, signedResponseBody } from "./application-schemas.ts";
 import { registerLimits } from "./register-limits.ts";

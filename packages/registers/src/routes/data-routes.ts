@@ -1,11 +1,10 @@
 /** Registers as data: all records for another system, credentials for wallets, and erasure on a lawful order. */
 
 import { AttestryError, decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
+import { ownerKeyOf, principalOf } from "@attestry/notary/internal/access";
+import { createSharedValues } from "@attestry/notary/internal/access-store";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
 import type { FastifyInstance } from "fastify";
-import { principalOf } from "../../../access/access-hook.ts";
-import { ownerKeyOf } from "../../../access/principal.ts";
-import { createSharedValues } from "../../../access/shared-values.ts";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Registers } from "../registers.ts";
 import {
   credentialBody,

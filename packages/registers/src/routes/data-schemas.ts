@@ -1,5 +1,5 @@
+import { defineResource } from "@attestry/platform/internal/http";
 import { Type } from "typebox";
-import { defineResource } from "../../../platform/http/resource.ts";
 import {
   behindSchema,
   hashSchema,

@@ -1,5 +1,5 @@
 /** The strangers' quotas in words, for the descriptions of the routes that they limit (docs/reference/limits.md). */
-import { formatCount, formatSize } from "../../../platform/http/format-limits.ts";
+import { formatCount, formatSize } from "@attestry/platform/internal/http";
 import { minDocumentBytes, type StrangerLimits } from "../store/state/stranger-quota.ts";
 
 type StrangerAction = "apply" | "object" | "withdraw" | "attach" | "follow" | "mail" | "confirm";

@@ -1,10 +1,9 @@
 /** JSON schemas of what is found through a register's history: searches, links, the day book, counts and papers. */
 
 import { endReasons } from "@attestry/core/internal/proofs";
+import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import type { TBoolean, TOptional, TString } from "typebox";
 import { Type } from "typebox";
-import { oneOf } from "../../../platform/http/common-schemas.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 import { nameMatches } from "../fields/names/compare-names.ts";
 import { billSchema } from "./counter-schemas.ts";
 import {

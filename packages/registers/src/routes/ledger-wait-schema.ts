@@ -1,6 +1,7 @@
 /** The API's form of a wait for a ledger's other members. */
+
+import { defineResource } from "@attestry/platform/internal/http";
 import { Type } from "typebox";
-import { defineResource } from "../../../platform/http/resource.ts";
 
 export const ledgerWaitSchema = defineResource(
   "LedgerWait",

@@ -1,7 +1,8 @@
 /** Alerts by mail: asking for them, confirming the address, listing one's own, and stopping them. */
+
+import { defineResource } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { defineResource } from "../../../platform/http/resource.ts";
 import type { Registers } from "../registers.ts";
 import { describeQuotas } from "./describe-quotas.ts";
 import { registerLimits } from "./register-limits.ts";

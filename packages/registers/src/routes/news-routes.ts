@@ -1,11 +1,10 @@
 /** Public application events: as JSON, as Atom feeds, and through webhooks. */
 
+import { requestOriginOf } from "@attestry/notary/internal/routes";
+import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import { oneOf } from "../../../platform/http/common-schemas.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 import { renderAtomFeed } from "../alerts/atom-feed.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";

@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCounterClient, createNotaryClient, createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { askThrice, contactOf, textOf } from "../../../../test-kit/cluster/ask.ts";
-import { startVaultServer } from "../../../../test-kit/http/vault.ts";
-import { type Mail, startMailServer } from "../../../../test-kit/mail.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { clientOf, createPerson, fillOffices } from "../../../../test-kit/register.ts";
-import { officeAt, startInstruments } from "../../../../test-kit/registers/counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { type Mail, startMailServer } from "../../../notary/test-kit/mail.ts";
+import { askThrice, contactOf, textOf } from "../../../server/test-kit/cluster/ask.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { officeAt, startInstruments } from "../../test-kit/counter.ts";
+import { clientOf, createPerson, fillOffices } from "../../test-kit/register.ts";
 
 test("the next request to a register", async (t) => {
   const [data, mail] = [temporaryFolder(t), await startMailServer(t)];

@@ -1,9 +1,9 @@
 /** The certified copy of a court's order. */
 import { encodeBase64 } from "@attestry/core";
+import { labelOf } from "@attestry/notary/internal/access";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { labelOf } from "../../../access/roles.ts";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Court } from "../court/court.ts";
 import { languageSchema } from "./record-schemas.ts";
 import { accountViewerOf } from "./request-viewer.ts";

@@ -1,8 +1,8 @@
 /** Routes for a person's own records and documents. The person is recognized by a pass, and needs no account. */
 import { encodeBase64 } from "@attestry/core";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Registers } from "../registers.ts";
 import { searchResponse } from "./history-schemas.ts";
 import { extractBody, languageSchema } from "./record-schemas.ts";

@@ -11,8 +11,8 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay, formatLocalTime } from "@attestry/core/internal/time-zone";
 import { parseRules } from "@attestry/core/register";
-import type { Notary } from "../../../notary/notary.ts";
-import { officeLanguage } from "../../../pdf/localization.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { officeLanguage } from "@attestry/notary/internal/pdf-text";
 import { numberDigits } from "../counter/instrument-numbers.ts";
 import { createPdfWorker } from "../counter/pdf-worker.ts";
 import { renderSpecimen } from "../counter/render-paper.ts";

@@ -1,11 +1,10 @@
 /** Profiles, templates, and the preview of a certificate. */
 import { encodeBase64 } from "@attestry/core";
+import { principalOf } from "@attestry/notary/internal/access";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
+import { commonLimits, defineResource } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import { loadTemplatesWithFormerNames } from "../store/state/templates.ts";
 import { counterTermsSchema } from "./counter-schemas.ts";

@@ -1,8 +1,8 @@
 /** Records and extracts. The register's rule file says who sees what. */
 import { encodeBase64 } from "@attestry/core";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import {
   extractBody,

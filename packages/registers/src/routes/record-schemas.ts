@@ -1,8 +1,7 @@
 /** JSON schemas of registers and their records. */
 
+import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import { Type } from "typebox";
-import { oneOf } from "../../../platform/http/common-schemas.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 import { applicationSummarySchema } from "./application-schemas.ts";
 import { oldRecordSchema } from "./data-schemas.ts";
 import { stepChangesSchema } from "./history-schemas.ts";

@@ -1,9 +1,9 @@
 /** Routes that search and count the registers' histories. The rule file says who sees what. */
 
 import { isAttestryError } from "@attestry/core";
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import * as schemas from "./history-schemas.ts";

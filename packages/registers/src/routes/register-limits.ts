@@ -1,5 +1,5 @@
 /** The limits of the registers' routes that need no sign-in. */
-import { KiB, type LimitTable, MiB, rate } from "../../../platform/http/route-limit.ts";
+import { KiB, type LimitTable, MiB, rate } from "@attestry/platform/internal/http";
 
 export const registerLimits: LimitTable<
   "lookUp" | "apply" | "sign" | "object" | "document" | "page" | "attach" | "introduce" | "follow"

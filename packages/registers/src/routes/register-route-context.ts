@@ -1,6 +1,6 @@
 /** The dependencies of the registers' routes. */
-import type { AccessRouteContext } from "../../../access/routes/access-route-context.ts";
-import type { Vault } from "../../vault/vault.ts";
+import type { AccessRouteContext } from "@attestry/notary/internal/routes";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { Registers } from "../registers.ts";
 
 export interface RegisterRouteContext extends AccessRouteContext {

@@ -5,10 +5,9 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { findLostRange } from "@attestry/core/internal/register";
+import { commonLimits, forbidCaching } from "@attestry/platform/internal/http";
+import { authorizeRefs } from "@attestry/vault/internal/routes";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
-import { authorizeRefs } from "../../vault/routes/case-scope.ts";
 import { lostNumberError } from "../records/lost-numbers.ts";
 import type { Registers } from "../registers.ts";
 import { recordNotFoundError } from "../store/state/register-context.ts";

@@ -3,10 +3,9 @@
  * refuse an application, by signing the refusal.
  */
 import { AttestryError } from "@attestry/core";
+import { can, principalOf } from "@attestry/notary/internal/access";
+import { optionalTokenSecurity } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { principalOf } from "../../../access/access-hook.ts";
-import { can } from "../../../access/roles.ts";
-import { optionalTokenSecurity } from "../../../platform/http/common-schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store/register-store.ts";
 import {

@@ -2,11 +2,16 @@
 
 import { isAttestryError } from "@attestry/core";
 import type { RegisterParty } from "@attestry/core/register";
+import {
+  type ActionFacts,
+  type ActionName,
+  type Principal,
+  principalIfAny,
+  principalOf,
+  withRegisterRoles,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
 import type { FastifyRequest } from "fastify";
-import type { AccessControl } from "../../../access/access-control.ts";
-import { principalIfAny, principalOf } from "../../../access/access-hook.ts";
-import type { ActionFacts, ActionName } from "../../../access/action-event.ts";
-import { type Principal, withRegisterRoles } from "../../../access/roles.ts";
 import { accountViewerFor, type Viewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import type { RegisterParams } from "./value-schemas.ts";

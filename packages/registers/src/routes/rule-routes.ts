@@ -5,13 +5,11 @@
 
 import { AttestryError } from "@attestry/core";
 import { compareRules, parseRules } from "@attestry/core/register";
+import { principalOf, type StaffDirectory } from "@attestry/notary/internal/access";
+import { commonLimits, defineResource } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import type { StaffDirectory } from "../../../access/people/staff-directory.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import { approvalBody } from "./application-schemas.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";

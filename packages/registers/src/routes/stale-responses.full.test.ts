@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import { startTestServer, type TestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { createPerson, startRegister } from "../../../../test-kit/register.ts";
+import { startTestServer, type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
 
 test("a notary that lacks entries says so in every answer, and reports no extract as current", async (t) => {
   const publicUrl = "https://titles.example.gov";

@@ -3,9 +3,9 @@
  * each affected response says so, and no extract is reported as current.
  */
 import { AttestryError } from "@attestry/core";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { setBehindHeader } from "@attestry/notary/internal/routes";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { Notary } from "../../../notary/notary.ts";
-import { setBehindHeader } from "../../../notary/routes/behind-hook.ts";
 import type { Registers } from "../registers.ts";
 import { accountViewerOf, hasKeyProof } from "./request-viewer.ts";
 

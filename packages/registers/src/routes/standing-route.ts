@@ -1,6 +1,7 @@
 /** What has become of a record. Verifiers ask this for each paper of a register. */
+
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Counter } from "../counter/counter.ts";
 import type { Registers } from "../registers.ts";
 import { recordStandingSchema } from "./history-schemas.ts";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCounterClient, createVaultClient } from "@attestry/core/client";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { tokenWith } from "../../../../test-kit/register.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { tokenWith } from "../../test-kit/register.ts";
 
 test("the vault's readers learn which instrument a scan is, and see its pages", async (t) => {
   const server = await startTestServer(t, { registers: ["land", "instruments"] });

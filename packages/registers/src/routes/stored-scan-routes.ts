@@ -1,8 +1,8 @@
 /** Routes by which the vault's readers learn what a counter's scan is, and see it. */
+
+import { actorOf, purposeQuery, refParams, refSchema } from "@attestry/vault/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { actorOf } from "../../vault/routes/object-routes.ts";
-import { purposeQuery, refParams, refSchema } from "../../vault/routes/vault-schemas.ts";
 import type { StoredScans } from "../counter/stored-scans.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { positiveIntSchema, strict } from "./value-schemas.ts";

@@ -1,8 +1,9 @@
 /** Shared value schemas and route parameters of the register API. */
+
+import { defineResource } from "@attestry/platform/internal/http";
+import { columnWidths } from "@attestry/platform/internal/sql";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { columnWidths } from "../../../platform/db/sql/dialect.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
 export const nameSchema = Type.String({ minLength: 1, maxLength: 64 });

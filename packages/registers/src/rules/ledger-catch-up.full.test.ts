@@ -8,16 +8,16 @@ import { createRegisterClient, createRegisterDataClient, type RegisterClient } f
 import { credentialContentType } from "@attestry/core/credential";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { recordSubject } from "@attestry/core/register";
-import { confirmRestore } from "../../../../test-kit/backup.ts";
-import { now, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../../test-kit/notary.ts";
-import { createPerson, phone, startRegister } from "../../../../test-kit/register.ts";
-import { awaitLedger, moveTitle } from "../../../../test-kit/register-sale.ts";
-import { loadNotaryIssuer } from "../../../access/notary-issuer.ts";
-import { backUp } from "../../../app/backup/backup.ts";
-import { restore } from "../../../app/backup/restore.ts";
-import { diagnose } from "../../../app/doctor/doctor.ts";
-import { localLedger } from "../../../notary/anchoring/evm/local-ledger.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
+import { localLedger } from "../../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { backUp } from "../../../server/src/app/backup/backup.ts";
+import { restore } from "../../../server/src/app/backup/restore.ts";
+import { diagnose } from "../../../server/src/app/doctor/doctor.ts";
+import { confirmRestore } from "../../../server/test-kit/backup.ts";
+import { now, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../server/test-kit/notary.ts";
+import { createPerson, phone, startRegister } from "../../test-kit/register.ts";
+import { awaitLedger, moveTitle } from "../../test-kit/register-sale.ts";
 
 const publicUrl = "https://titles.example.gov";
 

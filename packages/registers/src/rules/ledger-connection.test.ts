@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import { parseRules } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { createMemoryRegisterLedger } from "../../../../../ledger/test-kit/memory-register-ledger.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { approveLedger } from "../../../../test-kit/registers/approve-ledger.ts";
-import { countyAt, createPeople } from "../../../../test-kit/registers/county.ts";
-import type { LedgerConfig } from "../../../notary/anchoring/ledger-config.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
+import type { LedgerConfig } from "../../../notary/src/notary/anchoring/ledger-config.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { approveLedger } from "../../test-kit/approve-ledger.ts";
+import { countyAt, createPeople } from "../../test-kit/county.ts";
 
 test("a register that hides records gets no contract until it has officers to ask", async (t) => {
   let contractCount = 0;

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parseRules } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { countyAt, createPeople, opening } from "../../../../test-kit/registers/county.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
-import { localLedger } from "../../../notary/anchoring/evm/local-ledger.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { localLedger } from "../../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening } from "../../test-kit/county.ts";
 
 const register = "births";
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseRules } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { countyAt, createPeople } from "../../../../test-kit/registers/county.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople } from "../../test-kit/county.ts";
 
 const ledger = { chainId: 1337, contract: `0x${"1".repeat(40)}` };
 const lacksApprovers = { code: "POLICY_LEDGER", message: /first appoint: / };

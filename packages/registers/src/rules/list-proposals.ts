@@ -1,7 +1,7 @@
 /** Reads a register's pending changes of rules, and describes them for clients. */
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import { deadline, describeAmendment, type Missing, parseRules, type Rules } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { signersOf } from "../applications/approvals.ts";
 import type { StoredProposal } from "../store/register-store.ts";
 import { findAgreedProposal } from "../store/state/agreed-rules.ts";

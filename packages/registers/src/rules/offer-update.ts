@@ -4,7 +4,7 @@ import type { RulesChange, RulesUpdate } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { needsOfficers } from "@attestry/core/internal/proposal";
 import { checkContinuity, parseRules } from "@attestry/core/register";
-import { can } from "../../../access/roles.ts";
+import { can } from "@attestry/notary/internal/access";
 import type { TermsEditor } from "../counter/counter-terms.ts";
 import { holdsOffice } from "../records/audience/viewer-grants.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";

@@ -6,9 +6,9 @@ import { type TestContext, test } from "node:test";
 import { sha256, verify } from "@attestry/core";
 import { createRegisterClient, type RegisterClient } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
-import { startTestServer, type TestServer, trustIn } from "../../../../test-kit/notary.ts";
-import { createPerson, hashOf, phone, startRegister } from "../../../../test-kit/register.ts";
-import type { ServerOptions } from "../../../app/server.ts";
+import type { ServerOptions } from "../../../server/src/app/server.ts";
+import { startTestServer, type TestServer, trustIn } from "../../../server/test-kit/notary.ts";
+import { createPerson, hashOf, phone, startRegister } from "../../test-kit/register.ts";
 
 const page = "https://titles.example.gov";
 

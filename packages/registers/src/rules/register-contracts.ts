@@ -1,6 +1,6 @@
 /** The registers' contracts, for the agency's trust file. */
 import type { Rules } from "@attestry/core/register";
-import type { RegisterContracts } from "../../../notary/anchoring/trust-sources.ts";
+import type { RegisterContracts } from "@attestry/notary/internal/anchoring";
 
 export function listRegisterContracts(allRules: Iterable<Rules> = []): RegisterContracts {
   return [...allRules].flatMap(({ register, ledger }) =>

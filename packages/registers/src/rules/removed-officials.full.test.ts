@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Change, orderHash } from "@attestry/core/register";
-import { eventually } from "../../../../../ledger/test-kit/chain.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { answer, clientOf, createPerson, fillOffices, hashOf, type Person } from "../../../../test-kit/register.ts";
-import { startOnLedger } from "../../../../test-kit/registers/voting-ledger.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { answer, clientOf, createPerson, fillOffices, hashOf, type Person } from "../../test-kit/register.ts";
+import { startOnLedger } from "../../test-kit/voting-ledger.ts";
 
 const forbidden = { code: "POLICY_FORBIDDEN" };
 

@@ -4,13 +4,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, newVersion, parseRules, rulesContentType, rulesSubject } from "@attestry/core/register";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { createPerson, type Person, startRegister } from "../../../../test-kit/register.ts";
-import { filesIn } from "../../../../test-kit/storage.ts";
-import { loadNotaryIssuer } from "../../../access/notary-issuer.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
-import { createNotary } from "../../../notary/create-notary.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../notary/src/notary/create-notary.ts";
+import { filesIn } from "../../../notary/test-kit/storage.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { createPerson, type Person, startRegister } from "../../test-kit/register.ts";
 import { openRegisterStore } from "../store/register-store.ts";
 import { addPendingEntries, commitPending } from "../store/tables/pending-entries.ts";
 

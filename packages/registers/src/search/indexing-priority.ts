@@ -1,6 +1,6 @@
 /** Decides when indexing gives way. Requests and imports go first, unless a request waits for the index itself. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { IsAwaited } from "../../../platform/system/yield-to-requests.ts";
+import type { IsAwaited } from "@attestry/platform/internal/system";
 
 export interface IndexingPriority {
   readonly isAwaited: IsAwaited;

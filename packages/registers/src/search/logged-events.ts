@@ -7,10 +7,9 @@ import { equalBytes, type Statement, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
 import { parseIfStatement } from "@attestry/core/map";
 import { erasureContentType, stepContentType } from "@attestry/core/register";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import type { EntryRun } from "../../../log/map/read-proved.ts";
-import { selectRows } from "../../../platform/db/sql/simple-queries.ts";
-import { type IsAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import type { EntryRun, NotaryState } from "@attestry/notary/internal/map";
+import { selectRows } from "@attestry/platform/internal/sql";
+import { type IsAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 import type { RegisterStore, StoredStep } from "../store/register-store.ts";
 import { readStepsAt } from "../store/tables/step-queries.ts";
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { pino } from "pino";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { loadNotaryIssuer } from "../../../access/notary-issuer.ts";
-import { createNotary } from "../../../notary/create-notary.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../notary/src/notary/create-notary.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { openRegisters } from "../open-registers.ts";
 import { registrarViewer } from "../records/audience/viewer.ts";
 

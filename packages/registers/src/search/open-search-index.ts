@@ -9,12 +9,10 @@ import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
+import type { NotaryState, StoredItem } from "@attestry/notary/internal/map";
+import { selectMax } from "@attestry/platform/internal/sql";
+import { definePageSize, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import type { StoredItem } from "../../../log/map/stored-item.ts";
-import { selectMax } from "../../../platform/db/sql/simple-queries.ts";
-import { definePageSize } from "../../../platform/system/page-limits.ts";
-import { inChunks, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { exactRange, lostRowKey, valueKey } from "../store/index/index-keys.ts";
 import type { IndexItem } from "../store/index/segment.ts";
 import {

@@ -3,7 +3,7 @@
  * one entry has all that a search may combine.
  */
 import { isByName, isDay, type RecordState, recordsOf } from "@attestry/core/register";
-import { type IsAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { type IsAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 import { parseName } from "../fields/names/compare-names.ts";
 import { nameKeysOf } from "../fields/names/name-keys.ts";
 import { shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";

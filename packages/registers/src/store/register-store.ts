@@ -3,11 +3,14 @@
  * items (`tables/items.ts`); the other files of `store/` have the searches and the queues.
  */
 
-import { openTables } from "../../../platform/db/open-tables.ts";
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
-import { createWriteGroup } from "../../../platform/db/shared/write-group.ts";
-import type { OpenTablesOptions, Tables } from "../../../platform/db/sql/schema-types.ts";
-import type { Storage } from "../../../platform/db/storage.ts";
+import {
+  createWriteGroup,
+  type Database,
+  type OpenTablesOptions,
+  type Storage,
+  type Tables,
+} from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
 import { type RegisterTables, registersSchema } from "./tables/register-schema.ts";
 import type { RegisterStore } from "./tables/store-types.ts";
 import { checkWritePrivilege, createSharedWriteLock } from "./tables/write-lock.ts";

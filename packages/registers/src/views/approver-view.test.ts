@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Change } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { answer, clientOf, createPerson, hashOf, type Person } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../test-kit/registers/county.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening, populate } from "../../test-kit/county.ts";
+import { answer, clientOf, createPerson, hashOf, type Person } from "../../test-kit/register.ts";
 import { defaultStrangerLimits } from "../store/state/stranger-quota.ts";
 
 test("officials without an account", async (t) => {

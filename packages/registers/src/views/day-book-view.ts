@@ -8,7 +8,7 @@ import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } 
 import { feeCorrectionStepName, hasCounterSteps, isImportStepName, parseBill } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { type Grants, isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { isSealedFrom } from "../records/audience/viewer-grants.ts";

@@ -19,7 +19,7 @@ import {
   type RecordState,
   recordsOf,
 } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";

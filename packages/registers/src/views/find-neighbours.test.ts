@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
-import { startTestServer } from "../../../../test-kit/notary.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 
 /** @param size degrees; 0.0005 is about 50 m */
 function lot(number: string, x: number, y: number, size = 0.0005): OldRecord {

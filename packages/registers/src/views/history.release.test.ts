@@ -10,12 +10,12 @@ import type { RegisterClient, RegisterValue, SearchFilter } from "@attestry/core
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Change, encodeStep, hashOfValue, nameFieldOf, partyField } from "@attestry/core/register";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
-import { clientOf, hashOf, type Person, passOf } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../test-kit/registers/county.ts";
-import type { ServerOptions } from "../../../app/server.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import type { ServerOptions } from "../../../server/src/app/server.ts";
+import { clockFrom } from "../../../server/test-kit/clock.ts";
+import { startTestServer, type TestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening, populate } from "../../test-kit/county.ts";
+import { clientOf, hashOf, type Person, passOf } from "../../test-kit/register.ts";
 import { listSegmentFiles } from "../store/index/segment-list.ts";
 
 const hashOfPaper = (text: string): string => encodeHex(sha256(encodeUtf8(text)));

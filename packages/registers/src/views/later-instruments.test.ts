@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NewInstrument } from "@attestry/core/client";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { startVaultServer } from "../../../../test-kit/http/vault.ts";
-import { officeAt, startInstruments } from "../../../../test-kit/registers/counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { officeAt, startInstruments } from "../../test-kit/counter.ts";
 
 const register = "instruments";
 

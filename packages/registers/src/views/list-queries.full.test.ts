@@ -5,10 +5,10 @@ import { test } from "node:test";
 import { decodeBase64Url, encodeHex, type Signer, sha256 } from "@attestry/core";
 import { type ApplicationState, createRegisterClient } from "@attestry/core/client";
 import { type Change, encodeStep, parseRules, partyOf, signApproval } from "@attestry/core/register";
-import { createIssuer, startTestServer } from "../../../../test-kit/notary.ts";
-import { createPerson, startRegister } from "../../../../test-kit/register.ts";
-import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
-import { daysAgo } from "../../../../test-kit/registers/vital.ts";
+import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, opening } from "../../test-kit/county.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
+import { daysAgo } from "../../test-kit/vital.ts";
 
 test("anybody finds a title and its applications; only users with a role find a person", async (t) => {
   const server = await startTestServer(t);

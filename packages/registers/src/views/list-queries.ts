@@ -5,7 +5,7 @@
 import { AttestryError } from "@attestry/core";
 import type { ApplicationSummary, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from "@attestry/core/register";
-import { definePageSize } from "../../../platform/system/page-limits.ts";
+import { definePageSize } from "@attestry/platform/internal/system";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";

@@ -1,6 +1,6 @@
 /** What a feed or a webhook says of an event of an application. */
 import type { RegisterNews } from "@attestry/core/client";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import { newsOf } from "../store/state/due-alerts.ts";

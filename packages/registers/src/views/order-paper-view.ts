@@ -8,7 +8,7 @@ import type { PaperStep } from "@attestry/core/client";
 import { isExpunged, isSealed } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
 import { isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";

@@ -5,11 +5,11 @@ import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createRegisterClient, judgePaper, judgePdf, reachNotary } from "@attestry/core/client";
 import { type Change, nameFieldOf, parseRules } from "@attestry/core/register";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { startTestServer, trustIn } from "../../../../test-kit/notary.ts";
-import { clientOf, tokenWith } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../../test-kit/registers/county.ts";
-import { noScanner, scan } from "../../../../test-kit/scan.ts";
+import { noScanner, scan } from "../../../notary/test-kit/scan.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
+import { clientOf, tokenWith } from "../../test-kit/register.ts";
 
 const textOf = (input: Uint8Array): string =>
   spawnSync("pdftotext", ["-", "-"], { input, encoding: "utf8" }).stdout.replaceAll(/\s+/g, " ");

@@ -5,9 +5,9 @@ import { sha256 } from "@attestry/core";
 import { createRegisterClient, type IndexCorrection, type NewInstrument } from "@attestry/core/client";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
-import { testPdf } from "../../../../../core/test-kit/pdf.ts";
-import { startVaultServer } from "../../../../test-kit/http/vault.ts";
-import { noPdfText, officeAt, startInstruments, textOf } from "../../../../test-kit/registers/counter.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { noPdfText, officeAt, startInstruments, textOf } from "../../test-kit/counter.ts";
 
 test("a parcel and the instruments that name it", { skip: noPdfText }, async (t) => {
   const server = await startVaultServer(t);

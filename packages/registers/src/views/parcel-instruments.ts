@@ -13,7 +13,7 @@ import {
   rescanStepName,
 } from "@attestry/core/internal/register";
 import { isGranted, type RecordState } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { listLostNumbers } from "../records/lost-numbers.ts";

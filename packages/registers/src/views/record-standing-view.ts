@@ -6,7 +6,7 @@ import type { RecordStanding } from "@attestry/core/client";
 import { forceOf, hasCounterSteps } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import { type Grants, type Hash, isGranted, type RecordState, recordSubject } from "@attestry/core/register";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";

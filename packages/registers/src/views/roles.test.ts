@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { clientOf, tokenWith } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../../test-kit/registers/county.ts";
-import { roles } from "../../../access/roles.ts";
+import { roles } from "../../../notary/src/access/roles.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
+import { clientOf, tokenWith } from "../../test-kit/register.ts";
 
 test("of all roles only registrars and auditors read names and births, and only registrars read free text", async (t) => {
   const server = await startTestServer(t);

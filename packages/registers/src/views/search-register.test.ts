@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { hkdfSync, randomBytes } from "node:crypto";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { startTestServer } from "../../../../test-kit/notary.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { areAlike, comparisonKeysOf } from "../fields/duplicate-fields.ts";
 import { createValueCipher } from "../store/secrets/value-cipher.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeBase64Url } from "@attestry/core";
 import { type Change, parseStep } from "@attestry/core/register";
-import { answer, clientOf, createPerson, hashOf, startRegister } from "../../../../test-kit/register.ts";
+import { answer, clientOf, createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
 import { defaultStrangerLimits } from "../store/state/stranger-quota.ts";
 
 test("applications that no official or holder has signed", async (t) => {

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ApplicationQuery, createRegisterClient, type RegisterClient, recordStateOf } from "@attestry/core/client";
 import { buildSuccession, nameFieldOf } from "@attestry/core/register";
-import { startTestServer } from "../../../../test-kit/notary.ts";
-import { clientOf, createPerson, hashOf, tokenWith } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../test-kit/registers/county.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening, populate } from "../../test-kit/county.ts";
+import { clientOf, createPerson, hashOf, tokenWith } from "../../test-kit/register.ts";
 
 test("lists of pending applications", async (t) => {
   const server = await startTestServer(t);

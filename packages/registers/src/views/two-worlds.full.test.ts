@@ -5,11 +5,12 @@ import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import { type Change, encodePass, passHash, passSeconds, recordSubject, writeApproval } from "@attestry/core/register";
-import { smallPortal } from "../../../../test-kit/http/portal.ts";
-import { withHiddenRoutes } from "../../../../test-kit/http/routes.ts";
-import { now, startTestServer } from "../../../../test-kit/notary.ts";
-import { hashOf, type Person, tokenWith } from "../../../../test-kit/register.ts";
-import { countyAt, opening, populate } from "../../../../test-kit/registers/county.ts";
+import { can, roles } from "../../../notary/src/access/roles.ts";
+import { minRootAgeSeconds } from "../../../notary/src/log/status/map-roots.ts";
+import { smallPortal } from "../../../server/test-kit/http/portal.ts";
+import { withHiddenRoutes } from "../../../server/test-kit/http/routes.ts";
+import { now, startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, opening, populate } from "../../test-kit/county.ts";
 import {
   bodiesFor,
   type Candidates,
@@ -21,10 +22,9 @@ import {
   listProbes,
   type OpenApi,
   withoutRandom,
-} from "../../../../test-kit/registers/probes.ts";
-import { diverge, drawSecrets, paperOf, people, type World } from "../../../../test-kit/registers/worlds.ts";
-import { can, roles } from "../../../access/roles.ts";
-import { minRootAgeSeconds } from "../../../log/status/map-roots.ts";
+} from "../../test-kit/probes.ts";
+import { hashOf, type Person, tokenWith } from "../../test-kit/register.ts";
+import { diverge, drawSecrets, paperOf, people, type World } from "../../test-kit/worlds.ts";
 
 const { senior, hospital, neighbour, stranger, conveyancer, lender } = people;
 const seed = process.env["ATTESTRY_TEST_SEED"] || "1";

@@ -4,10 +4,10 @@ import { AttestryError, equalBytes, type Signer } from "@attestry/core";
 import { encodeCertificateContent, encodePem } from "@attestry/core/certificates";
 import { parseCertificate } from "@attestry/core/timestamp";
 import { orderChain } from "@attestry/core/x509";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { PdfCertificate } from "../../../pdf/pades/index.ts";
-import { createP256SignerFromSeed } from "../../../platform/keys/derived-keys.ts";
-import { signContent, toCertificateParty } from "../../../platform/tsa/authority-certificates.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { PdfCertificate } from "@attestry/notary/internal/pades";
+import { createP256SignerFromSeed } from "@attestry/platform/internal/keys";
+import { signContent, toCertificateParty } from "@attestry/platform/internal/tsa";
 
 export interface CertifiedSigner {
   readonly signer: Signer;

@@ -1,6 +1,6 @@
 /** Errors in the form that wallets read (RFC 6749 §5.2, OpenID4VCI 1.0 §8.3.1). */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { toProblem } from "../../../platform/http/problem.ts";
+import { toProblem } from "@attestry/platform/internal/http";
 
 /** @param oauthCode the protocol's code */
 export function createOauthError(oauthCode: string, message: string): AttestryError {

@@ -7,8 +7,8 @@ import { randomInt } from "node:crypto";
 import { deflateSync } from "node:zlib";
 import { AttestryError, keyThumbprint, thumbprintUri } from "@attestry/core";
 import { issuerId, laterEntriesKey, type StatedFact } from "@attestry/core/map";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import { alwaysAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { alwaysAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 
 export interface StatusPosition {
   readonly list: number;

@@ -4,7 +4,7 @@
  */
 
 import { decodeCbor, encodeCbor } from "@attestry/core";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 
 /** The credential that a person has requested. */
 export interface CredentialOffer {

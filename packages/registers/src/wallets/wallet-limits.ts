@@ -1,5 +1,5 @@
 /** The limits of the routes that wallets and their verifiers call. */
-import { KiB, type LimitTable, rate } from "../../../platform/http/route-limit.ts";
+import { KiB, type LimitTable, rate } from "@attestry/platform/internal/http";
 
 export const walletLimits: LimitTable<"wallet" | "statusList"> = {
   wallet: {

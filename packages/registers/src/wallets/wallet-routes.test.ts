@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readCredential } from "@attestry/core/credential";
-import { postJson, startTestServer } from "../../../../test-kit/notary.ts";
-import { clientOf } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../../test-kit/registers/county.ts";
-import { createWallet } from "../../../../test-kit/wallet.ts";
+import { postJson, startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
+import { clientOf } from "../../test-kit/register.ts";
+import { createWallet } from "../../test-kit/wallet.ts";
 import { preAuthorizedGrant } from "./wallet-metadata.ts";
 
 test("a wallet follows the specifications to a credential", async (t) => {

@@ -1,13 +1,10 @@
 /** The routes of wallets and of those who verify their credentials, and the one by which a person gets an offer. */
 import { AttestryError } from "@attestry/core";
 import { jwkOf } from "@attestry/core/credential";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
+import { commonLimits, forbidCaching, timeSchema, toProblem, uintSchema } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest, FastifySchema } from "fastify";
 import { Type } from "typebox";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import { timeSchema, uintSchema } from "../../../platform/http/common-schemas.ts";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { toProblem } from "../../../platform/http/problem.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { registerLimits } from "../routes/register-limits.ts";
 import type { RegisterRouteContext } from "../routes/register-route-context.ts";
 import { viewerOf } from "../routes/request-viewer.ts";

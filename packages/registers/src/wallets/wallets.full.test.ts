@@ -5,17 +5,17 @@ import { type TestContext, test } from "node:test";
 import { inflateSync } from "node:zlib";
 import { encodeUtf8, sha256 } from "@attestry/core";
 import { reachNotary } from "@attestry/core/client";
-import { judgeContent } from "../../../../../core/src/client/judge/judge-content.ts";
-import { contentOf } from "../../../../../core/src/client/judge/read-content.ts";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { startCertificateAuthority } from "../../../../test-kit/certificate-authority.ts";
-import { startTestServer, trustIn } from "../../../../test-kit/notary.ts";
-import { clientOf } from "../../../../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../../test-kit/registers/county.ts";
-import { createWallet } from "../../../../test-kit/wallet.ts";
-import type { ServerOptions } from "../../../app/server.ts";
-import { createFileSigner } from "../../../platform/keys/file-signer.ts";
+import { judgeContent } from "../../../core/src/client/judge/judge-content.ts";
+import { contentOf } from "../../../core/src/client/judge/read-content.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { createFileSigner } from "../../../platform/src/keys/file-signer.ts";
+import { startCertificateAuthority } from "../../../platform/test-kit/certificate-authority.ts";
+import type { ServerOptions } from "../../../server/src/app/server.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
+import { clientOf } from "../../test-kit/register.ts";
+import { createWallet } from "../../test-kit/wallet.ts";
 
 const partOf = (jwt: string, at: number) =>
   JSON.parse(Buffer.from(jwt.split(/[.~]/)[at] ?? "", "base64url").toString());

@@ -4,8 +4,8 @@ import { readFileSync, statSync } from "node:fs";
 import { dirname, extname, resolve } from "node:path";
 import { AttestryError, tidyText } from "@attestry/core";
 import { exactObject, orUndefined, type Schema, textMatching, v } from "@attestry/core/internal/schema";
-import { isPrintable } from "../pdf/printable-image.ts";
-import { locateSetting, readSettingsSection } from "../platform/settings/settings-file.ts";
+import { isPrintable } from "@attestry/notary/internal/pdf-text";
+import { locateSetting, readSettingsSection } from "@attestry/platform/internal/settings-file";
 
 export interface Agency {
   readonly name: string;

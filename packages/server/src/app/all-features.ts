@@ -1,20 +1,19 @@
 /** The routes and collections of every feature. `start-features.ts` starts the features themselves. */
 
+import type { DeviceRouteContext } from "@attestry/evidence/internal/devices";
+import type { DisclosureRouteContext } from "@attestry/evidence/internal/disclosure";
+import { evidenceFeature } from "@attestry/evidence/internal/feature";
+import type { Feature } from "@attestry/notary/internal/feature";
+import type { RegisterRouteContext } from "@attestry/registers/internal/routes";
+import { registersFeature, type WalletRouteContext } from "@attestry/registers/internal/start";
+import type { VaultRouteContext } from "@attestry/vault/internal/routes";
+import { vaultFeature } from "@attestry/vault/internal/start";
 import { apiClientsFeature } from "../features/api-clients/api-clients-feature.ts";
 import type { ApiClientRouteContext } from "../features/api-clients/routes/api-client-route-context.ts";
-import type { DeviceRouteContext } from "../features/evidence/devices/device-routes.ts";
-import type { DisclosureRouteContext } from "../features/evidence/disclosure/routes/send-archive.ts";
-import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
 import { exportFeature } from "../features/export/export-routes.ts";
-import type { Feature } from "../features/feature.ts";
 import { pairingFeature } from "../features/pairing/pairing-feature.ts";
 import type { PairingRouteContext } from "../features/pairing/pairing-routes.ts";
-import { registersFeature } from "../features/registers/registers-feature.ts";
-import type { RegisterRouteContext } from "../features/registers/routes/register-route-context.ts";
-import type { WalletRouteContext } from "../features/registers/wallets/wallet-routes.ts";
 import { staffFeature } from "../features/staff/staff-feature.ts";
-import type { VaultRouteContext } from "../features/vault/routes/vault-route-context.ts";
-import { vaultFeature } from "../features/vault/vault-feature.ts";
 
 /** The combined context of the features' routes. */
 export interface FeatureRouteContext

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { anchorCollection } from "../../../notary/src/notary/anchoring/anchor-collection.ts";
+import { migrate } from "../../../platform/src/db/sql/migrate.ts";
+import type { DatabaseSchema } from "../../../platform/src/db/sql/schema-types.ts";
+import { createSqliteTables } from "../../../platform/src/db/sqlite/sqlite-tables.ts";
+import { vaultCollections } from "../../../vault/src/collections/index.ts";
 import { recordGrant } from "../../test-kit/sqlserver/grant-statements.ts";
 import { allStatements } from "../../test-kit/sqlserver/statements.ts";
-import { vaultCollections } from "../features/vault/collections/index.ts";
-import { anchorCollection } from "../notary/anchoring/anchor-collection.ts";
-import { migrate } from "../platform/db/sql/migrate.ts";
-import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
-import { createSqliteTables } from "../platform/db/sqlite/sqlite-tables.ts";
 import { allSchemas, sharedSchemas } from "./all-schemas.ts";
 import { auditedCollections } from "./audited-collections.ts";
 

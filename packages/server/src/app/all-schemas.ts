@@ -2,15 +2,13 @@
  * Every table that a notary has. Backup, moves between storages, the audit of files and the roles' rights are derived
  * from this list.
  */
-import { accessSchema } from "../access/access-schema.ts";
-import { registersSchema } from "../features/registers/store/tables/register-schema.ts";
-import { catalogueSchema } from "../features/vault/catalogue/catalogue-schema.ts";
-import { objectsSchema } from "../features/vault/objects/objects-schema.ts";
-import { issuersSchema } from "../log/issuers/issuers-schema.ts";
-import { logSchema } from "../log/store/log-schema.ts";
-import { anchorsSchema } from "../notary/anchoring/anchors-schema.ts";
-import { peersSchema } from "../notary/peers/peers-schema.ts";
-import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
+import { accessSchema } from "@attestry/notary/internal/access";
+import { anchorsSchema } from "@attestry/notary/internal/anchoring";
+import { issuersSchema, logSchema } from "@attestry/notary/internal/log";
+import { peersSchema } from "@attestry/notary/internal/peers";
+import type { DatabaseSchema } from "@attestry/platform/internal/db";
+import { registersSchema } from "@attestry/registers/internal/store";
+import { catalogueSchema, objectsSchema } from "@attestry/vault/internal/tables";
 
 export const allSchemas: readonly DatabaseSchema[] = [
   logSchema,

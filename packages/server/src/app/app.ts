@@ -1,33 +1,39 @@
 /** The notary's HTTP server: all groups of routes over one notary. */
 
+import type { Devices } from "@attestry/evidence/internal/devices";
+import type { DisclosureService } from "@attestry/evidence/internal/disclosure";
+import {
+  addAccessHook,
+  createIdentify,
+  createSecretMatcher,
+  slowFailedSignIns,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { isDeliveryFailing, type Notices } from "@attestry/notary/internal/notices";
+import {
+  addCatchUpHook,
+  addOutdatedHook,
+  addResponseSigning,
+  addStaleDatabaseHook,
+  notaryLimits,
+} from "@attestry/notary/internal/routes";
+import {
+  addSecurityHook,
+  createBodyMemoryBudget,
+  createRateLimiter,
+  type RateLimit,
+  type SecurityLog,
+} from "@attestry/platform/internal/http";
+import { createHttp, type HttpOptions } from "@attestry/platform/internal/http-server";
+import type { NotaryAuthority } from "@attestry/platform/internal/tsa";
+import type { OpenExtension } from "@attestry/registers/internal/extension";
+import type { Registers } from "@attestry/registers/internal/registers";
+import type { Wallets } from "@attestry/registers/internal/start";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { AccessControl } from "../access/access-control.ts";
-import { addAccessHook } from "../access/access-hook.ts";
-import { createIdentify } from "../access/identify.ts";
-import { isDeliveryFailing } from "../access/notices/delivery-failing.ts";
-import type { Notices } from "../access/notices/notices.ts";
-import { createSecretMatcher } from "../access/secrets.ts";
-import { slowFailedSignIns } from "../access/slow-failed-sign-ins.ts";
 import type { ApiClients } from "../features/api-clients/api-clients.ts";
-import type { Devices } from "../features/evidence/devices/devices.ts";
-import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import type { Pairings } from "../features/pairing/pairings.ts";
-import type { Registers } from "../features/registers/registers.ts";
-import type { OpenExtension } from "../features/registers/server-extension.ts";
-import type { Wallets } from "../features/registers/wallets/wallets.ts";
-import type { Vault } from "../features/vault/vault.ts";
-import type { Notary } from "../notary/notary.ts";
-import { addStaleDatabaseHook } from "../notary/routes/behind-hook.ts";
-import { addCatchUpHook } from "../notary/routes/catch-up-hook.ts";
-import { notaryLimits } from "../notary/routes/notary-limits.ts";
-import { addOutdatedHook } from "../notary/routes/outdated-hook.ts";
-import { addResponseSigning } from "../notary/routes/signed-responses.ts";
-import { createHttp, type HttpOptions } from "../platform/http/create-http.ts";
-import { createRateLimiter, type RateLimit } from "../platform/http/rate-limit.ts";
-import { createBodyMemoryBudget } from "../platform/http/raw-body.ts";
-import { addSecurityHook } from "../platform/http/security-hook.ts";
-import type { SecurityLog } from "../platform/http/security-log.ts";
-import type { NotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import type { Agency } from "./agency.ts";
 import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/auditing.ts";

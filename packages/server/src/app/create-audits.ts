@@ -1,5 +1,5 @@
 /** Creates the audits that the notary runs on its own data. */
-import type { AccessControl } from "../access/access-control.ts";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
 import { addAuditMetrics } from "./audit/audit-metrics.ts";
 import { type Auditing, createAuditing } from "./audit/auditing.ts";
 import { createUnfinishedAudits } from "./audit/unfinished-audits.ts";

@@ -6,23 +6,28 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type CheckItem, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../test-kit/access/staff.ts";
-import { confirmRestore, findingsOf, startCopy } from "../../test-kit/backup.ts";
-import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
-import { randomContent } from "../../test-kit/http/vault.ts";
-import { startMailServer } from "../../test-kit/mail.ts";
-import { temporaryFolder } from "../../test-kit/notary.ts";
-import { passOf } from "../../test-kit/register.ts";
-import { vitalOfficeAt } from "../../test-kit/registers/vital.ts";
-import { fileRequests, inRegister, otherFileRoutes, readFileRoutePolicies } from "../../test-kit/vault/file-routes.ts";
+import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../../evidence/test-kit/disclosure.ts";
+import { can, type Permission, type Role } from "../../../notary/src/access/roles.ts";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
+import { passOf } from "../../../registers/test-kit/register.ts";
+import { vitalOfficeAt } from "../../../registers/test-kit/vital.ts";
+import {
+  fileRequests,
+  inRegister,
+  otherFileRoutes,
+  readFileRoutePolicies,
+} from "../../../vault/test-kit/file-routes.ts";
 import {
   ownedPapersRegisters,
   type PaperState,
   redactPaper,
   storeOwnedPapers,
-} from "../../test-kit/vault/owned-papers.ts";
-import { listRegisterRequests } from "../../test-kit/vault/register-requests.ts";
-import { can, type Permission, type Role } from "../access/roles.ts";
+} from "../../../vault/test-kit/owned-papers.ts";
+import { listRegisterRequests } from "../../../vault/test-kit/register-requests.ts";
+import { confirmRestore, findingsOf, startCopy } from "../../test-kit/backup.ts";
+import { randomContent } from "../../test-kit/http/vault.ts";
+import { temporaryFolder } from "../../test-kit/notary.ts";
 import type { ExportPart } from "../features/export/export-page.ts";
 import { backUp } from "./backup/backup.ts";
 import { restore } from "./backup/restore.ts";

@@ -13,11 +13,11 @@ import { type TestContext, test } from "node:test";
 import { encodeBase64Url, isAttestryError } from "@attestry/core";
 import { createRegisterClient, type RegisterClient } from "@attestry/core/client";
 import { type Change, encodeStep, hashOfValue } from "@attestry/core/register";
+import { registerLimits } from "../../../registers/src/routes/register-limits.ts";
+import { defaultStrangerLimits } from "../../../registers/src/store/state/stranger-quota.ts";
+import { exchange } from "../../../registers/test-kit/probes.ts";
+import { answer, createPerson, hashOf, startRegister } from "../../../registers/test-kit/register.ts";
 import { postJson } from "../../test-kit/notary.ts";
-import { answer, createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
-import { exchange } from "../../test-kit/registers/probes.ts";
-import { registerLimits } from "../features/registers/routes/register-limits.ts";
-import { defaultStrangerLimits } from "../features/registers/store/state/stranger-quota.ts";
 
 const memoryCap = 512e6;
 const publicUrl = "https://notary.example.gov";

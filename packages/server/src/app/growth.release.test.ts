@@ -5,6 +5,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
+import { limitCachesForTest } from "../../../platform/src/system/bounded-cache.ts";
+import { limitPagesForTest } from "../../../platform/src/system/page-limits.ts";
 import { prepareAllWork } from "../../test-kit/growth/all-work.ts";
 import { countReads, type ReadCounts } from "../../test-kit/growth/count-reads.ts";
 import { startGrowingOffice, type Tasks } from "../../test-kit/growth/growing-office.ts";
@@ -14,8 +16,6 @@ import { decidesAllPending, listsEverything, notMeasured, onlyByTasks } from "..
 import { addTargets, type Targets } from "../../test-kit/growth/targets.ts";
 import { withHiddenRoutes } from "../../test-kit/http/routes.ts";
 import { listRoutes } from "../../test-kit/simulation/withdrawals/routes.ts";
-import { limitCachesForTest } from "../platform/system/bounded-cache.ts";
-import { limitPagesForTest } from "../platform/system/page-limits.ts";
 
 const smallSize = 8;
 const largeSize = 80;

@@ -8,6 +8,12 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
+import { checkNoWitness, createDataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
+import { lockFolder } from "@attestry/platform/internal/db";
+import { checkRestoreFinished } from "@attestry/platform/internal/folder";
+import { createFileSigner, decrypt, encrypt, normalizePassphrase } from "@attestry/platform/internal/keys";
+import { logDatabasePath } from "@attestry/platform/internal/log-database-path";
+import { describeSystemError, replacePrivateFile } from "@attestry/platform/internal/system";
 import {
   decryptKeyring,
   deriveKeyringKey,
@@ -15,16 +21,7 @@ import {
   keyLength,
   newKdfParams,
   parseKeyring,
-} from "../features/vault/keys/keyring-file.ts";
-import { lockFolder } from "../platform/db/sqlite/folder-lock-and-errors.ts";
-import { checkNoWitness, createDataFolder, dataFolder } from "../platform/folder/data-folder.ts";
-import { logDatabasePath } from "../platform/folder/log-database-path.ts";
-import { checkRestoreFinished } from "../platform/folder/restore-markers.ts";
-import { createFileSigner } from "../platform/keys/file-signer.ts";
-import { decrypt, encrypt } from "../platform/keys/gcm.ts";
-import { normalizePassphrase } from "../platform/keys/passphrase-forms.ts";
-import { replacePrivateFile } from "../platform/system/private-file.ts";
-import { describeSystemError } from "../platform/system/system-reason.ts";
+} from "@attestry/vault/internal/keys";
 import { listBackupFiles, preparePath } from "./backup/backup-files.ts";
 
 export interface JoinOptions {

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { issue, pem } from "../../../core/test-kit/certificates.ts";
+import { createPerson, phone, startRegister } from "../../../registers/test-kit/register.ts";
 import { createRunner, hire, refused } from "../../test-kit/lock-out.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
-import { createPerson, phone, startRegister } from "../../test-kit/register.ts";
 
 test("after an upgrade, which left no note of the address, the registers' rules tell it", async (t) => {
   const [old, next] = [{ publicUrl: "https://old.example.gov" }, { publicUrl: "https://new.example.gov" }];

@@ -5,16 +5,13 @@
 import { AttestryError } from "@attestry/core";
 import { recordSchemaOf, v } from "@attestry/core/internal/schema";
 import type { RegisterParty } from "@attestry/core/register";
+import { isAdministrator, type Person, passkeyAddress } from "@attestry/notary/internal/access";
+import { type AccessControl, readSignInConfig } from "@attestry/notary/internal/access-store";
+import { loadStateStore, openNote, type SealedNotes } from "@attestry/notary/internal/peers";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import type { Storage } from "@attestry/platform/internal/db";
+import { findLastPasskeyOrigin, hasPasskeyApproval } from "@attestry/registers/internal/registers";
 import type { Logger } from "pino";
-import type { AccessControl } from "../access/access-control.ts";
-import { passkeyAddress } from "../access/people/passkey-address.ts";
-import { isAdministrator, type Person } from "../access/people/person.ts";
-import { readSignInConfig } from "../access/sign-in-config.ts";
-import { findLastPasskeyOrigin, hasPasskeyApproval } from "../features/registers/passkey-traces.ts";
-import type { SealedNotes } from "../notary/peers/sealed-notes.ts";
-import { loadStateStore, openNote } from "../notary/peers/state-store.ts";
-import type { Storage } from "../platform/db/storage.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
 import type { ServerOptions } from "./server-options.ts";
 
 /** The ways in that a start has offered. */

@@ -10,10 +10,11 @@ import { createRecoveryCode, recoverySignerOf } from "@attestry/core/internal/re
 import { partyOf } from "@attestry/core/register";
 import { listRunnableCommands } from "../../../cli/test-kit/command-names.ts";
 import { isFullDepth, runs, sampleCases, skipUnlessRelease } from "../../../core/test-kit/runs.ts";
+import { type Role, roles } from "../../../notary/src/access/roles.ts";
+import { type MailServer, startMailServer } from "../../../notary/test-kit/mail.ts";
+import { tokenWith } from "../../../registers/test-kit/register.ts";
 import { findingsOf } from "../../test-kit/backup.ts";
-import { type MailServer, startMailServer } from "../../test-kit/mail.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
-import { tokenWith } from "../../test-kit/register.ts";
 import { callRoute, type Vocabulary } from "../../test-kit/simulation/alone/call-routes.ts";
 import {
   appointHolders,
@@ -37,7 +38,6 @@ import { commandsByReason, routeCommands } from "../../test-kit/simulation/alone
 import { playedCommands, schedulePlays } from "../../test-kit/simulation/alone/play-commands.ts";
 import { controlClock } from "../../test-kit/simulation/clock.ts";
 import { createDice } from "../../test-kit/simulation/dice.ts";
-import { type Role, roles } from "../access/roles.ts";
 
 interface Case {
   readonly name: string;

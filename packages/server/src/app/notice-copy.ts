@@ -6,12 +6,17 @@ import { existsSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { channelsOf, createNoticeSender, type NoticeMessage } from "../access/notices/notice-channels.ts";
-import { type NoticeConfig, readNoticeSettings } from "../access/notices/notice-config.ts";
-import { dataFolder } from "../platform/folder/data-folder.ts";
-import { routeRequests } from "../platform/proxy/process-proxy.ts";
-import { type ProxyVariables, readProxyFile } from "../platform/proxy/proxy-variables.ts";
-import { loadSettings } from "../platform/settings/settings-file.ts";
+import {
+  channelsOf,
+  createNoticeSender,
+  type NoticeConfig,
+  type NoticeMessage,
+  readNoticeSettings,
+} from "@attestry/notary/internal/notices";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { routeRequests } from "@attestry/platform/internal/process-proxy";
+import { type ProxyVariables, readProxyFile } from "@attestry/platform/internal/proxy-variables";
+import { loadSettings } from "@attestry/platform/internal/settings-file";
 import { readAgency } from "./agency.ts";
 
 export type { NoticeMessage };

@@ -3,9 +3,9 @@
  * no way of its own into a template or chart. The files that it names are that place's secrets, and are not read.
  */
 import { AttestryError } from "@attestry/core";
+import { noticeFileSchema } from "@attestry/notary/internal/notices";
+import { fileTag, parseSettingsDocument, readSettingsText } from "@attestry/platform/internal/settings";
 import { isMap, isScalar, parseDocument, visit } from "yaml";
-import { noticeFileSchema } from "../access/notices/notice-config.ts";
-import { fileTag, parseSettingsDocument, readSettingsText } from "../platform/settings/settings-document.ts";
 
 export interface NoticeSection {
   /** YAML that begins with `notices:`. It has no secret. Undefined if the section has no member left. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
+import { createPerson } from "../../../registers/test-kit/register.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../test-kit/notary.ts";
-import { createPerson } from "../../test-kit/register.ts";
 import { parseRegisters, parseTimeZone } from "./office.ts";
 
 test("a time zone is an IANA name, and registers are shipped ones", () => {

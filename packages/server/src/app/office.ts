@@ -1,7 +1,7 @@
 /** What an office chooses for itself: its time zone, and which registers it keeps. */
 import { AttestryError } from "@attestry/core";
 import type { Rules } from "@attestry/core/register";
-import { loadTemplates, loadTemplatesWithFormerNames } from "../features/registers/store/state/templates.ts";
+import { loadTemplates, loadTemplatesWithFormerNames } from "@attestry/registers/internal/store";
 
 /** What every page of the portal needs to know of the office. It is public. */
 export interface OfficeInfo {

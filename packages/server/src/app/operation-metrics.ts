@@ -3,12 +3,12 @@
 import { getFips } from "node:crypto";
 import { readFile, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { addGauge, addLabeledGauge } from "@attestry/notary/internal/metrics";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { readLastBackupTime } from "@attestry/platform/internal/folder";
+import type { SecurityLog } from "@attestry/platform/internal/http";
 import { Counter } from "prom-client";
-import { addGauge, addLabeledGauge } from "../notary/metrics/gauge.ts";
-import type { Notary } from "../notary/notary.ts";
-import type { DataFolder } from "../platform/folder/data-folder.ts";
-import { readLastBackupTime } from "../platform/folder/last-backup.ts";
-import type { SecurityLog } from "../platform/http/security-log.ts";
 import { earliestExpiryOf } from "./checks/expiry.ts";
 
 export interface OperationMetricsDeps {

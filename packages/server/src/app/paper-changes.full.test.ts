@@ -5,12 +5,12 @@ import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import { type CheckItem, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../../evidence/test-kit/disclosure.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
+import { officeAt, paper, secretArea } from "../../../registers/test-kit/counter.ts";
+import { ownedPapersRegisters, redactPaper, storeOwnedPapers } from "../../../vault/test-kit/owned-papers.ts";
 import { findingsOf } from "../../test-kit/backup.ts";
-import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
-import { startMailServer } from "../../test-kit/mail.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
-import { officeAt, paper, secretArea } from "../../test-kit/registers/counter.ts";
-import { ownedPapersRegisters, redactPaper, storeOwnedPapers } from "../../test-kit/vault/owned-papers.ts";
 
 test("a paper follows the changes of its record", async (t) => {
   const data = temporaryFolder(t);

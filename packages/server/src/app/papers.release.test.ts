@@ -1,21 +1,23 @@
 // Every paper that the agency issues, in both languages, as its reader sees it. ATTESTRY_TEST_SCREENSHOTS=1 saves them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { openSealedPdf, parseProofFile } from "@attestry/core";
 import PDFDocument from "pdfkit";
-import { createLongScan } from "../../test-kit/long-scan.ts";
+import { finishDocument } from "../../../notary/src/pdf/pdf-document.ts";
+import { createLongScan } from "../../../notary/test-kit/long-scan.ts";
+import { checkTags, noTagReader, readTags } from "../../../notary/test-kit/pdf-tags.ts";
+import { noScanner, scan } from "../../../notary/test-kit/scan.ts";
+import { loadTemplates } from "../../../registers/src/store/state/templates.ts";
+import { officeAt, paper, secretArea, startInstruments, textOf } from "../../../registers/test-kit/counter.ts";
+import { countyAt, createPeople, populate } from "../../../registers/test-kit/county.ts";
 import { extractOf } from "../../test-kit/names.ts";
 import { startTestServer } from "../../test-kit/notary.ts";
-import { checkTags, noTagReader, readTags } from "../../test-kit/pdf-tags.ts";
-import { officeAt, paper, secretArea, startInstruments, textOf } from "../../test-kit/registers/counter.ts";
-import { countyAt, createPeople, populate } from "../../test-kit/registers/county.ts";
-import { noScanner, scan } from "../../test-kit/scan.ts";
-import { loadTemplates } from "../features/registers/store/state/templates.ts";
-import { finishDocument } from "../pdf/pdf-document.ts";
+import { listServerSources, repositoryRoot } from "../../test-kit/server-sources.ts";
 
 const agency = { name: "Kent County", seal: extractOf([]).agency?.seal as { type: string; bytes: Buffer } };
 const corners = [
@@ -46,17 +48,20 @@ function save(name: string, pdf: Uint8Array): void {
 }
 
 test("only the frame lays out a paper", () => {
-  const source = new URL("../", import.meta.url);
   const callersOf = (name: string): string[] =>
-    globSync("**/*.ts", { cwd: source, exclude: ["**/*.test.ts"] })
-      .filter((path) => new RegExp(`(?<!function )\\b${name}[(,]`).test(readFileSync(new URL(path, source), "utf8")))
-      .map((path) => path.replaceAll("\\", "/"))
-      .sort();
-  assert.deepEqual(callersOf("createPdfDocument"), ["pdf/paper.ts"]);
+    listServerSources()
+      .filter((path) =>
+        new RegExp(`(?<!function )\\b${name}[(,]`).test(readFileSync(join(repositoryRoot, path), "utf8")),
+      )
+      .filter((path) => !path.includes("/entry-points/"));
+  assert.deepEqual(callersOf("createPdfDocument"), ["packages/notary/src/pdf/paper.ts"]);
   // A new one belongs among the papers below.
   assert.deepEqual(callersOf("createPaper"), [
-    ...["features/registers/counter/worker.ts", "pdf/certificate.ts", "pdf/extract.ts", "pdf/record-certificate.ts"],
-    "pdf/worker.ts", // the audit's report, which `audit-report.release.test.ts` checks
+    "packages/notary/src/pdf/certificate.ts",
+    "packages/notary/src/pdf/extract.ts",
+    "packages/notary/src/pdf/record-certificate.ts",
+    "packages/notary/src/pdf/worker.ts", // the audit's report, which `audit-report.release.test.ts` checks
+    "packages/registers/src/counter/worker.ts",
   ]);
 });
 

@@ -1,8 +1,8 @@
 /** The agency's signature on the notary's own documents. */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import type { PdfCertificate } from "@attestry/notary/internal/pades";
+import type { NotaryAuthority } from "@attestry/platform/internal/tsa";
 import type { Logger } from "pino";
-import type { PdfCertificate } from "../pdf/pades/index.ts";
-import type { NotaryAuthority } from "../platform/tsa/notary-authority.ts";
 
 export interface PdfSigning {
   /** @throws UNAVAILABLE_KEYS; the cause is logged, since it may name files and addresses */
@@ -28,7 +28,7 @@ export async function createPdfSigning(
   certificate: PdfCertificate,
   { authority, now, logger }: { readonly authority: NotaryAuthority; now(): number; readonly logger: Logger },
 ): Promise<PdfSigning> {
-  const { addToPdf, createPdfSigner, createInProcessStamper } = await import("../pdf/pades/index.ts");
+  const { addToPdf, createPdfSigner, createInProcessStamper } = await import("@attestry/notary/internal/pades");
   const signer = createPdfSigner(certificate, createInProcessStamper(authority), now);
   const warnings = await signer.check().then(
     () => [],

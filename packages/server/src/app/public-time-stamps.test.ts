@@ -5,11 +5,11 @@ import { AttestryError, encodeHex, parseTrustFile, sha256 } from "@attestry/core
 import { createAccessClient } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
 import { listSigners } from "@attestry/core/internal/trust-signers";
+import { listPublicAuthorities } from "../../../notary/src/notary/anchoring/public-authorities.ts";
+import { serve, startStandInAuthority } from "../../../notary/test-kit/tsa.ts";
+import { createRequestPace } from "../../../platform/src/tsa/request-pace.ts";
+import { requestTimeStamp } from "../../../platform/src/tsa/request-time-stamp.ts";
 import { startTestServer } from "../../test-kit/notary.ts";
-import { serve, startStandInAuthority } from "../../test-kit/tsa.ts";
-import { listPublicAuthorities } from "../notary/anchoring/public-authorities.ts";
-import { createRequestPace } from "../platform/tsa/request-pace.ts";
-import { requestTimeStamp } from "../platform/tsa/request-time-stamp.ts";
 import type { ServerOptions } from "./server.ts";
 
 async function startOffice(t: TestContext, options: Partial<ServerOptions>) {

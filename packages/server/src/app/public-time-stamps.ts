@@ -4,12 +4,11 @@
  */
 import { AttestryError } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
+import type { ActionLog, Principal } from "@attestry/notary/internal/access";
+import { configurePublicAuthority, type PublicAuthority } from "@attestry/notary/internal/anchoring";
+import { requireComplete } from "@attestry/notary/internal/map";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { Logger } from "pino";
-import type { ActionLog } from "../access/action-log.ts";
-import type { Principal } from "../access/roles.ts";
-import { requireComplete } from "../log/map/incomplete.ts";
-import { configurePublicAuthority, type PublicAuthority } from "../notary/anchoring/public-authorities.ts";
-import type { Notary } from "../notary/notary.ts";
 
 export interface PublicTimeStampOptions {
   /** The authorities on offer. There is no default, so a notary that is given none can reach none. */

@@ -1,9 +1,9 @@
 /** The certificate that a running notary serves, and what became of its last renewal. */
 import { X509Certificate } from "node:crypto";
 import { AttestryError } from "@attestry/core";
+import type { SecurityLog } from "@attestry/platform/internal/http";
+import { findNameProblem, replaceTls, type Tls, toTlsOptions } from "@attestry/platform/internal/tls";
 import type { FastifyInstance } from "fastify";
-import type { SecurityLog } from "../platform/http/security-log.ts";
-import { findNameProblem, replaceTls, type Tls, toTlsOptions } from "../platform/http/tls.ts";
 import type { ServerOptions } from "./server-options.ts";
 
 export interface ServedTls {

@@ -1,12 +1,12 @@
 /** The options of a notary with its HTTP server, and what the caller gets when it runs. */
 
-import type { AccessControl } from "../access/access-control.ts";
-import type { OutboxDelays } from "../access/notices/notice-outbox.ts";
-import type { InvitationLink } from "../access/people/passkey-address.ts";
-import type { StrangerLimits } from "../features/registers/store/state/stranger-quota.ts";
-import type { Notary, NotaryOptions } from "../notary/notary.ts";
-import type { PdfCertificate } from "../pdf/pades/index.ts";
-import type { Tls } from "../platform/http/tls.ts";
+import type { InvitationLink } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Notary, NotaryOptions } from "@attestry/notary/internal/notary";
+import type { OutboxDelays } from "@attestry/notary/internal/notices";
+import type { PdfCertificate } from "@attestry/notary/internal/pades";
+import type { Tls } from "@attestry/platform/internal/tls";
+import type { StrangerLimits } from "@attestry/registers/internal/store";
 import type { AppSettings } from "./app.ts";
 import type { BackupPlan } from "./backup/backups.ts";
 import type { HeartbeatTimes } from "./backup/writer/writer-watch.ts";

@@ -20,6 +20,9 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
+import { createNotary } from "../../../notary/src/notary/create-notary.ts";
+import { listen } from "../../../platform/src/http/listen.ts";
+import { createFileSigner } from "../../../platform/src/keys/file-signer.ts";
 import {
   createIssuer,
   postCbor,
@@ -28,9 +31,6 @@ import {
   startTestServer,
   temporaryFolder,
 } from "../../test-kit/notary.ts";
-import { createNotary } from "../notary/create-notary.ts";
-import { listen } from "../platform/http/listen.ts";
-import { createFileSigner } from "../platform/keys/file-signer.ts";
 import { auditData } from "./audit/audit-data.ts";
 import { startServer } from "./server.ts";
 

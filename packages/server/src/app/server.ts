@@ -3,23 +3,24 @@
  * gracefully.
  */
 
-import { logGrants } from "../access/log-grants.ts";
-import { createInvitationLink, passkeyAddressOf, requirePasskeyOrigin } from "../access/people/passkey-address.ts";
-import { localPrincipal } from "../access/roles.ts";
-import type { Registers } from "../features/registers/registers.ts";
-import { listRegisterContracts } from "../features/registers/rules/register-contracts.ts";
-import { describeObjectStore } from "../features/vault/configured-store.ts";
-import { readVaultConfig } from "../features/vault/vault-config.ts";
-import { guardLocalHost } from "../notary/anchoring/evm/guard-local-host.ts";
-import { leaderDuty } from "../notary/peers/peers.ts";
-import { notaryLimits } from "../notary/routes/notary-limits.ts";
-import { listen, passphraseRequiredError, stopServer } from "../platform/http/listen.ts";
-import { commonLimits } from "../platform/http/route-limit.ts";
-import { openSecurityLog } from "../platform/http/security-log.ts";
-import { checkFipsProvider } from "../platform/keys/fips.ts";
-import { type NotaryAddress, writeAddressNote } from "../platform/own-notary/address-note.ts";
-import { isLoopback } from "../platform/system/loopback.ts";
-import { describeSystemError } from "../platform/system/system-reason.ts";
+import {
+  createInvitationLink,
+  localPrincipal,
+  logGrants,
+  passkeyAddressOf,
+  requirePasskeyOrigin,
+} from "@attestry/notary/internal/access";
+import { guardLocalHost } from "@attestry/notary/internal/anchoring";
+import { leaderDuty } from "@attestry/notary/internal/peers";
+import { notaryLimits } from "@attestry/notary/internal/routes";
+import { type NotaryAddress, writeAddressNote } from "@attestry/platform/internal/folder";
+import { commonLimits, openSecurityLog } from "@attestry/platform/internal/http";
+import { listen, passphraseRequiredError, stopServer } from "@attestry/platform/internal/http-server";
+import { checkFipsProvider } from "@attestry/platform/internal/keys";
+import { describeSystemError, isLoopback } from "@attestry/platform/internal/system";
+import { listRegisterContracts } from "@attestry/registers/internal/applications";
+import type { Registers } from "@attestry/registers/internal/registers";
+import { describeObjectStore, readVaultConfig } from "@attestry/vault/internal/vault";
 import { type AppOptions, createApp } from "./app.ts";
 import type { Succession } from "./backup/assess-copy.ts";
 import { createScheduledAudits } from "./create-audits.ts";

@@ -1,18 +1,17 @@
 /** `@attestry/server/internal/set-up`: what `attestry init` and `attestry service` need to check and set up a folder. */
 import { AttestryError } from "@attestry/core";
 import { checkJson, type Schema } from "@attestry/core/internal/schema";
-import { noticeFileSchema } from "../access/notices/notice-config.ts";
+import { noticeFileSchema } from "@attestry/notary/internal/notices";
 import { agencyFileSchema } from "./agency.ts";
 
-export { findMailProvider } from "../access/notices/mail/mail-providers.ts";
-export { loadTemplates } from "../features/registers/store/state/templates.ts";
-export { readVaultConfig } from "../features/vault/vault-config.ts";
-export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "../platform/folder/data-folder.ts";
-export { checkTlsDates, findNameProblem, toTlsOptions } from "../platform/http/tls.ts";
-export { listSectionFiles, parseOption } from "../platform/settings/settings-file.ts";
-export { formatSettings, type NewSettings } from "../platform/settings/settings-template.ts";
-export { findMountPoint, type MountTable, readMountTable } from "../platform/system/mounts.ts";
-export { writePrivateFile } from "../platform/system/private-file.ts";
+export { findMailProvider } from "@attestry/notary/internal/notices";
+export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
+export { formatSettings, type NewSettings } from "@attestry/platform/internal/settings";
+export { listSectionFiles, parseOption } from "@attestry/platform/internal/settings-file";
+export { findMountPoint, type MountTable, readMountTable, writePrivateFile } from "@attestry/platform/internal/system";
+export { checkTlsDates, findNameProblem, toTlsOptions } from "@attestry/platform/internal/tls";
+export { loadTemplates } from "@attestry/registers/internal/store";
+export { readVaultConfig } from "@attestry/vault/internal/vault";
 export { checkOutsideDataFolder } from "./backup/check-location.ts";
 export { checkSharesMounted, describeMissingShare } from "./backup/missing-share.ts";
 export { tryBucket } from "./backup/repository/try-bucket.ts";

@@ -2,13 +2,17 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { loadNotices } from "@attestry/notary/internal/notices";
+import {
+  checkNoDemo,
+  checkNoWitness,
+  createDataFolder,
+  type DataFolder,
+} from "@attestry/platform/internal/data-folder";
+import { adjustDiskReserve, checkRestoreFinished, readRetirementReason } from "@attestry/platform/internal/folder";
+import { createNotaryAuthority } from "@attestry/platform/internal/tsa";
 import { type Logger, pino } from "pino";
-import { loadNotices } from "../access/notices/notices.ts";
-import type { Notary } from "../notary/notary.ts";
-import { checkNoDemo, checkNoWitness, createDataFolder, type DataFolder } from "../platform/folder/data-folder.ts";
-import { adjustDiskReserve } from "../platform/folder/disk-reserve.ts";
-import { checkRestoreFinished, readRetirementReason } from "../platform/folder/restore-markers.ts";
-import { createNotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";

@@ -1,10 +1,10 @@
 /** The one list of checks, over the services of a running notary. */
 
 import type { RegisterParty } from "@attestry/core/register";
-import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
-import { describeStatus } from "../notary/routes/status-routes.ts";
-import type { SecurityLog } from "../platform/http/security-log.ts";
-import { getProxyRouter } from "../platform/proxy/process-proxy.ts";
+import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "@attestry/notary/internal/access-store";
+import { describeStatus } from "@attestry/notary/internal/routes";
+import type { SecurityLog } from "@attestry/platform/internal/http";
+import { getProxyRouter } from "@attestry/platform/internal/process-proxy";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
 import { ledgerNodeChecks } from "./checks/ledger-node-checks.ts";

@@ -1,26 +1,22 @@
 /** Starts the features, each after those that it needs. */
 
 import { isAttestryError, keyThumbprint } from "@attestry/core";
+import { loadDevices } from "@attestry/evidence/internal/devices";
+import { createDisclosureService, type DisclosureService } from "@attestry/evidence/internal/disclosure";
+import { type AccessControl, createSharedValues, loadAccessControl } from "@attestry/notary/internal/access-store";
+import { localUserName } from "@attestry/notary/internal/log";
+import { createNotaryState } from "@attestry/notary/internal/map";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { loadOrCreateAdminToken } from "@attestry/platform/internal/data-folder";
+import { openOrCreatePublicKey, readNotaryKeys } from "@attestry/platform/internal/keys";
+import { isLoopback } from "@attestry/platform/internal/system";
+import type { OpenExtension } from "@attestry/registers/internal/extension";
+import { createWallets, openRegisters } from "@attestry/registers/internal/start";
+import { openVault, type VaultComponents } from "@attestry/vault/internal/start";
 import type { Logger } from "pino";
-import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
-import { createSharedValues } from "../access/shared-values.ts";
 import { extensions } from "../extensions.ts";
 import { createApiClients } from "../features/api-clients/api-clients.ts";
-import { loadDevices } from "../features/evidence/devices/devices.ts";
-import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
-import { openRegisters } from "../features/registers/open-registers.ts";
-import type { OpenExtension } from "../features/registers/server-extension.ts";
-import { createWallets } from "../features/registers/wallets/wallets.ts";
-import type { VaultComponents } from "../features/vault/create-vault.ts";
-import { openVault } from "../features/vault/open-vault.ts";
-import { localUserName } from "../log/issuers/issuers.ts";
-import { createNotaryState } from "../log/map/notary-state.ts";
-import type { Notary } from "../notary/notary.ts";
-import { loadOrCreateAdminToken } from "../platform/folder/data-folder.ts";
-import { openOrCreatePublicKey } from "../platform/keys/file-signer.ts";
-import { readNotaryKeys } from "../platform/keys/own-keys.ts";
-import { isLoopback } from "../platform/system/loopback.ts";
 import type { AppOptions } from "./app.ts";
 import { auditedCollections } from "./audited-collections.ts";
 import { type CheckedSignInMethods, checkSignInMethods } from "./lock-out.ts";

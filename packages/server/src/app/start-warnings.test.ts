@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { countyAt } from "../../../registers/test-kit/county.ts";
+import { createPerson } from "../../../registers/test-kit/register.ts";
 import { startTestServer } from "../../test-kit/notary.ts";
-import { createPerson } from "../../test-kit/register.ts";
-import { countyAt } from "../../test-kit/registers/county.ts";
 
 test("a register that goes on a ledger warns of each office that one lost key would lock", async (t) => {
   const first = await startTestServer(t, { registers: ["land", "births"] });

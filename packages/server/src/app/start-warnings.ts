@@ -5,10 +5,10 @@
 
 import { findSoleHolderWarning } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
-import type { Registers } from "../features/registers/registers.ts";
-import { findExposureWarning } from "../features/registers/rules/ledger-consent.ts";
-import { findVolumeProblem } from "../features/vault/confirm-store.ts";
-import { confirmClockHint } from "../log/unconfirmed-time.ts";
+import { confirmClockHint } from "@attestry/notary/internal/log";
+import { findExposureWarning } from "@attestry/registers/internal/applications";
+import type { Registers } from "@attestry/registers/internal/registers";
+import { findVolumeProblem } from "@attestry/vault/internal/vault";
 import { findSealProblem } from "./agency.ts";
 import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";

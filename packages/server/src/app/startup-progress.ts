@@ -5,9 +5,9 @@
  */
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
+import { listen, stopServer } from "@attestry/platform/internal/http-server";
 import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
-import { listen, stopServer } from "../platform/http/listen.ts";
 import { type AppOptions, createApp } from "./app.ts";
 
 const taskDescriptions = { map: "reading the log", registers: "deriving the registers from the log" };

@@ -5,8 +5,8 @@
 import { AttestryError } from "@attestry/core";
 import type { RestoreDecision } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
-import { listEarlierOrigins } from "../log/predecessor-archives.ts";
-import { toIsoTime } from "../platform/system/iso-time.ts";
+import { listEarlierOrigins } from "@attestry/notary/internal/log";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { assessCopy, type Succession } from "./backup/assess-copy.ts";
 import { finishPendingSuccessor, nameSuccessor, savePendingSuccessor } from "./backup/pending-successor.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";

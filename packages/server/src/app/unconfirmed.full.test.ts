@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createRegisterClient, createVaultClient } from "@attestry/core/client";
+import { startMockS3 } from "../../../platform/test-kit/s3/mock.ts";
+import { createPerson, hashOf, startRegister } from "../../../registers/test-kit/register.ts";
 import { findingsOf } from "../../test-kit/backup.ts";
 import { sale } from "../../test-kit/insider/scene.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../test-kit/notary.ts";
-import { createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
-import { startMockS3 } from "../../test-kit/s3/mock.ts";
 import { diagnose } from "./doctor/doctor.ts";
 import type { ServerOptions } from "./server.ts";
 

@@ -1,9 +1,9 @@
 /** A notary whose administrator invites staff. */
 import type { TestContext } from "node:test";
 import { createStaffClient, type StaffClient } from "@attestry/core/internal/staff-client";
+import { acceptLink, type Member } from "../../../notary/test-kit/access/staff.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
 import { startTestServer, type TestServer } from "../notary.ts";
-import { acceptLink, type Member } from "./staff.ts";
 
 export interface StaffedOffice {
   readonly server: TestServer;

@@ -6,8 +6,8 @@ import { createRecoveryClient, type RecoveryStatement } from "@attestry/core/int
 import { recoverySignerOf } from "@attestry/core/internal/recovery-key";
 import type { OfficeChange, SignWithPasskey, StaffClient } from "@attestry/core/internal/staff-client";
 import { encodeStep, signApproval, writeApproval } from "@attestry/core/register";
-import { createPerson, hashOf } from "../register.ts";
-import { acceptLink, type Member } from "./staff.ts";
+import { acceptLink, type Member } from "../../../notary/test-kit/access/staff.ts";
+import { createPerson, hashOf } from "../../../registers/test-kit/register.ts";
 
 export const dayMs = 86_400_000;
 

@@ -1,7 +1,8 @@
 /** Finds the tests that `three-notaries.full.test.ts` runs. */
 import assert from "node:assert/strict";
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { listServerFiles, repositoryRoot } from "../server-sources.ts";
 import { furtherStories, leftOutCases, leftOutFiles } from "./story-lists.ts";
 
 export interface Story {
@@ -14,7 +15,7 @@ export interface Story {
   readonly leftOutCases: readonly string[];
 }
 
-const sourceFolder = join(import.meta.dirname, "../../src");
+const featurePattern = /^(packages\/(vault|registers|evidence|server\/src\/features)|extensions)\//;
 
 /** Whether the file calls `startTestServer`, or imports a file of the test kit that does. */
 function startsNotary(path: string, seenPaths = new Set<string>()): boolean {
@@ -30,8 +31,11 @@ function startsNotary(path: string, seenPaths = new Set<string>()): boolean {
 
 /** Each quick test of a feature that starts a notary, and the further stories. It fails if a list is out of date. */
 export function findStories(): Story[] {
-  const quickTests = globSync("features/**/*.test.ts", { cwd: sourceFolder }).filter(
-    (name) => !/\.(full|release)\.test\.ts$/.test(name) && startsNotary(join(sourceFolder, name)),
+  const quickTests = listServerFiles().filter(
+    (name) =>
+      featurePattern.test(name) &&
+      /(?<!\.full|\.release)\.test\.ts$/.test(name) &&
+      startsNotary(join(repositoryRoot, name)),
   );
   const names = [...new Set([...quickTests, ...Object.keys(furtherStories)])].sort();
   for (const name of [...Object.keys(leftOutFiles), ...Object.keys(leftOutCases)])
@@ -40,7 +44,7 @@ export function findStories(): Story[] {
 }
 
 function toStory(name: string): Story {
-  const path = join(sourceFolder, name);
+  const path = join(repositoryRoot, name);
   const listed = furtherStories[name];
   const story = {
     name,

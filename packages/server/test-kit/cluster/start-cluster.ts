@@ -5,11 +5,11 @@
  */
 import { cpSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { logDatabasePath } from "../../../platform/src/folder/log-database-path.ts";
 import { preparePath } from "../../src/app/backup/backup-files.ts";
 import { listJoinFiles } from "../../src/app/join-file.ts";
 import { type RunningServer, type ServerOptions, startServer } from "../../src/app/server.ts";
-import { dataFolder } from "../../src/platform/folder/data-folder.ts";
-import { logDatabasePath } from "../../src/platform/folder/log-database-path.ts";
 import { createBalancer } from "./balancer.ts";
 import { readClusterSettings } from "./cluster-settings.ts";
 import { openClusterStorage } from "./cluster-storage.ts";

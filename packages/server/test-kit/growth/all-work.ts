@@ -1,4 +1,7 @@
 /** The work of all parts of the product. */
+
+import { prepareFeedWork } from "../../../../extensions/feeds/test-kit/server/growth/feeds.ts";
+import { prepareGuardWork } from "../../../../extensions/guard/test-kit/server/growth/guards.ts";
 import type { GrowingOffice, Work } from "./growing-office.ts";
 import { prepareAccessWork } from "./tasks/access.ts";
 import { prepareAlertWork } from "./tasks/alerts.ts";
@@ -6,8 +9,6 @@ import { prepareApplicationWork } from "./tasks/applications.ts";
 import { prepareCounterWork } from "./tasks/counter.ts";
 import { prepareCourtWork } from "./tasks/court.ts";
 import { prepareDisclosureWork } from "./tasks/disclosures.ts";
-import { prepareFeedWork } from "./tasks/feeds.ts";
-import { prepareGuardWork } from "./tasks/guards.ts";
 import { prepareLogWork } from "./tasks/log.ts";
 import { preparePairingWork } from "./tasks/pairings.ts";
 import { prepareRuleWork } from "./tasks/rules.ts";

@@ -2,16 +2,16 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { createVaultClient, type VaultClient } from "@attestry/core/client";
-import { firstCheckDelaySeconds } from "../../src/features/registers/alerts/queue-check.ts";
-import { defaultStrangerLimits } from "../../src/features/registers/store/state/stranger-quota.ts";
-import { type Discloser, startDiscloser } from "../disclosure.ts";
+import { type Discloser, startDiscloser } from "../../../evidence/test-kit/disclosure.ts";
+import { type MailServer, startMailServer } from "../../../notary/test-kit/mail.ts";
+import { firstCheckDelaySeconds } from "../../../registers/src/alerts/queue-check.ts";
+import { defaultStrangerLimits } from "../../../registers/src/store/state/stranger-quota.ts";
+import { type Office, officeAt } from "../../../registers/test-kit/counter.ts";
+import { inventName } from "../../../registers/test-kit/name-pairs.ts";
+import { fillOffices, type RegisterStage } from "../../../registers/test-kit/register.ts";
 import type { Json } from "../http/programs.ts";
 import { type ObjectJson, randomContent } from "../http/vault.ts";
-import { type MailServer, startMailServer } from "../mail.ts";
 import { temporaryFolder } from "../notary.ts";
-import { fillOffices, type RegisterStage } from "../register.ts";
-import { type Office, officeAt } from "../registers/counter.ts";
-import { inventName } from "../registers/name-pairs.ts";
 import { postponeJobs } from "./postpone-jobs.ts";
 import { type SignOnProvider, startSignOnProvider } from "./sign-on-provider.ts";
 

@@ -11,7 +11,7 @@ function findShortestPostponedMs(stack = ""): number {
   // It looks at each program's webhook every few seconds.
   if (stack.includes("/api-client-webhooks.ts")) return 0;
   // It reviews all open alarms a few seconds after an erasure.
-  if (stack.includes("/feeds/feeds.ts")) return 0;
+  if (stack.includes("/src/server/feeds.ts")) return 0;
   // A job that has missed its time is never woken again, and a task waits for this one's mails.
   if (stack.includes("/alert-webhooks.ts")) return Number.POSITIVE_INFINITY;
   return slowJobMs;

@@ -1,5 +1,5 @@
 /** Makes requests from the routes' schemas, measures requests and tasks, and compares two measurements. */
-import { exchange } from "../registers/probes.ts";
+import { exchange } from "../../../registers/test-kit/probes.ts";
 import { listRequests } from "../simulation/withdrawals/routes.ts";
 import type { Route } from "../simulation/withdrawals/world.ts";
 import { countReads, type ReadCounts } from "./count-reads.ts";

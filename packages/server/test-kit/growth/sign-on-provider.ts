@@ -4,8 +4,8 @@ import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { createBrowser } from "../access/browser.ts";
-import { startOpenId } from "../access/open-id.ts";
+import { createBrowser } from "../../../notary/test-kit/access/browser.ts";
+import { startOpenId } from "../../../notary/test-kit/access/open-id.ts";
 
 export interface SignOnProvider {
   /** Registers the notary as the provider's client. */

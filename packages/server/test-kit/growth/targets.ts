@@ -1,8 +1,8 @@
 /** One item of each kind, at which the requests are aimed that follow from the routes' schemas. */
 import { testPdf } from "../../../core/test-kit/pdf.ts";
-import { wishFor } from "../disclosure.ts";
+import { wishFor } from "../../../evidence/test-kit/disclosure.ts";
+import { inventName } from "../../../registers/test-kit/name-pairs.ts";
 import { randomContent } from "../http/vault.ts";
-import { inventName } from "../registers/name-pairs.ts";
 import type { Parameters } from "../simulation/withdrawals/world.ts";
 import { fedRegister, type GrowingOffice, type Tasks } from "./growing-office.ts";
 

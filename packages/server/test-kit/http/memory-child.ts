@@ -12,7 +12,7 @@ const [data = ""] = process.argv.slice(2);
 const server = await startServer({ data, port: 0 });
 const issuer = createIssuer();
 await server.notary.issuers.addKey(issuer.signer.publicKey);
-const { readPrivateFile } = await import("../../src/platform/system/private-file.ts");
+const { readPrivateFile } = await import("../../../platform/src/system/private-file.ts");
 const token = (await readPrivateFile(`${data}/admin.token`)).trim();
 const authorization = `Bearer ${token}`;
 

@@ -5,8 +5,8 @@
 import type { PortalSession } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { oneOf } from "../../src/platform/http/common-schemas.ts";
-import type { ReplyOf } from "../../src/platform/http/route-types.ts";
+import { oneOf } from "../../../platform/src/http/common-schemas.ts";
+import type { ReplyOf } from "../../../platform/src/http/route-types.ts";
 
 const person = Type.Object({ name: Type.String(), state: Type.Optional(oneOf(["active", "left"])) });
 const body = Type.Object({ name: Type.String(), days: Type.Optional(Type.Integer()) });

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { text } from "node:stream/consumers";
 import type { TestContext } from "node:test";
+import { serve } from "../../../notary/test-kit/tsa.ts";
 import { eventually } from "../bare-features.ts";
 import { postJson, type TestServer } from "../notary.ts";
-import { serve } from "../tsa.ts";
 
 /** The members of any answer. */
 // biome-ignore lint/suspicious/noExplicitAny: tests compare whatever the server sends

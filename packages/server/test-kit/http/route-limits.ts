@@ -1,15 +1,16 @@
 /** Every limit that a route of the notary can declare, for tests that shrink limits before they start a server. */
-import { signInLimits } from "../../src/access/routes/sign-in-limits.ts";
+
+import { guardRouteLimits } from "../../../../extensions/guard/test-kit/server/guard-route-limits.ts";
+import { recipientLimits } from "../../../evidence/src/disclosure/routes/recipient-limits.ts";
+import { signInLimits } from "../../../notary/src/access/routes/sign-in-limits.ts";
+import { notaryLimits } from "../../../notary/src/notary/routes/notary-limits.ts";
+import { commonLimits, type RouteLimit } from "../../../platform/src/http/route-limit.ts";
+import { timeStampLimits } from "../../../platform/src/tsa/time-stamp-limits.ts";
+import { registerLimits } from "../../../registers/src/routes/register-limits.ts";
+import { walletLimits } from "../../../registers/src/wallets/wallet-limits.ts";
 import { portalLimit } from "../../src/app/routes/portal-routes.ts";
 import { verifyLimits } from "../../src/features/api-clients/routes/verify-limits.ts";
-import { recipientLimits } from "../../src/features/evidence/disclosure/routes/recipient-limits.ts";
 import { pairingLimits } from "../../src/features/pairing/pairing-routes.ts";
-import { registerLimits } from "../../src/features/registers/routes/register-limits.ts";
-import { walletLimits } from "../../src/features/registers/wallets/wallet-limits.ts";
-import { notaryLimits } from "../../src/notary/routes/notary-limits.ts";
-import { commonLimits, type RouteLimit } from "../../src/platform/http/route-limit.ts";
-import { timeStampLimits } from "../../src/platform/tsa/time-stamp-limits.ts";
-import { guardRouteLimits } from "../guard-route-limits.ts";
 
 const limitsByOwner: readonly Readonly<Record<string, Readonly<Record<string, RouteLimit>>>>[] = [
   {

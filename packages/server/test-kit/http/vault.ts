@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import type { TestContext } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import type { Role } from "../../src/access/roles.ts";
+import type { Role } from "../../../notary/src/access/roles.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
 import { postJson, startTestServer, type TestServer } from "../notary.ts";
 

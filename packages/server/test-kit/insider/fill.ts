@@ -1,9 +1,9 @@
 /** Gives rows to every declared collection that has none, so that a new one is edited like the others. */
-import { localPrincipal } from "../../src/access/roles.ts";
+import { localPrincipal } from "../../../notary/src/access/roles.ts";
+import { createDerivedStore, type DerivedCollection } from "../../../notary/src/log/state/derived-collection.ts";
+import { createSealedStore, type SealedCollection } from "../../../notary/src/log/state/sealed-collection.ts";
 import { auditedCollections } from "../../src/app/audited-collections.ts";
 import type { RunningServer } from "../../src/app/server.ts";
-import { createDerivedStore, type DerivedCollection } from "../../src/log/state/derived-collection.ts";
-import { createSealedStore, type SealedCollection } from "../../src/log/state/sealed-collection.ts";
 import type { Row, Table, Tables } from "./tables.ts";
 
 export async function fillCollections({ access }: RunningServer, tables: Tables): Promise<void> {

@@ -2,9 +2,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { encodeHex, isAttestryError, sha256, verify } from "@attestry/core";
 import { createDeviceClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
+import { hashOf } from "../../../registers/test-kit/register.ts";
 import type { RunningCopy } from "../backup.ts";
 import { bytesOf, createIssuer } from "../notary.ts";
-import { hashOf } from "../register.ts";
 import type { Scene } from "./scene.ts";
 
 export interface Question {

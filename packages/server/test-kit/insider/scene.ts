@@ -31,21 +31,28 @@ import {
 import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
 import { type AnchorRecord, openSqliteAnchorStore } from "@attestry/ledger";
 import { issue, pem } from "../../../core/test-kit/certificates.ts";
-import { loadNotaryIssuer } from "../../src/access/notary-issuer.ts";
-import { encodeMarker, readNotaryMarker } from "../../src/access/notary-marker.ts";
+import { wellReport } from "../../../evidence/test-kit/device-report.ts";
+import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
+import { encodeMarker, readNotaryMarker } from "../../../notary/src/access/notary-marker.ts";
+import { createNotary } from "../../../notary/src/notary/create-notary.ts";
+import { startWitness } from "../../../notary/src/notary/witness/start-witness.ts";
+import { createBrowser } from "../../../notary/test-kit/access/browser.ts";
+import { storedAnchor } from "../../../notary/test-kit/anchoring.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { createMarkerWriter } from "../../../platform/src/keys/marker-file.ts";
+import { countyAt } from "../../../registers/test-kit/county.ts";
+import {
+  answer,
+  createPerson,
+  hashOf,
+  type Person,
+  type RegisterStage,
+  startRegister,
+} from "../../../registers/test-kit/register.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
-import { createNotary } from "../../src/notary/create-notary.ts";
-import { startWitness } from "../../src/notary/witness/start-witness.ts";
-import { dataFolder } from "../../src/platform/folder/data-folder.ts";
-import { createMarkerWriter } from "../../src/platform/keys/marker-file.ts";
-import { createBrowser } from "../access/browser.ts";
-import { storedAnchor } from "../anchoring.ts";
 import type { Stored } from "../backup.ts";
-import { wellReport } from "../device-report.ts";
 import { randomContent } from "../http/vault.ts";
 import { claimsOf, createIssuer, postJson, signerOf, type TestServer, temporaryFolder, trustIn } from "../notary.ts";
-import { answer, createPerson, hashOf, type Person, type RegisterStage, startRegister } from "../register.ts";
-import { countyAt } from "../registers/county.ts";
 import { fillCollections } from "./fill.ts";
 import { openAllTables, type Row, type Value } from "./tables.ts";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { setTimeout } from "node:timers/promises";
 import pg from "pg";
+import { versionsTable } from "../../../platform/src/db/sql/create-kysely.ts";
 import { allSchemas } from "../../src/app/all-schemas.ts";
-import { versionsTable } from "../../src/platform/db/sql/create-kysely.ts";
 
 export type Value = string | number | Buffer | null;
 export type Row = Readonly<Record<string, Value>>;

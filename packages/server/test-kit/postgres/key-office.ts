@@ -4,12 +4,12 @@ import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { createVaultClient, type VaultClient } from "@attestry/core/client";
+import type { PostgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
+import { parseKeyring } from "../../../vault/src/keys/keyring-file.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
-import { parseKeyring } from "../../src/features/vault/keys/keyring-file.ts";
 import { type FullNotary, type RunningCopy, startCopy, startFullNotary } from "../backup.ts";
 import { temporaryFolder } from "../notary.ts";
-import type { PostgresForTests } from "./server.ts";
-import { waitUntil } from "./until.ts";
 
 export interface Contact {
   readonly url: string;

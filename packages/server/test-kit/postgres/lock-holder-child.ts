@@ -5,13 +5,13 @@
  */
 import { once } from "node:events";
 import { poll } from "@attestry/core/internal/every";
-import { openRegisterStore } from "../../src/features/registers/store/register-store.ts";
-import { openLogInDatabase } from "../../src/log/store/open-log-store.ts";
-import { openDatabase } from "../../src/platform/db/postgres/postgres-database.ts";
-import { createStorage } from "../../src/platform/db/storage.ts";
-import { dataFolder } from "../../src/platform/folder/data-folder.ts";
-import { origin } from "../log/sample-log.ts";
-import { propose } from "../registers/proposals.ts";
+import { openLogInDatabase } from "../../../notary/src/log/store/open-log-store.ts";
+import { origin } from "../../../notary/test-kit/log/sample-log.ts";
+import { openDatabase } from "../../../platform/src/db/postgres/postgres-database.ts";
+import { createStorage } from "../../../platform/src/db/storage.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { openRegisterStore } from "../../../registers/src/store/register-store.ts";
+import { propose } from "../../../registers/test-kit/proposals.ts";
 
 const [url = "", limit = ""] = process.argv.slice(2);
 const database = await openDatabase(url, { silenceLimitMs: Number(limit) });

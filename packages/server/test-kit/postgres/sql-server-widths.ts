@@ -1,10 +1,11 @@
 /** Makes PostgreSQL as strict about the lengths of text as SQL Server is. */
+
+import { openDatabase } from "../../../platform/src/db/postgres/postgres-database.ts";
+import { prepareTables } from "../../../platform/src/db/shared/shared-tables.ts";
+import { readWidths } from "../../../platform/src/db/sql/column-widths.ts";
+import { columnWidths } from "../../../platform/src/db/sql/dialect.ts";
+import type { TestPostgres } from "../../../platform/test-kit/postgres/server.ts";
 import { sharedSchemas } from "../../src/app/all-schemas.ts";
-import { openDatabase } from "../../src/platform/db/postgres/postgres-database.ts";
-import { prepareTables } from "../../src/platform/db/shared/shared-tables.ts";
-import { readWidths } from "../../src/platform/db/sql/column-widths.ts";
-import { columnWidths } from "../../src/platform/db/sql/dialect.ts";
-import type { TestPostgres } from "./server.ts";
 
 /** The limited text columns, by their names in a shared database. */
 export async function listTextColumns(): Promise<{ table: string; column: string; width: number }[]> {

@@ -3,13 +3,13 @@
  * retention.
  */
 import assert from "node:assert/strict";
+import { type BucketOptions, openBucket } from "../../../platform/src/s3/bucket.ts";
+import { newObjectId } from "../../../vault/src/objects/object-store.ts";
+import { openS3Store } from "../../../vault/src/objects/s3-store.ts";
+import { assertSegments, listAll, randomSegment, storeObject } from "../../../vault/test-kit/segments.ts";
 import { createBackupWriter } from "../../src/app/backup/repository/backup-writer.ts";
 import { openRepository } from "../../src/app/backup/repository/repository.ts";
 import { openS3Backup } from "../../src/app/backup/repository/s3-backup-store.ts";
-import { newObjectId } from "../../src/features/vault/objects/object-store.ts";
-import { openS3Store } from "../../src/features/vault/objects/s3-store.ts";
-import { type BucketOptions, openBucket } from "../../src/platform/s3/bucket.ts";
-import { assertSegments, listAll, randomSegment, storeObject } from "../vault/segments.ts";
 
 /** Returns the id of an object that is locked. */
 export async function checkLockedVault(options: BucketOptions): Promise<string> {

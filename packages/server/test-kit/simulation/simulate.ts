@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { createNotaryClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
+import { createPerson } from "../../../registers/test-kit/register.ts";
 import type { AuditDataOptions } from "../../src/app/audit/audit-data.ts";
 import { backUp } from "../../src/app/backup/backup.ts";
 import { repair } from "../../src/app/repair/repair.ts";
@@ -10,8 +12,6 @@ import { labelOf, listEdits, makeEdit, shuffled } from "../insider/edits.ts";
 import { openAllTables, type Row, type Tables } from "../insider/tables.ts";
 import { isChecked } from "../insider/unchecked.ts";
 import { createIssuer, temporaryFolder } from "../notary.ts";
-import { waitUntil } from "../postgres/until.ts";
-import { createPerson } from "../register.ts";
 import { controlClock } from "./clock.ts";
 import type { Contact } from "./model.ts";
 import { recordClasses, records } from "./records.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { type ApplicationState, createRegisterClient } from "@attestry/core/client";
 import { encodeStep } from "@attestry/core/register";
+import { createPerson, hashOf, type Person } from "../../../registers/test-kit/register.ts";
 import { sale } from "../insider/scene.ts";
-import { createPerson, hashOf, type Person } from "../register.ts";
 import { type Contact, createFact, type Fact, type Kind, on } from "./model.ts";
 
 interface Sale {

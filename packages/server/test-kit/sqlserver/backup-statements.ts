@@ -1,6 +1,7 @@
 /** The statements of backups and moves on SQL Server. They are alike for all tables. */
+
+import type { NamedStatement } from "../../../platform/test-kit/sqlserver/named-statement.ts";
 import { buildInsert, buildPageQuery, sqlServerDialect } from "../../src/app/backup/database/copy-statements.ts";
-import type { NamedStatement } from "./named-statement.ts";
 
 const table = { name: "look_up", columns: ["run", "key", "idx"], keyColumns: ["run", "key", "idx"] };
 const row = [0, new Uint8Array(8), 1];

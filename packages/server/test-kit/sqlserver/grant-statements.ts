@@ -1,9 +1,10 @@
 /** What `attestry grant` sends to a SQL Server whose owner asks, and whose users exist. */
+
+import type { RightRow } from "../../../platform/src/db/shared/rights-sql.ts";
+import { sqlServerRights } from "../../../platform/src/db/sqlserver/sqlserver-rights.ts";
+import type { NamedStatement } from "../../../platform/test-kit/sqlserver/named-statement.ts";
+import { recordingDatabase } from "../../../platform/test-kit/sqlserver/recorder.ts";
 import { type GrantOptions, grantRights } from "../../src/app/databases/grant.ts";
-import type { RightRow } from "../../src/platform/db/shared/rights-sql.ts";
-import { sqlServerRights } from "../../src/platform/db/sqlserver/sqlserver-rights.ts";
-import type { NamedStatement } from "./named-statement.ts";
-import { recordingDatabase } from "./recorder.ts";
 
 /**
  * @param tables those that the database has

@@ -1,13 +1,19 @@
 /** The SQL that Kysely generates for every call to the registers' store, with and without rows found. */
 import { encodeUtf8 } from "@attestry/core";
 import { encodeErasure, encodeOrder, encodeStep, type RecordState } from "@attestry/core/register";
+import { countRows, hasRows, selectMax, selectRows } from "../../../platform/src/db/sql/simple-queries.ts";
+import { addMissingRows } from "../../../platform/src/db/sql/write-rows.ts";
+import { createStorage } from "../../../platform/src/db/storage.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import type { NamedStatement } from "../../../platform/test-kit/sqlserver/named-statement.ts";
+import { recordingDatabase } from "../../../platform/test-kit/sqlserver/recorder.ts";
 import {
   openRegisterStore,
   type PendingEntry,
   type RegisterStore,
   type StoredApplication,
-} from "../../src/features/registers/store/register-store.ts";
-import type * as applications from "../../src/features/registers/store/tables/application-queries.ts";
+} from "../../../registers/src/store/register-store.ts";
+import type * as applications from "../../../registers/src/store/tables/application-queries.ts";
 import {
   dropUnlogged,
   dropUnsignedBefore,
@@ -15,15 +21,15 @@ import {
   listUndecidedNumbers,
   listWaiting,
   readUnsignedApplication,
-} from "../../src/features/registers/store/tables/application-queries.ts";
+} from "../../../registers/src/store/tables/application-queries.ts";
 import {
   type ItemKind,
   itemKinds,
   type RegisterItemChange,
   readItems,
   writeItem,
-} from "../../src/features/registers/store/tables/item-kinds.ts";
-import type * as news from "../../src/features/registers/store/tables/news-queries.ts";
+} from "../../../registers/src/store/tables/item-kinds.ts";
+import type * as news from "../../../registers/src/store/tables/news-queries.ts";
 import {
   claimDelivery,
   delayDelivery,
@@ -33,9 +39,9 @@ import {
   listDueDeliveries,
   listNews,
   readNews,
-} from "../../src/features/registers/store/tables/news-queries.ts";
-import { addDeliveries } from "../../src/features/registers/store/tables/news-rows.ts";
-import type * as queue from "../../src/features/registers/store/tables/pending-entries.ts";
+} from "../../../registers/src/store/tables/news-queries.ts";
+import { addDeliveries } from "../../../registers/src/store/tables/news-rows.ts";
+import type * as queue from "../../../registers/src/store/tables/pending-entries.ts";
 import {
   addPendingEntries,
   commitPending,
@@ -43,8 +49,8 @@ import {
   listPendingIds,
   putUnsignedApplication,
   withdrawPending,
-} from "../../src/features/registers/store/tables/pending-entries.ts";
-import type * as records from "../../src/features/registers/store/tables/record-queries.ts";
+} from "../../../registers/src/store/tables/pending-entries.ts";
+import type * as records from "../../../registers/src/store/tables/record-queries.ts";
 import {
   findDuplicates,
   findNthRecordAfter,
@@ -52,17 +58,17 @@ import {
   findRecordsByValue,
   scanRecords,
   searchRecords,
-} from "../../src/features/registers/store/tables/record-queries.ts";
-import { registersSchema } from "../../src/features/registers/store/tables/register-schema.ts";
-import type * as secrets from "../../src/features/registers/store/tables/secret-queries.ts";
+} from "../../../registers/src/store/tables/record-queries.ts";
+import { registersSchema } from "../../../registers/src/store/tables/register-schema.ts";
+import type * as secrets from "../../../registers/src/store/tables/secret-queries.ts";
 import {
   findSecretDigests,
   putWrappedKey,
   readSecrets,
   readWrappedKey,
   replaceKey,
-} from "../../src/features/registers/store/tables/secret-queries.ts";
-import type * as steps from "../../src/features/registers/store/tables/step-queries.ts";
+} from "../../../registers/src/store/tables/secret-queries.ts";
+import type * as steps from "../../../registers/src/store/tables/step-queries.ts";
 import {
   listRules,
   readHistories,
@@ -71,13 +77,7 @@ import {
   readStepsAt,
   scanEntries,
   scanSteps,
-} from "../../src/features/registers/store/tables/step-queries.ts";
-import { countRows, hasRows, selectMax, selectRows } from "../../src/platform/db/sql/simple-queries.ts";
-import { addMissingRows } from "../../src/platform/db/sql/write-rows.ts";
-import { createStorage } from "../../src/platform/db/storage.ts";
-import { dataFolder } from "../../src/platform/folder/data-folder.ts";
-import type { NamedStatement } from "./named-statement.ts";
-import { recordingDatabase } from "./recorder.ts";
+} from "../../../registers/src/store/tables/step-queries.ts";
 
 type Query = keyof (typeof applications & typeof news & typeof queue & typeof records & typeof secrets & typeof steps);
 

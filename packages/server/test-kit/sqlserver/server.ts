@@ -3,10 +3,10 @@
  * can be started here, so without it the tests are skipped and say so.
  */
 
+import { openDatabase } from "../../../platform/src/db/sqlserver/sqlserver-database.ts";
+import { parseSqlServerUrl } from "../../../platform/src/db/sqlserver/sqlserver-url.ts";
+import { isLoopback } from "../../../platform/src/system/loopback.ts";
 import { sharedSchemas } from "../../src/app/all-schemas.ts";
-import { openDatabase } from "../../src/platform/db/sqlserver/sqlserver-database.ts";
-import { parseSqlServerUrl } from "../../src/platform/db/sqlserver/sqlserver-url.ts";
-import { isLoopback } from "../../src/platform/system/loopback.ts";
 
 export interface TestSqlServer {
   /** Why tests cannot run here. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { access, openTestVault, sampleContent } from "../../../../test-kit/vault/sample-vault.ts";
+import { access, openTestVault, sampleContent } from "../../test-kit/sample-vault.ts";
 import { auditVault } from "./audit-vault.ts";
 
 test("an object that is erased while the audit checks it raises no alarm", async (t) => {

@@ -3,10 +3,9 @@
 import { existsSync } from "node:fs";
 import { custodyContentType } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { AuditBookmarks } from "../../../log/audit/bookmarks.ts";
-import type { AuditFinding } from "../../../log/audit/finding.ts";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import type { Storage } from "../../../platform/db/storage.ts";
+import type { AuditBookmarks, AuditFinding } from "@attestry/notary/internal/audit";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { Storage } from "@attestry/platform/internal/db";
 import type { Catalogue } from "../catalogue/catalogue.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
 import { loadKeysToRead } from "../load-vault-keys.ts";

@@ -3,16 +3,10 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import {
-  access,
-  localLocation,
-  openTestVault,
-  sampleContent,
-  temporaryFolder,
-} from "../../../../test-kit/vault/sample-vault.ts";
-import { testTampering } from "../../../../test-kit/vault/tampering.contract.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
-import { createSqliteTables } from "../../../platform/db/sqlite/sqlite-tables.ts";
+import { createSqliteTables } from "../../../platform/src/db/sqlite/sqlite-tables.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { access, localLocation, openTestVault, sampleContent, temporaryFolder } from "../../test-kit/sample-vault.ts";
+import { testTampering } from "../../test-kit/tampering.contract.ts";
 import { catalogueSchema } from "../catalogue/catalogue-schema.ts";
 import { createKeyring } from "../keys/local-keyring.ts";
 

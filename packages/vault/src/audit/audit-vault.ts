@@ -6,12 +6,10 @@
 
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
-import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
-import type { AuditFinding } from "../../../log/audit/finding.ts";
-import { checkStorage } from "../../../log/audit/scan-store.ts";
-import { auditCollections } from "../../../log/state/audit-collections.ts";
-import type { Tables } from "../../../platform/db/sql/schema-types.ts";
-import { createSealCheck } from "../../../platform/keys/row-seal.ts";
+import { type AuditBookmarks, type AuditFinding, checkStorage, runBookmarked } from "@attestry/notary/internal/audit";
+import { auditCollections } from "@attestry/notary/internal/collections";
+import type { Tables } from "@attestry/platform/internal/db";
+import { createSealCheck } from "@attestry/platform/internal/keys";
 import { vaultCollections } from "../collections/index.ts";
 import { ignoreDamage } from "../state/custody-history.ts";
 import { deriveVaultState, type VaultSources } from "../state/derived-state.ts";

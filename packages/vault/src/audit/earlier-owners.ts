@@ -1,7 +1,7 @@
 /** Names the files that versions up to 0.5.0 gave to the wrong owner, as the upgrade has noted them in the log. */
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import type { StoredObject } from "../catalogue/catalogue.ts";
 import { readClaims } from "../papers/paper-claims.ts";
 import { isPhoto } from "../sidecar-rules.ts";

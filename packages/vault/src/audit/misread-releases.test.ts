@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeProofFile, leafHash, type ProofFile, parseStatement, sha256 } from "@attestry/core";
-import { readMisreadSample } from "../../../../../core/test-kit/misread-sound.ts";
-import { framesOf, signVideo, videoOf } from "../../../../../core/test-kit/video.ts";
-import { access, inPieces, openTestVault } from "../../../../test-kit/vault/sample-vault.ts";
+import { readMisreadSample } from "../../../core/test-kit/misread-sound.ts";
+import { framesOf, signVideo, videoOf } from "../../../core/test-kit/video.ts";
+import { access, inPieces, openTestVault } from "../../test-kit/sample-vault.ts";
 import { auditVault } from "./audit-vault.ts";
 
 const recording = readMisreadSample("recording");

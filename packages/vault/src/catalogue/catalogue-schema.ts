@@ -1,5 +1,5 @@
 /** The catalogue's tables. Bytes are never null, since SQL Server accepts no untyped null for them. */
-import type { DatabaseSchema, Migrator, Sql, TableShape } from "../../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema, Migrator, Sql, TableShape } from "@attestry/platform/internal/db";
 
 export interface ObjectTable {
   id: string;

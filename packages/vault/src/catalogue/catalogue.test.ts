@@ -3,9 +3,9 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { refusal, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { filesIn } from "../../../../test-kit/storage.ts";
-import { addObject, testCatalogue } from "../../../../test-kit/vault/catalogue.contract.ts";
+import { filesIn } from "../../../notary/test-kit/storage.ts";
+import { refusal, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { addObject, testCatalogue } from "../../test-kit/catalogue.contract.ts";
 import { openCatalogue } from "./sql-catalogue.ts";
 
 testCatalogue("SQLite", async (t) => {

@@ -2,7 +2,7 @@
  * The `Catalogue` port: the metadata of the vault's objects. An object's state (`ObjectFacts`) follows from its custody
  * events only, so the audit can derive it again and report edits. Every driver passes `catalogue.contract.ts`.
  */
-import type { Tables } from "../../../platform/db/sql/schema-types.ts";
+import type { Tables } from "@attestry/platform/internal/db";
 import type { CatalogueTables } from "./catalogue-schema.ts";
 
 /** The state of a stored object. All of it follows from the object's custody events. */

@@ -2,7 +2,7 @@
  * The indexes that list objects by class and state, newest first. They are not part of the schema's version: a
  * catalogue gives the same answers without them.
  */
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
+import type { Database } from "@attestry/platform/internal/db";
 import { type CatalogueDatabase, listingIndexes } from "./catalogue-schema.ts";
 
 export async function findMissingIndexes({

@@ -1,7 +1,7 @@
 import { test } from "node:test";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
-import { openIn } from "../../../../test-kit/storage.ts";
-import { testCatalogue } from "../../../../test-kit/vault/catalogue.contract.ts";
+import { openIn } from "../../../notary/test-kit/storage.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { testCatalogue } from "../../test-kit/catalogue.contract.ts";
 import { openCatalogue } from "./sql-catalogue.ts";
 
 const postgres = postgresForTests();

@@ -3,9 +3,8 @@
  * resolves.
  */
 
-import { openTables } from "../../../platform/db/open-tables.ts";
-import type { OpenTablesOptions, Tables } from "../../../platform/db/sql/schema-types.ts";
-import type { Storage } from "../../../platform/db/storage.ts";
+import type { OpenTablesOptions, Storage, Tables } from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
 import type { Catalogue } from "./catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "./catalogue-schema.ts";
 import { addListingIndexes } from "./listing-indexes.ts";

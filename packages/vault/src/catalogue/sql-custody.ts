@@ -1,9 +1,7 @@
 /** The catalogue's custody events in SQL, and the changes of objects that follow from them. */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { limitRows } from "../../../platform/db/sql/dialect.ts";
-import { runPrepared } from "../../../platform/db/sql/prepared-query.ts";
-import type { Tables } from "../../../platform/db/sql/schema-types.ts";
-import { insertRows, splitIntoBatches } from "../../../platform/db/sql/write-rows.ts";
+import { insertRows, runPrepared, splitIntoBatches, type Tables } from "@attestry/platform/internal/db";
+import { limitRows } from "@attestry/platform/internal/sql";
 import type { Catalogue, CustodyRow, LoggedCustodyRow, ObjectFacts } from "./catalogue.ts";
 import { parseCustodyRow, toBuffer, toBytes, toFactColumns, toInteger } from "./catalogue-rows.ts";
 import type { CatalogueDatabase, CatalogueTables } from "./catalogue-schema.ts";

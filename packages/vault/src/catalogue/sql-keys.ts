@@ -1,6 +1,7 @@
 /** The wrapped keys of the catalogue's objects and uploads in SQL, for the rotation of key-encryption keys. */
+
+import { limitRows } from "@attestry/platform/internal/sql";
 import { sql } from "kysely";
-import { limitRows } from "../../../platform/db/sql/dialect.ts";
 import type { Catalogue, WrappedDataKey } from "./catalogue.ts";
 import { toBuffer, toBytes, toInteger } from "./catalogue-rows.ts";
 import type { CatalogueDatabase } from "./catalogue-schema.ts";

@@ -1,6 +1,7 @@
 /** The encrypted labels of objects in SQL. */
-import { createMigrator } from "../../../platform/db/sql/migrator.ts";
-import type { AnyTables, Sql } from "../../../platform/db/sql/schema-types.ts";
+
+import type { AnyTables, Sql } from "@attestry/platform/internal/db";
+import { createMigrator } from "@attestry/platform/internal/sql";
 import type { Catalogue } from "./catalogue.ts";
 import { toBuffer, toBytes } from "./catalogue-rows.ts";
 import { type CatalogueDatabase, catalogueSchema, labelTable } from "./catalogue-schema.ts";

@@ -1,7 +1,7 @@
 /** The catalogue's objects in SQL: reading and searching their rows. */
 import { encodeHex } from "@attestry/core";
+import { limitRows } from "@attestry/platform/internal/sql";
 import { type Expression, expressionBuilder, type RawBuilder, type SqlBool, sql } from "kysely";
-import { limitRows } from "../../../platform/db/sql/dialect.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue.ts";
 import { parseObjectRow } from "./catalogue-rows.ts";
 import type { CatalogueDatabase, CatalogueTables } from "./catalogue-schema.ts";

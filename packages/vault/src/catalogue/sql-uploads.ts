@@ -1,9 +1,8 @@
 /** The catalogue's uploads in SQL: their rows, the lock of their writer, and the storage ids of their content. */
 import { AttestryError } from "@attestry/core";
+import { insertRows, type Tables } from "@attestry/platform/internal/db";
+import { limitRows } from "@attestry/platform/internal/sql";
 import { type RawBuilder, sql } from "kysely";
-import { limitRows } from "../../../platform/db/sql/dialect.ts";
-import type { Tables } from "../../../platform/db/sql/schema-types.ts";
-import { insertRows } from "../../../platform/db/sql/write-rows.ts";
 import type { Catalogue, LockedUpload, UploadContent, UploadLock, UploadRow, UploadTail } from "./catalogue.ts";
 import { parseUploadRow, toBuffer, toContentColumns, toTailColumns, toUploadRow } from "./catalogue-rows.ts";
 import type { CatalogueTables } from "./catalogue-schema.ts";

@@ -9,9 +9,8 @@ import {
   sha256,
 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import type { Collection, RowExpectation } from "../../../log/state/collection.ts";
-import { parseOwnStatement } from "../../../log/state/journal.ts";
+import { type Collection, parseOwnStatement, type RowExpectation } from "@attestry/notary/internal/collections";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import { toBuffer } from "../catalogue/catalogue-rows.ts";
 import { type CustodyTable, catalogueSchema } from "../catalogue/catalogue-schema.ts";
 import { isEventStated } from "../state/custody-facts.ts";

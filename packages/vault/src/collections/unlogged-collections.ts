@@ -1,5 +1,5 @@
 /** Uploads and labels have no entry in the log. A seal vouches for an upload, and its object's data key for a label. */
-import type { Collection, RowExpectation } from "../../../log/state/collection.ts";
+import type { Collection, RowExpectation } from "@attestry/notary/internal/collections";
 import type { WrappedDataKey } from "../catalogue/catalogue.ts";
 import { parseUploadRow, toBuffer } from "../catalogue/catalogue-rows.ts";
 import { type CatalogueTables, catalogueSchema, type UploadTable } from "../catalogue/catalogue-schema.ts";

@@ -19,7 +19,7 @@ import {
 import { createSegmentStream, parseHeader } from "./segment-stream.ts";
 import { decryptTailBytes } from "./tail-encryption.ts";
 
-const page = readFileSync(join(import.meta.dirname, "../../../../../../docs/format/vault.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../../docs/format/vault.md"), "utf8");
 const example = page.slice(page.indexOf("## Example"));
 const keyring = /^```keyring\n(.*?)^```/ms.exec(example)?.[1] ?? "";
 const passphrase = "open sesame";

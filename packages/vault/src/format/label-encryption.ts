@@ -5,7 +5,7 @@
 
 import { hkdfSync } from "node:crypto";
 import { AttestryError } from "@attestry/core";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 import { dataKeyLength } from "./segment-stream.ts";
 
 /** `nonce ‖ ciphertext ‖ tag` */

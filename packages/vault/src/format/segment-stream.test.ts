@@ -4,14 +4,9 @@ import { test } from "node:test";
 import { inspect } from "node:util";
 import { concatBytes, decodeHex, encodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
 import fc from "fast-check";
-import { runs } from "../../../../../core/test-kit/runs.ts";
-import { openNaively, ourLayout, sealNaively } from "../../../../test-kit/vault/naive-stream.ts";
-import {
-  madeWithTink,
-  madeWithTinkId,
-  patternByte,
-  publishedVectors,
-} from "../../../../test-kit/vault/tink-vectors.ts";
+import { runs } from "../../../core/test-kit/runs.ts";
+import { openNaively, ourLayout, sealNaively } from "../../test-kit/naive-stream.ts";
+import { madeWithTink, madeWithTinkId, patternByte, publishedVectors } from "../../test-kit/tink-vectors.ts";
 import {
   ciphertextSize,
   firstPlaintextLength,

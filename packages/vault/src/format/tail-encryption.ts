@@ -6,7 +6,7 @@
 
 import { createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 import { dataKeyLength } from "./segment-stream.ts";
 
 /**

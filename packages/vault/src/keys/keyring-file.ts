@@ -6,15 +6,17 @@
 
 import { createHash, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, decodeBase64, encodeBase64, encodeUtf8 } from "@attestry/core";
-import { decrypt, encrypt, encryptionOverheadBytes } from "../../../platform/keys/gcm.ts";
 import {
   chooseKdfCost,
+  decrypt,
   deriveKey,
+  encrypt,
+  encryptionOverheadBytes,
   type KdfCost,
   minScryptCost,
   type PassphraseOrigin,
   pbkdf2Iterations,
-} from "../../../platform/keys/key-derivation.ts";
+} from "@attestry/platform/internal/keys";
 
 /** Length of a key-encryption key. */
 export const keyLength = 32;

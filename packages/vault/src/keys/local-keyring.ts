@@ -7,10 +7,14 @@
 import { createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
-import type { PassphraseOrigin } from "../../../platform/keys/key-derivation.ts";
-import { normalizePassphrase, passphraseFormsOf } from "../../../platform/keys/passphrase-forms.ts";
-import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../../platform/system/private-file.ts";
+import {
+  decrypt,
+  encrypt,
+  normalizePassphrase,
+  type PassphraseOrigin,
+  passphraseFormsOf,
+} from "@attestry/platform/internal/keys";
+import { readPrivateFile, replacePrivateFile, writePrivateFile } from "@attestry/platform/internal/system";
 import {
   checkDataKey,
   damagedWrapping,

@@ -6,7 +6,7 @@
 import { randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { readPrivateFile, writePrivateFile } from "../../../platform/system/private-file.ts";
+import { readPrivateFile, writePrivateFile } from "@attestry/platform/internal/system";
 
 /**
  * The file's passphrase, its first line. If the file does not exist, one with 192 random bits is created, mode 0600.

@@ -5,7 +5,7 @@
  * The alternative, `node:ffi`, is experimental, and a wrongly declared C structure there would crash the notary.
  */
 import { AttestryError } from "@attestry/core";
-import { loadAddOn } from "../../../platform/system/add-ons.ts";
+import { loadAddOn } from "@attestry/platform/internal/add-ons";
 
 /** Handle of a session, a slot or an object. */
 export type Pkcs11Handle = Buffer;

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { testObjectStore } from "../../../../test-kit/vault/object-store.contract.ts";
-import { randomSegment } from "../../../../test-kit/vault/segments.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { testObjectStore } from "../../test-kit/object-store.contract.ts";
+import { randomSegment } from "../../test-kit/segments.ts";
 import { allocateAlignedBuffer } from "./fs-draft.ts";
 import { openFsStore } from "./fs-store.ts";
 import { newObjectId, segmentLength } from "./object-store.ts";
@@ -21,7 +21,7 @@ testObjectStore(
 
 test("filesystem: segments are the same with and without the system's cache", async (t) => {
   // Not in the temporary folder: that is often a tmpfs, which accepts direct writes from unaligned memory too.
-  const onDisk = join(import.meta.dirname, "../../../../../../.tmp");
+  const onDisk = join(import.meta.dirname, "../../../../.tmp");
   mkdirSync(onDisk, { recursive: true });
   const folder = mkdtempSync(join(onDisk, "objects-"));
   const store = await openFsStore({ folder });

@@ -1,6 +1,6 @@
 /** Keeps a restored copy from changing an object store that the old notary may still use. */
 import { AttestryError } from "@attestry/core";
-import { describeIsolation, readWriterState } from "../../../platform/folder/writer-state.ts";
+import { describeIsolation, readWriterState } from "@attestry/platform/internal/folder";
 import type { ObjectStore } from "./object-store.ts";
 
 /**

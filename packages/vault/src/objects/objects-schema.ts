@@ -1,5 +1,5 @@
 /** The tables of ciphertext in a shared database. A data folder has files instead. */
-import type { DatabaseSchema, Migrator } from "../../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema, Migrator } from "@attestry/platform/internal/db";
 
 export interface ObjectTables {
   /** `sealed`: the number of its segments, once it is complete. */

@@ -1,7 +1,7 @@
 /** Opens a storage's ciphertext store: files in the data folder, or rows of the shared database. */
-import { openSharedTables } from "../../../platform/db/shared/shared-tables.ts";
-import type { OpenTablesOptions } from "../../../platform/db/sql/schema-types.ts";
-import type { Storage } from "../../../platform/db/storage.ts";
+
+import type { OpenTablesOptions, Storage } from "@attestry/platform/internal/db";
+import { openSharedTables } from "@attestry/platform/internal/sql";
 import { openFsStore } from "./fs-store.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { objectsSchema } from "./objects-schema.ts";

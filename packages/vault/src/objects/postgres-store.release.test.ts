@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
-import { openIn } from "../../../../test-kit/storage.ts";
-import { testObjectStore } from "../../../../test-kit/vault/object-store.contract.ts";
-import { createProxy } from "../../../../test-kit/vault/proxy.ts";
-import { randomSegment, storeObject } from "../../../../test-kit/vault/segments.ts";
-import { openDatabase } from "../../../platform/db/postgres/postgres-database.ts";
+import { openIn } from "../../../notary/test-kit/storage.ts";
+import { openDatabase } from "../../../platform/src/db/postgres/postgres-database.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
+import { testObjectStore } from "../../test-kit/object-store.contract.ts";
+import { createProxy } from "../../test-kit/proxy.ts";
+import { randomSegment, storeObject } from "../../test-kit/segments.ts";
 import { newObjectId, type ObjectStore } from "./object-store.ts";
 import { openObjectStore } from "./open-object-store.ts";
 

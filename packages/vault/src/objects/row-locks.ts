@@ -2,8 +2,9 @@
  * The statements of the `ObjectStore` that lock rows, which each database does in its own way. SQL Server's are written
  * by hand, since Kysely has no table hints.
  */
+
+import type { Dialect } from "@attestry/platform/internal/sql";
 import { CompiledQuery, type Kysely } from "kysely";
-import type { Dialect } from "../../../platform/db/sql/dialect.ts";
 import type { ObjectTables } from "./objects-schema.ts";
 
 type Db = Kysely<ObjectTables>;

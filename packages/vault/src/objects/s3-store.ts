@@ -4,13 +4,13 @@
  * read back, and have at least 5 MiB. The oldest version of each file is read (see `platform/s3/original-versions.ts`).
  */
 import { AttestryError } from "@attestry/core";
-import type { Bucket } from "../../../platform/s3/bucket.ts";
 import {
   createNotErasedError,
   createOriginalVersions,
   type OriginalVersions,
   type VersionHistory,
-} from "../../../platform/s3/original-versions.ts";
+} from "@attestry/platform/internal/s3";
+import type { Bucket } from "@attestry/platform/internal/s3-bucket";
 import {
   checkIndex,
   checkObjectId,

@@ -4,9 +4,9 @@
  * from a lost connection cannot change a complete object.
  */
 
-import { toBytes, toInteger } from "../../../log/store/log-rows.ts";
-import { limitRows } from "../../../platform/db/sql/dialect.ts";
-import type { Sql, Tables } from "../../../platform/db/sql/schema-types.ts";
+import { toBytes, toInteger } from "@attestry/notary/internal/log";
+import type { Sql, Tables } from "@attestry/platform/internal/db";
+import { limitRows } from "@attestry/platform/internal/sql";
 import {
   checkIndex,
   checkObjectId,

@@ -1,8 +1,8 @@
 /** Which records a paper was stored for, as facts of the map (docs/format/vault.md, "Owners"). */
 import { decodeUtf8, encodeUtf8 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import { type NotaryState, nextFactVersion, padFacts } from "../../../log/map/notary-state.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { type NotaryState, nextFactVersion, padFacts } from "@attestry/notary/internal/map";
 import type { StoredObject } from "../catalogue/catalogue.ts";
 import { stateFacts } from "../state/owner-facts.ts";
 import type { PaperClaim } from "./paper-owner.ts";

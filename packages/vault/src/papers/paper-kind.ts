@@ -1,5 +1,5 @@
 /** Tells a register's paper from an exhibit, by the statement that it was stored with. */
-import type { NotaryState } from "../../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import type { ObjectFacts } from "../catalogue/catalogue.ts";
 
 /** The content types of the notary's statements about papers. */

@@ -1,6 +1,6 @@
 /** Finds the paper behind a stored file. Signed statements decide it, so it holds from the file's first moment. */
 import { equalBytes, leafHash } from "@attestry/core";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import type { ObjectFacts } from "../catalogue/catalogue.ts";
 import type { ObjectReader } from "../state/object-reader.ts";
 import { readPaperKind } from "./paper-kind.ts";

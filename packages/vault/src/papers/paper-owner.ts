@@ -1,5 +1,5 @@
 /** All that the vault asks of the registers, which own their scans and documents. */
-import type { Principal } from "../../../access/roles.ts";
+import type { Principal } from "@attestry/notary/internal/access";
 import type { PaperKind } from "./paper-kind.ts";
 
 export interface RecordName {

@@ -1,7 +1,7 @@
 /** The registers' papers in the vault. The vault notes whose each is, and leaves every decision to that owner. */
 
 import { AttestryError } from "@attestry/core";
-import type { Permission } from "../../../access/roles.ts";
+import type { Permission } from "@attestry/notary/internal/access";
 import type { CaseMembers } from "../case-members.ts";
 import type { ObjectFacts } from "../catalogue/catalogue.ts";
 import { predatesOwners } from "../state/custody-facts.ts";

@@ -1,5 +1,5 @@
 /** One page of a search in cases. Titles and notes are encrypted, so each case must be opened to compare them. */
-import { defineMaxMisses, definePageSize } from "../../../platform/system/page-limits.ts";
+import { defineMaxMisses, definePageSize } from "@attestry/platform/internal/system";
 
 const pageSize = definePageSize(100);
 /** At this many cases that do not match, a shorter page is returned, with `next` set so that the search can continue. */

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createDeviceClient, createVaultClient, type ObjectQuery } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../../test-kit/access/staff.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
-import { createIssuer } from "../../../../test-kit/notary.ts";
+import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { randomContent, startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { createIssuer } from "../../../server/test-kit/notary.ts";
 
 test("somebody who has only one case learns nothing of another, by any route", async (t) => {
   const server = await startVaultServer(t);

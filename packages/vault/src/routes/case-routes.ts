@@ -1,12 +1,11 @@
 /** Cases, and the disposal of exhibits. */
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { normalizeCaseNumber } from "../../../access/case-number.ts";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { hasWords } from "../search-objects.ts";
 import type { Vault, VaultCase } from "../vault.ts";
 import type { ListedCase } from "../vault-case.ts";

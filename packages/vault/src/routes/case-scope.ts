@@ -4,11 +4,15 @@ import { AttestryError } from "@attestry/core";
 import { isHiddenFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { isDisclosureOrder } from "@attestry/core/internal/orders";
+import {
+  can,
+  normalizeCaseNumber,
+  type Permission,
+  permittedCaseNumbers,
+  principalOf,
+} from "@attestry/notary/internal/access";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { principalOf } from "../../../access/access-hook.ts";
-import { normalizeCaseNumber } from "../../../access/case-number.ts";
-import { can, type Permission, permittedCaseNumbers } from "../../../access/roles.ts";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isWithinCases } from "../event-cases.ts";
 import { isObjectId } from "../objects/object-store.ts";
 import type { Requester } from "../papers/paper-owner.ts";

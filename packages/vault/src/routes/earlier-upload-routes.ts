@@ -1,12 +1,9 @@
 /** Tells a client before an upload whether it has stored that content already, and whether the content was erased. */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { deviceNameOfLabel, labelOf, principalOf } from "@attestry/notary/internal/access";
+import { defineResource, type ReplyOf, uintSchema } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import { deviceNameOfLabel, labelOf } from "../../../access/roles.ts";
-import { uintSchema } from "../../../platform/http/common-schemas.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import type { ReplyOf } from "../../../platform/http/route-types.ts";
 import type { Vault } from "../vault.ts";
 import { hashSchema, strict } from "./vault-schemas.ts";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createVaultClient, type ObjectQuery } from "@attestry/core/client";
-import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
-import type { Role } from "../../../access/roles.ts";
+import type { Role } from "../../../notary/src/access/roles.ts";
+import { randomContent, startVaultServer } from "../../../server/test-kit/http/vault.ts";
 
 test("only the uploader labels an upload; a label is private, set once, and erased with its object", async (t) => {
   const server = await startVaultServer(t);

@@ -3,12 +3,11 @@
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import { maxFilesBeside } from "@attestry/core/internal/sidecars";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { normalizeCaseNumber } from "../../../access/case-number.ts";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 import { authorizeRefs, filterVisibleCases, permittedCasesOf, requesterOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import { checkUploader } from "./upload-routes.ts";

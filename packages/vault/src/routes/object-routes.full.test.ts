@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { decodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { pino } from "pino";
+import { can, type Permission, roles } from "../../../notary/src/access/roles.ts";
 import {
   codeOf,
   type ObjectJson,
@@ -14,9 +15,8 @@ import {
   randomContent,
   startVaultServer,
   tus,
-} from "../../../../test-kit/http/vault.ts";
-import { bytesOf, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { can, type Permission, roles } from "../../../access/roles.ts";
+} from "../../../server/test-kit/http/vault.ts";
+import { bytesOf, temporaryFolder } from "../../../server/test-kit/notary.ts";
 
 const hashOf = (content: Uint8Array): string => encodeHex(sha256(content));
 
@@ -430,7 +430,7 @@ interface KeysJson {
 
 test("a body of 300 MB is uploaded and downloaded with constant memory", async (t) => {
   const data = temporaryFolder(t);
-  const child = fork(join(import.meta.dirname, "../../../../test-kit/http/memory-child.ts"), [data], {
+  const child = fork(join(import.meta.dirname, "../../../server/test-kit/http/memory-child.ts"), [data], {
     execArgv: [], // the tests' options change how garbage is collected, and a real notary runs without them
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });

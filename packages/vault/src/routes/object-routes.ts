@@ -6,15 +6,12 @@
 import { Readable } from "node:stream";
 import { AttestryError, decodeHex, encodeHex, equalBytes } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { labelOf, principalOf } from "@attestry/notary/internal/access";
+import { findNewestEntry } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { forbidCaching, parseRange, streamBody } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import { labelOf } from "../../../access/roles.ts";
-import { findNewestEntry } from "../../../log/find-entries.ts";
-import type { Notary } from "../../../notary/notary.ts";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { parseRange } from "../../../platform/http/range.ts";
-import { streamBody } from "../../../platform/http/raw-body.ts";
 import { checkShownForExport } from "../check-were-shown.ts";
 import type { Actor, ContentStream, Vault, VaultObject } from "../vault.ts";
 import {

@@ -5,6 +5,7 @@ import { globSync } from "node:fs";
 import { connect } from "node:net";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import {
   codeOf,
   offsetType,
@@ -12,9 +13,8 @@ import {
   startVaultServer,
   tus,
   type VaultServer,
-} from "../../../../test-kit/http/vault.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
+} from "../../../server/test-kit/http/vault.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 
 async function offsetOf(server: VaultServer, path: string): Promise<number> {
   const response = await server.ask("HEAD", path, { headers: tus });

@@ -9,12 +9,9 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { can, isOwner, ownerKeyOf, principalOf } from "@attestry/notary/internal/access";
+import { acceptRawBodies, commonLimits, statementMediaTypes, streamBody } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { principalOf } from "../../../access/access-hook.ts";
-import { ownerKeyOf } from "../../../access/principal.ts";
-import { can, isOwner } from "../../../access/roles.ts";
-import { acceptRawBodies, statementMediaTypes, streamBody } from "../../../platform/http/raw-body.ts";
-import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Upload, Vault, VaultObject } from "../vault.ts";
 import { earlierUploadRoutes } from "./earlier-upload-routes.ts";
 import { actorOf } from "./object-routes.ts";

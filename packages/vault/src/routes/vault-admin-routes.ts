@@ -4,12 +4,10 @@
  */
 import { isAttestryError } from "@attestry/core";
 import { recordClassName } from "@attestry/core/client";
+import { type ActionFacts, type ActionName, principalOf } from "@attestry/notary/internal/access";
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import type { ActionFacts, ActionName } from "../../../access/action-event.ts";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
 import { maxRetentionDays } from "../retention.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
 import { classListSchema, strict, toClassList } from "./vault-schemas.ts";

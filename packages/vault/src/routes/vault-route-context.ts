@@ -1,5 +1,5 @@
 /** The context of the vault's routes. */
-import type { AccessRouteContext } from "../../../access/routes/access-route-context.ts";
+import type { AccessRouteContext } from "@attestry/notary/internal/routes";
 import type { Vault } from "../vault.ts";
 
 export interface VaultRouteContext extends AccessRouteContext {

@@ -1,12 +1,11 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
 
 import { encodeBase64, encodeHex, sha256 } from "@attestry/core";
+import { defineResource, type ReplyOf } from "@attestry/platform/internal/http";
+import { columnWidths } from "@attestry/platform/internal/sql";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { columnWidths } from "../../../platform/db/sql/dialect.ts";
-import { defineResource } from "../../../platform/http/resource.ts";
-import type { ReplyOf } from "../../../platform/http/route-types.ts";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { CustodyRecord } from "../custody-record.ts";
 import type { RecordClasses } from "../retention.ts";
 import type { Upload, VaultObject } from "../vault.ts";

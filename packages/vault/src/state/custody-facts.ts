@@ -5,7 +5,7 @@
  */
 import { equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import { type Fact, type NotaryState, nextFactVersion } from "../../../log/map/notary-state.ts";
+import { type Fact, type NotaryState, nextFactVersion } from "@attestry/notary/internal/map";
 import type { StoredObject } from "../catalogue/catalogue.ts";
 
 /** Where an object's ciphertext is stored, and the header that identifies it. */

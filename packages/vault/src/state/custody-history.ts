@@ -16,8 +16,8 @@ import {
 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
-import type { NotaryState, Proved } from "../../../log/map/notary-state.ts";
-import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
+import type { NotaryState, Proved } from "@attestry/notary/internal/map";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { caseEventKind, isEventStated, isFirstEventStated, listStatedEvents } from "./custody-facts.ts";
 import { factsAfter } from "./object-facts.ts";

@@ -1,8 +1,8 @@
 /** The vault's objects as the log describes them. For an audit or a repair, events count wherever they are stored. */
 import { type CustodyEvent, encodeHex, parseCustodyEvent, sha256 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { type CollectionSources, memoizeBySources } from "../../../log/state/collection.ts";
-import type { Tables } from "../../../platform/db/sql/schema-types.ts";
+import { type CollectionSources, memoizeBySources } from "@attestry/notary/internal/collections";
+import type { Tables } from "@attestry/platform/internal/db";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "../catalogue/catalogue-schema.ts";
 import { createSqlCatalogue } from "../catalogue/sql-catalogue.ts";

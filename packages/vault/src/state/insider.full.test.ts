@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { AttestryError, custodyContentType, encodeCustodyEvent, encodeHex, sha256 } from "@attestry/core";
-import { access, collect, openTestVault, sampleContent } from "../../../../test-kit/vault/sample-vault.ts";
+import { access, collect, openTestVault, sampleContent } from "../../test-kit/sample-vault.ts";
 
 const mismatch = { code: "UNAVAILABLE_MISMATCH" };
 

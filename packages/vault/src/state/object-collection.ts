@@ -4,8 +4,8 @@
  */
 
 import { isAttestryError } from "@attestry/core";
-import { type Collection, memoizeBySources } from "../../../log/state/collection.ts";
-import { differingColumns } from "../../../platform/db/sql/compare-tables.ts";
+import { type Collection, memoizeBySources } from "@attestry/notary/internal/collections";
+import { differingColumns } from "@attestry/platform/internal/sql";
 import { toBuffer, toFactColumns } from "../catalogue/catalogue-rows.ts";
 import { catalogueSchema, type ObjectTable } from "../catalogue/catalogue-schema.ts";
 import { wrapperIdOf } from "../keys/key-wrapper.ts";

@@ -3,11 +3,11 @@
  * matches its events in the log; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
  */
 import { type AttestryError, equalBytes, parseCustodyEvent, sha256 } from "@attestry/core";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { Proved } from "../../../log/map/notary-state.ts";
-import { createCollectionStore } from "../../../log/state/collection-store.ts";
-import type { Tables } from "../../../platform/db/sql/schema-types.ts";
-import { countRows } from "../../../platform/db/sql/simple-queries.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { createCollectionStore } from "@attestry/notary/internal/collections";
+import type { Proved } from "@attestry/notary/internal/map";
+import type { Tables } from "@attestry/platform/internal/db";
+import { countRows } from "@attestry/platform/internal/sql";
 import type { Catalogue, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
 import { parseObjectRow, toObjectRow } from "../catalogue/catalogue-rows.ts";
 import type { CustodyRecord } from "../custody-record.ts";

@@ -2,8 +2,8 @@
 import { randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import { type NotaryState, nextFactVersion } from "../../../log/map/notary-state.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { type NotaryState, nextFactVersion } from "@attestry/notary/internal/map";
 import { caseEventKind } from "./custody-facts.ts";
 
 /** A fact without a value. It needs no secret, since objects' ids cannot be guessed. */

@@ -3,9 +3,9 @@
  * was sent.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { Proved } from "../../../log/map/notary-state.ts";
-import type { SealCheck, SealedContent } from "../../../platform/keys/row-seal.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Proved } from "@attestry/notary/internal/map";
+import type { SealCheck, SealedContent } from "@attestry/platform/internal/keys";
 import type { Catalogue, UploadRow } from "../catalogue/catalogue.ts";
 import { segmentStart } from "../format/segment-geometry.ts";
 import { decryptTailBytes } from "../format/tail-encryption.ts";

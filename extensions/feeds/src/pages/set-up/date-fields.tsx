@@ -1,9 +1,8 @@
 /** How an export writes its days. What the sample does not prove is left for a person to choose. */
 import { type FeedMapping, hasShortYear, type listDateQuestions, orderOfPattern } from "@attestry/intake/feed";
+import { ChoiceField } from "@attestry/portal/internal/parts";
+import { DatePatternFields, type MappingWords } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
-import { ChoiceField } from "../../../../parts/field.tsx";
-import { DatePatternFields } from "../../mapping/date-pattern-fields.tsx";
-import type { MappingWords } from "../../mapping/mapping-target.ts";
 import type { FeedDraft } from "./feed-draft.ts";
 
 export type DateQuestion = ReturnType<typeof listDateQuestions>[number];

@@ -2,16 +2,11 @@
 
 import { createAccessClient, type FeedSettings, type FeedState } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
+import { fetchAs, type Session, useAction } from "@attestry/portal/internal/app";
+import { Alert, Button, Checkbox, ChoiceField, ProblemAlert } from "@attestry/portal/internal/parts";
+import type { MappingTarget } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { Alert } from "../../../../parts/alert.tsx";
-import { Button } from "../../../../parts/button.tsx";
-import { Checkbox } from "../../../../parts/checkbox.tsx";
-import { ChoiceField } from "../../../../parts/field.tsx";
-import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
-import { fetchAs, type Session } from "../../../../session.ts";
-import { useAction } from "../../../../use-action.ts";
-import type { MappingTarget } from "../../mapping/mapping-target.ts";
 import { createFeedsClient } from "../feed-client.ts";
 import type { FeedWords } from "../feed-frame.tsx";
 import { PublicationField } from "./publication-field.tsx";

@@ -6,11 +6,10 @@ import {
   type TableDraft,
   withProposedEmpty,
 } from "@attestry/intake/feed";
+import { useRemote } from "@attestry/portal/internal/app";
+import { EmptyFields, type MappingWords } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
-import { useRemote } from "../../../../use-remote.ts";
-import { EmptyFields } from "../../mapping/empty-fields.tsx";
-import type { MappingWords } from "../../mapping/mapping-target.ts";
 import { readChunks, type SampleFile } from "./sample-night.ts";
 
 interface EmptyChoicesProps {

@@ -12,8 +12,8 @@ import {
   parseFeedMapping,
   withProposedEmpty,
 } from "@attestry/intake/feed";
-import type { ExportFiles } from "../../../../../../server/test-kit/feeds.ts";
-import { judici, officeLayouts } from "../../../../../../server/test-kit/office-layouts.ts";
+import type { ExportFiles } from "../../../test-kit/server/feeds.ts";
+import { judici, officeLayouts } from "../../../test-kit/server/office-layouts.ts";
 import { listSampleDays, toFeedDraft, toMapping, withSample } from "./feed-draft.ts";
 import { addToSample, previewSample, readChunks } from "./sample-night.ts";
 

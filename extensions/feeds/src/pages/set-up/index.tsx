@@ -2,21 +2,11 @@
 
 import type { FeedSettings } from "@attestry/core/client";
 import { listDateQuestions, type TableDraft } from "@attestry/intake/feed";
+import { type PageProps, useAction, useDraft, useDraftState, useRemote } from "@attestry/portal/internal/app";
+import { Alert, Button, Field, FileDrop, KeyText, PreviewLabel, ProblemAlert } from "@attestry/portal/internal/parts";
+import { describeUnanswered, PublicationLine, Unanswered } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { PageProps } from "../../../../page-props.ts";
-import { Alert } from "../../../../parts/alert.tsx";
-import { Button } from "../../../../parts/button.tsx";
-import { Field } from "../../../../parts/field.tsx";
-import { FileDrop } from "../../../../parts/file-drop.tsx";
-import { KeyText } from "../../../../parts/labeled-rows.tsx";
-import { PreviewLabel } from "../../../../parts/preview-label.tsx";
-import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
-import { useAction } from "../../../../use-action.ts";
-import { useDraft, useDraftState } from "../../../../use-draft.ts";
-import { useRemote } from "../../../../use-remote.ts";
-import { describeUnanswered, Unanswered } from "../../mapping/table-meanings.tsx";
-import { PublicationLine } from "../../publication-line.tsx";
 import { createFeedsClient } from "../feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "../feed-frame.tsx";
 import { feedPageHref } from "../feed-hrefs.ts";

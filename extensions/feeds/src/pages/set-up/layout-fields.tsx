@@ -1,10 +1,9 @@
 /** How a table's file is named and laid out. */
 import type { TableLayout } from "@attestry/intake/feed";
+import { Checkbox, ChoiceField, TextField } from "@attestry/portal/internal/parts";
+import { PositionsField } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useId } from "preact/hooks";
-import { Checkbox } from "../../../../parts/checkbox.tsx";
-import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import { PositionsField } from "../../mapping/positions-field.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
 import type { SampleFile } from "./sample-night.ts";
 

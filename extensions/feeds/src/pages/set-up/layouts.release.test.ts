@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createFeedClient } from "@attestry/core/client";
-import { temporaryFolder } from "../../../../../../server/test-kit/notary.ts";
-import { judici, officeLayouts } from "../../../../../../server/test-kit/office-layouts.ts";
-import { look, openBrowser, openPage, startPortal } from "../../../../../test-kit/browser.ts";
-import { testFile } from "../../../../../test-kit/records.ts";
-import { sessionOf } from "../../../../../test-kit/staff.ts";
-import { mappingWords as words } from "../../../../words/en/register-mapping.ts";
+import { mappingWords as words } from "../../../../../packages/portal/src/words/en/register-mapping.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../../../packages/portal/test-kit/browser.ts";
+import { testFile } from "../../../../../packages/portal/test-kit/records.ts";
+import { sessionOf } from "../../../../../packages/portal/test-kit/staff.ts";
+import { temporaryFolder } from "../../../../../packages/server/test-kit/notary.ts";
+import { judici, officeLayouts } from "../../../test-kit/server/office-layouts.ts";
 
 function filesOf(name: string) {
   const { nights } = [...officeLayouts, judici].find((layout) => layout.name.includes(name)) ?? assert.fail(name);

@@ -1,9 +1,7 @@
 /** What holds for a whole export: whether it is full, and how it writes days and letters. */
 import { createAssignment } from "@attestry/intake/feed";
+import { Button, Checkbox, ChoiceField, TextField } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import { Button } from "../../../../parts/button.tsx";
-import { Checkbox } from "../../../../parts/checkbox.tsx";
-import { ChoiceField, TextField } from "../../../../parts/field.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
 import { DateFields, type DateQuestion } from "./date-fields.tsx";
 import type { FeedDraft } from "./feed-draft.ts";

@@ -14,7 +14,7 @@ import {
   sortNaturally,
   type TableFaultCode,
 } from "@attestry/intake/feed";
-import { pathOf } from "../../../../parts/dropped-files.ts";
+import { pathOf } from "@attestry/portal/internal/parts";
 
 export interface SampleFile {
   /** Below the export's folder. */

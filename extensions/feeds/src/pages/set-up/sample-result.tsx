@@ -1,10 +1,9 @@
 /** What the sample night would become under the choices. */
 import type { FeedMapping, TableFaultCode } from "@attestry/intake/feed";
+import { useRemote } from "@attestry/portal/internal/app";
+import { Alert } from "@attestry/portal/internal/parts";
+import { describePlace, type MappingTarget, RecordPreview, ShortList } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
-import { Alert } from "../../../../parts/alert.tsx";
-import { useRemote } from "../../../../use-remote.ts";
-import type { MappingTarget } from "../../mapping/mapping-target.ts";
-import { describePlace, RecordPreview, ShortList } from "../../mapping/record-preview.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
 import { previewSample, type SampleNight } from "./sample-night.ts";
 

@@ -1,10 +1,9 @@
 /** One table of a feed: how its file is named and laid out, and what its columns mean. */
 import { guessAssignments, type TableDraft, type TableLayout, withWidth } from "@attestry/intake/feed";
+import { Button } from "@attestry/portal/internal/parts";
+import { type MappingTarget, TableMeanings } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
-import { Button } from "../../../../parts/button.tsx";
-import type { MappingTarget } from "../../mapping/mapping-target.ts";
-import { TableMeanings } from "../../mapping/table-meanings.tsx";
 import type { FeedWords } from "../feed-frame.tsx";
 import { EmptyChoices } from "./empty-choices.tsx";
 import { type FeedDraft, findSampleFile, sampleOf, textOf } from "./feed-draft.ts";

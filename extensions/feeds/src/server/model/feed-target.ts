@@ -7,7 +7,7 @@ import type {
   LedgerWait,
   OldRecord,
 } from "@attestry/core/client";
-import type { Principal } from "../../../access/roles.ts";
+import type { Principal } from "@attestry/notary/internal/access";
 import type { FeedDefinition } from "./feed-definition.ts";
 
 export interface ExportFile {

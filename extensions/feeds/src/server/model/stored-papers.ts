@@ -1,7 +1,7 @@
 /** The form in which a register's feed names the files that it has stored, also in the details of an alarm. */
 import type { Hash } from "@attestry/core/register";
-import { scanSubjectOf } from "../../registers/records/scan-hashes.ts";
-import type { NewClaim } from "../../vault/papers/vault-papers.ts";
+import { scanSubjectOf } from "@attestry/registers/internal/records";
+import type { NewClaim } from "@attestry/vault/internal/papers";
 import type { ItemToWrite } from "./feed-target.ts";
 
 export interface StoredScan {

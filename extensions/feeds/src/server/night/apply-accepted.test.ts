@@ -1,4 +1,4 @@
-import { stub, testCases } from "../../../../test-kit/cases.ts";
+import { stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { Comparison, Insight, StoreResult } from "../model/feed-target.ts";
 import type { StoredAlarm } from "../store/feed-store.ts";
 import { applyAccepted } from "./apply-accepted.ts";

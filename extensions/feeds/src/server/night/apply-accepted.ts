@@ -3,7 +3,7 @@
  * the disk with them. So its records change when an export has the accepted differences.
  */
 import type { FeedAlarm } from "@attestry/core/client";
-import type { Principal } from "../../../access/roles.ts";
+import type { Principal } from "@attestry/notary/internal/access";
 import type { StoredAlarm } from "../store/feed-store.ts";
 import { type ComparedCandidate, hasFileDifference, pageSize, toCached } from "./apply-export.ts";
 import type { DifferingRow } from "./classify-difference.ts";

@@ -1,5 +1,5 @@
 /** What an export shows about earlier alarms. An export that lacks a row, or its image, shows nothing about it. */
-import { inChunks } from "../../../platform/system/yield-to-requests.ts";
+import { inChunks } from "@attestry/platform/internal/system";
 import { type FeedPast, isAboutLoss } from "../store/feed-past.ts";
 import { type GroupMember, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
 import { countMembers, putsUnderReview, readMembers } from "../store/group-members.ts";

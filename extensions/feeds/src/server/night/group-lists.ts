@@ -1,5 +1,5 @@
 /** How a night writes the list of a group's members, and finds a row in the lists of earlier groups. */
-import { inChunks } from "../../../platform/system/yield-to-requests.ts";
+import { inChunks } from "@attestry/platform/internal/system";
 import type { FeedPast } from "../store/feed-past.ts";
 import { type GroupMember, type MemberList, sampleSize } from "../store/feed-store.ts";
 import { readMembers } from "../store/group-members.ts";

@@ -1,6 +1,6 @@
 /** In a feed of changes, a file may come after its row. The row is held until then, and the file completes its record. */
 import type { FeedRefusal } from "@attestry/core/client";
-import { inChunks } from "../../../platform/system/yield-to-requests.ts";
+import { inChunks } from "@attestry/platform/internal/system";
 import type { Comparison, ExportFile, FeedItem, FeedTarget } from "../model/feed-target.ts";
 import type { HeldRow, RefusalEntry } from "../store/refusal-list.ts";
 import { type NightContext, refuse, storeFiles } from "./night-context.ts";

@@ -1,7 +1,7 @@
 /** Finds the earlier groups that stand for a night's differences, so that those raise no new alarm. */
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { FeedPast } from "../store/feed-past.ts";
 import type { StoredAlarm } from "../store/feed-store.ts";
 import { countMembers } from "../store/group-members.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createLeases } from "../../../notary/peers/lease.ts";
+import { createLeases } from "../../../../../packages/notary/src/notary/peers/lease.ts";
 import type { FeedTarget } from "../model/feed-target.ts";
 import type { FeedStore } from "../store/feed-store.ts";
 import { createNightClaims } from "./night-claims.ts";

@@ -4,8 +4,7 @@
  * its heartbeat, so the work gets the lease that the claim rests on.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { Lease } from "../../../notary/peers/lease.ts";
-import type { Peers } from "../../../notary/peers/peers.ts";
+import type { Lease, Peers } from "@attestry/notary/internal/peers";
 
 export interface NightClaims {
   /** @throws PUSHBACK while another notary works on the feed */

@@ -3,7 +3,7 @@
  * heartbeats. So it ends with its notary, and never tells of a night that nobody takes.
  */
 import type { FeedProgress } from "@attestry/core/client";
-import type { Peers } from "../../../notary/peers/peers.ts";
+import type { Peers } from "@attestry/notary/internal/peers";
 
 /** What a night tells of itself. */
 export interface ProgressReporter {

@@ -1,4 +1,4 @@
-import { stub, testCases } from "../../../../test-kit/cases.ts";
+import { stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { FeedItem } from "../model/feed-target.ts";
 import type { AlarmDetails, StoredAlarm } from "../store/feed-store.ts";
 import type { ComparedCandidate } from "./apply-export.ts";

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
 import { type BadRow, type ExportedRecord, readExport, type TableFaultCode } from "@attestry/intake/feed";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { ExportFile, MappedParts } from "../model/feed-target.ts";
 import type { SourceFile, Unread } from "../sources/export-source.ts";
 import type { Waiting } from "../sources/find-exports.ts";

@@ -6,7 +6,7 @@ import {
   findTableFiles,
   readExport,
 } from "@attestry/intake/feed";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { SourceFile, Unread } from "../sources/export-source.ts";
 import { findMissingFile, type Waiting } from "../sources/find-exports.ts";
 import { createMappedMatcher, dropEarlierArchives, preferOrdinary } from "../sources/table-sets.ts";

@@ -3,7 +3,7 @@
  * runs again under the same id, and finds that what it had written needs no change.
  */
 import type { FeedAlarm } from "@attestry/core/client";
-import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Backlog } from "../model/feed-target.ts";
 import type { Unread } from "../sources/export-source.ts";
 import type { Waiting } from "../sources/find-exports.ts";

@@ -1,5 +1,5 @@
 /** Ends a night whose notary has been silent, before its next write or notice: another notary may have taken it over. */
-import type { Lease } from "../../../notary/peers/lease.ts";
+import type { Lease } from "@attestry/notary/internal/peers";
 import type { NightDeps } from "./take-night.ts";
 
 type WritingDeps = Pick<NightDeps, "target" | "store" | "signal" | "notify">;

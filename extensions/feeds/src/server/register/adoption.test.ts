@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { countsOf, startFeedOffice, tiffOf } from "../../../../test-kit/feeds.ts";
+import { countsOf, startFeedOffice, tiffOf } from "../../../test-kit/server/feeds.ts";
 
 const register = "births";
 const table = {

@@ -3,9 +3,8 @@ import type { FeedDifference, OldRecord } from "@attestry/core/client";
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { clearOriginal, feedStepKindOf, feedStepNameOf, sealsOriginal } from "@attestry/core/internal/register";
 import { type Change, hidesLink, type Rules, valuesIn } from "@attestry/core/register";
-import { parentFields } from "../../registers/records/audience/sealed-original.ts";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { parentFields } from "@attestry/registers/internal/records";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { StoredRecord } from "./compare-record.ts";
 
 export const adoptionStepName: string = feedStepNameOf("adoption");

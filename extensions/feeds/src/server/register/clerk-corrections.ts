@@ -1,6 +1,6 @@
 /** A clerk may correct an index here while the office's own system keeps the former line. */
 import type { FeedDifference } from "@attestry/core/client";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
+import type { HistoryStep } from "@attestry/registers/internal/store";
 
 /** Whether a difference is in a role or a field that a clerk has corrected, and no feed has changed since. */
 export function mayUndoCorrection(history: readonly HistoryStep[], differences: readonly FeedDifference[]): boolean {

@@ -16,8 +16,7 @@ import {
 } from "@attestry/core/internal/register";
 import { allows, type Change, type Holding, partyField, type RecordState, type Rules } from "@attestry/core/register";
 import { tidyCell } from "@attestry/intake/feed";
-import { parseProtectedNames, toProtectedName } from "../../registers/fields/protected-field.ts";
-import type { RecordNames } from "../../registers/records/describe-record.ts";
+import { parseProtectedNames, type RecordNames, toProtectedName } from "@attestry/registers/internal/records";
 import type { FeedItem } from "../model/feed-target.ts";
 
 /** The kinds of entry that seal a record. They name nobody, so a row's text only says that the record has one. */

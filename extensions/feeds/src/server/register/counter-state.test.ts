@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createCounterClient } from "@attestry/core/client";
-import { clockFrom } from "../../../../test-kit/clock.ts";
-import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../../test-kit/feeds.ts";
-import { createPerson } from "../../../../test-kit/register.ts";
-import { countyAt } from "../../../../test-kit/registers/county.ts";
+import { countyAt } from "../../../../../packages/registers/test-kit/county.ts";
+import { createPerson } from "../../../../../packages/registers/test-kit/register.ts";
+import { clockFrom } from "../../../../../packages/server/test-kit/clock.ts";
+import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/server/feeds.ts";
 
 const register = "instruments";
 const closed = { code: "POLICY_FORBIDDEN", message: /follows your own system/ };

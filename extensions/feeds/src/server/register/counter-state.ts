@@ -8,8 +8,8 @@ import {
   parseSeriesNumber,
 } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import { findHighestCount, seriesOf, yearOf } from "../../registers/counter/instrument-numbers.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { findHighestCount, seriesOf, yearOf } from "@attestry/registers/internal/counter";
+import type { ReadContext } from "@attestry/registers/internal/store";
 import type { FeedStore, StoredFeed } from "../store/feed-store.ts";
 import { approvesFeed } from "./feed-rules.ts";
 

@@ -2,7 +2,7 @@
 import type { OldRecord } from "@attestry/core/client";
 import { accessOfRecord, type Profile } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import { withProtectedNames } from "../../registers/counter/protect-record.ts";
+import { withProtectedNames } from "@attestry/registers/internal/counter";
 import type { StoredScan } from "../model/stored-papers.ts";
 
 export interface CounterPolicy {

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import type { FeedDifference } from "@attestry/core/client";
 import { parseRules, type Rules } from "@attestry/core/register";
-import { stub, testCases } from "../../../../test-kit/cases.ts";
+import { stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import { endsOrderEarly } from "./early-ending.ts";
 
 const rules = parseRules(
-  readFileSync(new URL("../../../../../core/src/register/rules/court-orders.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../../../../packages/core/src/register/rules/court-orders.json", import.meta.url), "utf8"),
 );
 const { expires = "" } = rules;
 const toState = (after: string): FeedDifference => ({ part: "state", after });

@@ -3,8 +3,8 @@ import type { FeedDifference } from "@attestry/core/client";
 import { isEndedOrderState, keepsOrders, orderSteps } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import type { Rules } from "@attestry/core/register";
-import { findOrderSlip } from "../../registers/applications/order-slips.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { findOrderSlip } from "@attestry/registers/internal/applications";
+import type { ReadContext } from "@attestry/registers/internal/store";
 import type { StoredRecord } from "./compare-record.ts";
 
 /** Whether the differences shorten an order, or close it early. A row that says "vacated" reports a judge's decision. */

@@ -1,12 +1,9 @@
 /** An office's own system keeps a paper that was erased here, and may export it again with other bytes. */
 import { feedStepKindOf, hasCounterSteps, paperHashesOf } from "@attestry/core/internal/register";
 import type { Hash, RecordState, Rules } from "@attestry/core/register";
-import { readValueSetBy } from "../../registers/records/earlier-fields.ts";
-import { findRecordedScan } from "../../registers/records/record-scans.ts";
-import { scanSubjectOf, setsScan } from "../../registers/records/scan-hashes.ts";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
-import type { NewClaim } from "../../vault/papers/vault-papers.ts";
+import { findRecordedScan, readValueSetBy, scanSubjectOf, setsScan } from "@attestry/registers/internal/records";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
+import type { NewClaim } from "@attestry/vault/internal/papers";
 import type { ItemToWrite } from "../model/feed-target.ts";
 import { papersOf } from "../model/stored-papers.ts";
 import { readDocumentIds } from "./stored-files.ts";

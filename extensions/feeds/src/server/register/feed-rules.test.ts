@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { forceOf, publicationOf } from "@attestry/core/internal/register";
 import { checkContinuity, parseRules, type Rules } from "@attestry/core/register";
-import { loadTemplates, templatesFolder } from "../../registers/store/state/templates.ts";
+import { loadTemplates, templatesFolder } from "../../../../../packages/registers/src/store/state/templates.ts";
 import { parseFeedDefinition } from "../model/feed-definition.ts";
 import { approvesFeed, withFeedSteps } from "./feed-rules.ts";
 

@@ -20,7 +20,7 @@ import {
 } from "@attestry/core/internal/register";
 import { isNameField, parseRules, type Rules } from "@attestry/core/register";
 import { type FeedMapping, type FeedValue, listMappedStates } from "@attestry/intake/feed";
-import { importStepName } from "../../registers/store/state/imported-step.ts";
+import { importStepName } from "@attestry/registers/internal/store";
 import type { FeedDefinition } from "../model/feed-definition.ts";
 import { createAdoptionStep } from "./adoption.ts";
 import { withPublication } from "./with-publication.ts";

@@ -1,9 +1,8 @@
 /** An import leaves no fingerprint of a row, so a row is compared with what the import's step has written. */
 import { stateOfWord } from "@attestry/core/internal/register";
 import type { RecordState, Rules } from "@attestry/core/register";
-import { decryptNames } from "../../registers/records/describe-record.ts";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { decryptNames } from "@attestry/registers/internal/records";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { FeedItem } from "../model/feed-target.ts";
 import { compareRecord, readStoredRecord, type StoredRecord, withMappedParts } from "./compare-record.ts";
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { parseProfile, removedState } from "@attestry/core/internal/register";
 import { parseRules, type RecordState, type Rules } from "@attestry/core/register";
-import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
-import { createLocalPrincipal, type Role } from "../../../access/roles.ts";
-import type { Registers } from "../../registers/registers.ts";
-import { loadTemplates } from "../../registers/store/state/templates.ts";
+import { createLocalPrincipal, type Role } from "../../../../../packages/notary/src/access/roles.ts";
+import type { Registers } from "../../../../../packages/registers/src/registers.ts";
+import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
+import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
 import { createRegisterTargets } from "./register-target.ts";
 

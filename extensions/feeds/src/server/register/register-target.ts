@@ -1,12 +1,11 @@
 /** A register as a feed's target. */
 import { hasCounterSteps, removedState } from "@attestry/core/internal/register";
 import { isGranted, parseRules } from "@attestry/core/register";
-import { can, type Principal } from "../../../access/roles.ts";
-import type { DocumentVault } from "../../registers/applications/application-documents.ts";
-import { createProtectedNames } from "../../registers/counter/protected-names.ts";
-import { accountViewerFor, type Viewer } from "../../registers/records/audience/viewer.ts";
-import type { Registers } from "../../registers/registers.ts";
-import { createRegisterView } from "../../registers/views/register-view.ts";
+import { can, type Principal } from "@attestry/notary/internal/access";
+import type { DocumentVault } from "@attestry/registers/internal/applications";
+import { createProtectedNames } from "@attestry/registers/internal/counter";
+import { accountViewerFor, createRegisterView, type Viewer } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
 import type { FeedTarget, Insight, ItemToWrite } from "../model/feed-target.ts";
 import { parseStoredFiles } from "../model/stored-papers.ts";
 import { approvesFeed, withFeedSteps } from "./feed-rules.ts";

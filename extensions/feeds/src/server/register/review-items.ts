@@ -13,16 +13,10 @@ import {
   stateOfWord,
 } from "@attestry/core/internal/register";
 import { isByName, partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
-import { readComparisons } from "../../registers/applications/compare-dates.ts";
-import { findRecordFault, type ImportRefusal } from "../../registers/import/import-step.ts";
-import { confidentialityOf } from "../../registers/records/audience/confidential.ts";
-import { readAccess } from "../../registers/records/audience/restricted-kinds.ts";
-import { findSeals } from "../../registers/records/audience/sealed-original.ts";
-import { decryptNames } from "../../registers/records/describe-record.ts";
-import { setsScan } from "../../registers/records/scan-hashes.ts";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
+import { findRecordFault, type ImportRefusal, readComparisons } from "@attestry/registers/internal/applications";
+import { confidentialityOf, decryptNames, findSeals, readAccess, setsScan } from "@attestry/registers/internal/records";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
 import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
 import { mayUndoCorrection } from "./clerk-corrections.ts";

@@ -4,18 +4,19 @@ import { concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@at
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { feedStepKindOf, hasCounterSteps, paperHashesOf } from "@attestry/core/internal/register";
 import type { Hash, Rules } from "@attestry/core/register";
-import { bundlePages } from "../../../pdf/scan/page-bundle.ts";
-import { isUndrawable } from "../../../pdf/scan/scan-error.ts";
-import { type DocumentVault, storeMimeWrapped } from "../../registers/applications/application-documents.ts";
-import { createPdfWorker } from "../../registers/counter/pdf-worker.ts";
-import { createScanMemory, type ScanMemory } from "../../registers/counter/scan-memory.ts";
-import { createScanStore, type ScanStore } from "../../registers/counter/scan-store.ts";
-import { computeScanHashes, setsScan } from "../../registers/records/scan-hashes.ts";
-import type { Registers } from "../../registers/registers.ts";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
-import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
-import type { NewClaim } from "../../vault/papers/vault-papers.ts";
+import { bundlePages, isUndrawable } from "@attestry/notary/internal/scans";
+import { type DocumentVault, storeMimeWrapped } from "@attestry/registers/internal/applications";
+import {
+  createPdfWorker,
+  createScanMemory,
+  createScanStore,
+  type ScanMemory,
+  type ScanStore,
+} from "@attestry/registers/internal/counter";
+import { computeScanHashes, setsScan } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
+import { type NewClaim, paperContentTypes } from "@attestry/vault/internal/papers";
 import type { ExportFile, FeedItem, FeedTarget, ItemToWrite, StoreResult } from "../model/feed-target.ts";
 import { papersOf, parseStoredFiles, type StoredFiles } from "../model/stored-papers.ts";
 import { feedPrincipal } from "../store/feed-store.ts";

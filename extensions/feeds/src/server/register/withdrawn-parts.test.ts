@@ -3,14 +3,14 @@ import { readFileSync } from "node:fs";
 import type { FeedDifference } from "@attestry/core/client";
 import { feedStepNameOf, parseProfile, removedState, withProofsOnly } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
-import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
-import { loadTemplates } from "../../registers/store/state/templates.ts";
+import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
+import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { FeedItem } from "../model/feed-target.ts";
 import { type StoredRecord, sealingKinds } from "./compare-record.ts";
 import { hasWithdrawn, lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
 
 const instruments = parseRules(
-  readFileSync(new URL("../../../../templates/instruments/rules.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../../../../packages/registers/templates/instruments/rules.json", import.meta.url), "utf8"),
 );
 
 testCases(

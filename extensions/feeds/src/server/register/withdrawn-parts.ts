@@ -12,13 +12,15 @@ import {
   withoutProofsOnly,
 } from "@attestry/core/internal/register";
 import { isGranted, type Rules } from "@attestry/core/register";
-import { isRespelling } from "../../registers/fields/names/respelling.ts";
-import { findHiddenValues } from "../../registers/records/audience/former-values.ts";
-import { isPlaceholder } from "../../registers/records/audience/withdrawals.ts";
-import { dayField, listMentions } from "../../registers/records/mentions.ts";
-import { readSearchedFields } from "../../registers/records/search-by-words.ts";
-import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
-import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import {
+  dayField,
+  findHiddenValues,
+  isPlaceholder,
+  isRespelling,
+  listMentions,
+  readSearchedFields,
+} from "@attestry/registers/internal/records";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { FeedItem } from "../model/feed-target.ts";
 import { type StoredRecord, sealingKinds } from "./compare-record.ts";
 

@@ -9,23 +9,23 @@ import {
   rewriteMark,
 } from "@attestry/core/internal/register";
 import { type Change, isGranted, partyField, type Rules, type Step } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
-import { findFollowedNameTargets } from "../../registers/alerts/name-alerts.ts";
-import { applyAsNotary, endApplication } from "../../registers/applications/application-actions.ts";
-import { readComparisons } from "../../registers/applications/compare-dates.ts";
-import { createEvaluator } from "../../registers/applications/evaluator.ts";
-import { encryptAhead } from "../../registers/import/encrypt-ahead.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import {
+  applyAsNotary,
+  createEvaluator,
   createImportStepBuilder,
   draftOpening,
+  encryptAhead,
+  endApplication,
   type ImportedStep,
+  readComparisons,
+  registerImportedSteps,
   type StepHeader,
-} from "../../registers/import/import-step.ts";
-import { registerImportedSteps } from "../../registers/import/register-imported-steps.ts";
-import { toTableRecord } from "../../registers/import/table-record.ts";
-import { hasMaskedValue } from "../../registers/records/audience/withdrawals.ts";
-import type { ApplicationNote } from "../../registers/store/register-store.ts";
-import type { RegisterContext, WriteLock } from "../../registers/store/state/register-context.ts";
+  toTableRecord,
+} from "@attestry/registers/internal/applications";
+import { hasMaskedValue } from "@attestry/registers/internal/records";
+import { findFollowedNameTargets } from "@attestry/registers/internal/registers";
+import type { ApplicationNote, RegisterContext, WriteLock } from "@attestry/registers/internal/store";
 import type { ItemToWrite, TargetChange } from "../model/feed-target.ts";
 import { parseStoredFiles } from "../model/stored-papers.ts";
 import { adoptionStepName, completeAdoption } from "./adoption.ts";

@@ -1,6 +1,6 @@
+import { principalOf } from "@attestry/notary/internal/access";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
 import type { Feeds } from "../feeds.ts";
 import {
   alarmSchema,

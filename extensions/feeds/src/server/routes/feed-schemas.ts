@@ -1,10 +1,10 @@
 /** The schemas of the feeds' routes. */
 
 import { badRowCodes, tableFaultCodes } from "@attestry/intake/feed";
+import { defineResource } from "@attestry/platform/internal/http";
+import { ledgerWaitSchema } from "@attestry/registers/internal/routes";
 import type { TInteger } from "typebox";
 import { Type } from "typebox";
-import { defineResource } from "../../../platform/http/resource.ts";
-import { ledgerWaitSchema } from "../../registers/routes/ledger-wait-schema.ts";
 import { unreadCodes } from "../sources/export-source.ts";
 import { progressSchema } from "./progress-schema.ts";
 

@@ -1,6 +1,7 @@
 /** The schema of a running night's progress. */
+
+import { defineResource } from "@attestry/platform/internal/http";
 import { Type } from "typebox";
-import { defineResource } from "../../../platform/http/resource.ts";
 
 export const progressSchema = defineResource("FeedProgress", "How far a notary is with a feed's export", {
   phase: Type.Enum(["reading", "taking", "finishing"], {

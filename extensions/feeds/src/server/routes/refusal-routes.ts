@@ -1,7 +1,8 @@
 /** What a feed has not taken, and its dismissal. */
+
+import { principalOf } from "@attestry/notary/internal/access";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
 import type { Feeds } from "../feeds.ts";
 import { feedParams, feedSchema, refusalPageSchema, strict } from "./feed-schemas.ts";
 

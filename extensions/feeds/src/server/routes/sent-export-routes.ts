@@ -1,10 +1,10 @@
 /** An export that a command sends from another machine (docs/format/feed.md). */
 import { PassThrough } from "node:stream";
 import { isAttestryError } from "@attestry/core";
+import { principalOf } from "@attestry/notary/internal/access";
+import { streamBody } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import { streamBody } from "../../../platform/http/raw-body.ts";
 import type { Feeds } from "../feeds.ts";
 import { receiveExport } from "../sources/sent-export.ts";
 import { feedParams, settingsSchema, strict } from "./feed-schemas.ts";

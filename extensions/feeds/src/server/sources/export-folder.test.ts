@@ -4,9 +4,9 @@ import { mkdirSync, realpathSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { zipSync } from "fflate";
-import { craftZip, withZip64End } from "../../../../../core/test-kit/crafted-zip.ts";
-import { type ExportFiles, writeExport } from "../../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
+import { craftZip, withZip64End } from "../../../../../packages/core/test-kit/crafted-zip.ts";
+import { temporaryFolder } from "../../../../../packages/server/test-kit/notary.ts";
+import { type ExportFiles, writeExport } from "../../../test-kit/server/feeds.ts";
 import { openExportFolder } from "./export-folder.ts";
 
 function open(t: TestContext, files: ExportFiles) {

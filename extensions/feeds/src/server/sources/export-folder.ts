@@ -4,7 +4,7 @@ import { lstatSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { toComparablePath } from "@attestry/intake/feed";
-import { describeSystemError } from "../../../platform/system/system-reason.ts";
+import { describeSystemError } from "@attestry/platform/internal/system";
 import type { ExportSource, Unread } from "./export-source.ts";
 import { chunkBytes, type OpenFile, openFile, readChunks, walkFolder } from "./folder-files.ts";
 import { type ArchivedFile, isArchiveName, listArchive, readArchived } from "./zip-file.ts";

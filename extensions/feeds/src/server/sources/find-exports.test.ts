@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { basename, join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { craftZip } from "../../../../../core/test-kit/crafted-zip.ts";
-import { type ExportFiles, writeExport } from "../../../../test-kit/feeds.ts";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
+import { craftZip } from "../../../../../packages/core/test-kit/crafted-zip.ts";
+import { temporaryFolder } from "../../../../../packages/server/test-kit/notary.ts";
+import { type ExportFiles, writeExport } from "../../../test-kit/server/feeds.ts";
 import { findExports } from "./find-exports.ts";
 
 function find(t: TestContext, files: ExportFiles) {

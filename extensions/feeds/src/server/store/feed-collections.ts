@@ -1,7 +1,11 @@
 /** The feeds' stored state. What must not be lost names no record; what names one is encrypted, and can be deleted. */
-import { type AccessRow, accessSchema } from "../../../access/access-schema.ts";
-import { type DerivedCollection, defineDerivedCollection } from "../../../log/state/derived-collection.ts";
-import { defineSealedCollection, type SealedCollection } from "../../../log/state/sealed-collection.ts";
+import { type AccessRow, accessSchema } from "@attestry/notary/internal/access";
+import {
+  type DerivedCollection,
+  defineDerivedCollection,
+  defineSealedCollection,
+  type SealedCollection,
+} from "@attestry/notary/internal/collections";
 
 const common = { schema: accessSchema, findingKind: "storage" } as const;
 

@@ -1,7 +1,7 @@
 /** Tells the registers which of their records are under review, which papers their alarms keep, and which kinds a mapping has only guessed. */
 import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
-import { batchCalls } from "../../../platform/system/batch-calls.ts";
-import type { FeedFacts } from "../../registers/store/state/register-context.ts";
+import { batchCalls } from "@attestry/platform/internal/system";
+import type { FeedFacts } from "@attestry/registers/internal/store";
 import { papersOf } from "../model/stored-papers.ts";
 import { isRestored } from "./alarm-state.ts";
 import { type FeedPast, readFeedPast } from "./feed-past.ts";

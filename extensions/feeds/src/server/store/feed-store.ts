@@ -3,11 +3,15 @@ import { createCipheriv, createDecipheriv, hash, randomBytes } from "node:crypto
 import { decodeHex } from "@attestry/core";
 import type { FeedAlarm, FeedLine, FeedNight } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
-import type { AccessControl } from "../../../access/access-control.ts";
-import type { ActionFacts, ActionName } from "../../../access/action-event.ts";
-import { createLocalPrincipal, type Principal, type Role } from "../../../access/roles.ts";
-import { createDerivedStore, type RowChange } from "../../../log/state/derived-collection.ts";
-import { createSealedStore } from "../../../log/state/sealed-collection.ts";
+import {
+  type ActionFacts,
+  type ActionName,
+  createLocalPrincipal,
+  type Principal,
+  type Role,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { createDerivedStore, createSealedStore, type RowChange } from "@attestry/notary/internal/collections";
 import type { FeedDefinition } from "../model/feed-definition.ts";
 import type { ItemToWrite } from "../model/feed-target.ts";
 import { alarmRows, detailRows, feedRows, nightRows } from "./feed-collections.ts";

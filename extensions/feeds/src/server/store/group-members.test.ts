@@ -1,4 +1,4 @@
-import { stub, testCases } from "../../../../test-kit/cases.ts";
+import { stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { StoredAlarm } from "./feed-store.ts";
 import { countReviewed, readMembers } from "./group-members.ts";
 

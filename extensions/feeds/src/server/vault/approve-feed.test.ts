@@ -1,6 +1,6 @@
-import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
-import type { RecordedAction } from "../../../access/action-event.ts";
-import type { Principal } from "../../../access/roles.ts";
+import type { RecordedAction } from "../../../../../packages/notary/src/access/action-event.ts";
+import type { Principal } from "../../../../../packages/notary/src/access/roles.ts";
+import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { StoredFeed } from "../store/feed-store.ts";
 import { approveFeed } from "./approve-feed.ts";
 

@@ -1,10 +1,15 @@
 /** A feed for cases is approved by a custodian who has not proposed it. */
 import { AttestryError } from "@attestry/core";
-import type { AccessControl } from "../../../access/access-control.ts";
-import { personIdOf } from "../../../access/people/person.ts";
-import { localName, type PrincipalRef } from "../../../access/principal.ts";
-import type { Principal } from "../../../access/roles.ts";
-import { isCredential, listOwnerChain, readTokenGrants } from "../../../access/state/token-grants.ts";
+import {
+  isCredential,
+  listOwnerChain,
+  localName,
+  type Principal,
+  type PrincipalRef,
+  personIdOf,
+  readTokenGrants,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
 import type { FeedStore, StoredFeed } from "../store/feed-store.ts";
 
 type Access = Pick<AccessControl, "sources">;

@@ -7,11 +7,11 @@ import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createFeedClient, createVaultClient, type FeedSettings } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { acceptLink } from "../../../../test-kit/access/staff.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { countsOf, startFeedOffice, writeExport } from "../../../../test-kit/feeds.ts";
-import { postJson } from "../../../../test-kit/notary.ts";
-import { tokenWith } from "../../../../test-kit/register.ts";
+import { acceptLink } from "../../../../../packages/notary/test-kit/access/staff.ts";
+import { tokenWith } from "../../../../../packages/registers/test-kit/register.ts";
+import { findingsOf } from "../../../../../packages/server/test-kit/backup.ts";
+import { postJson } from "../../../../../packages/server/test-kit/notary.ts";
+import { countsOf, startFeedOffice, writeExport } from "../../../test-kit/server/feeds.ts";
 
 const feed = "cases";
 const fields = {

@@ -1,6 +1,6 @@
 import { decodeHex } from "@attestry/core";
-import { type Stub, stub, testCases } from "../../../../test-kit/cases.ts";
-import type { Vault } from "../../vault/vault.ts";
+import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
+import type { Vault } from "../../../../../packages/vault/src/vault.ts";
 import type { FeedItem } from "../model/feed-target.ts";
 import { type ComparisonDeps, compareRecording, hashFileList } from "./compare-recording.ts";
 import type { FollowedRecording, RecordingState } from "./followed-recordings.ts";

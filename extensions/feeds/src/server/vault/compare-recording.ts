@@ -2,9 +2,8 @@
 import { hash } from "node:crypto";
 import { encodeHex } from "@attestry/core";
 import type { FeedDifference } from "@attestry/core/client";
-import { normalizeCaseNumber } from "../../../access/case-number.ts";
-import { includesCase } from "../../vault/exhibits.ts";
-import type { Vault } from "../../vault/vault.ts";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
+import { includesCase, type Vault } from "@attestry/vault/internal/vault";
 import type { Comparison, FeedItem } from "../model/feed-target.ts";
 import type { FollowedRecording } from "./followed-recordings.ts";
 import { listChangedFields, parseRecordingValues, type TimeFormat } from "./recording-values.ts";

@@ -1,6 +1,6 @@
 /** Gives an exhibit a row's values, by the vault's own actions. It erases nothing, lifts no hold, and shortens no retention. */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { Actor, Vault } from "../../vault/vault.ts";
+import type { Actor, Vault } from "@attestry/vault/internal/vault";
 import { findRecordClass, listChangedFields, type RecordingValues } from "./recording-values.ts";
 
 export interface ValueChange {

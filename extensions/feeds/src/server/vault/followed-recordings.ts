@@ -4,10 +4,9 @@
  */
 import { randomBytes } from "node:crypto";
 import { AttestryError, decodeUtf8, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { Fact } from "../../../log/map/notary-state.ts";
-import { caseEventKind } from "../../vault/state/custody-facts.ts";
-import type { Vault, VaultObject } from "../../vault/vault.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Fact } from "@attestry/notary/internal/map";
+import { caseEventKind, type Vault, type VaultObject } from "@attestry/vault/internal/vault";
 import type { RecordingValues } from "./recording-values.ts";
 import { deviceOf } from "./store-recordings.ts";
 

@@ -2,8 +2,8 @@
 import { AttestryError } from "@attestry/core";
 import type { FeedRefusal } from "@attestry/core/client";
 import { type DayFormat, type FeedMapping, parseRecordedTime } from "@attestry/intake/feed";
-import { normalizeCaseNumber } from "../../../access/case-number.ts";
-import type { RecordClasses } from "../../vault/retention.ts";
+import { normalizeCaseNumber } from "@attestry/notary/internal/access";
+import type { RecordClasses } from "@attestry/vault/internal/vault";
 import type { FeedItem } from "../model/feed-target.ts";
 
 export const recordingFields = ["case", "title", "officer", "recorded", "category"] as const;

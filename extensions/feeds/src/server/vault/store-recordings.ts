@@ -5,8 +5,8 @@ import { encodeFileSubject, hideFileName } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { sidecarStemOf } from "@attestry/core/internal/sidecars";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { Actor, Vault, VaultObject } from "../../vault/vault.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Actor, Vault, VaultObject } from "@attestry/vault/internal/vault";
 import type { ExportFile, FeedItem } from "../model/feed-target.ts";
 
 export interface RecordingStoreDeps {

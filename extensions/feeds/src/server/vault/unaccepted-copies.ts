@@ -5,7 +5,7 @@
  */
 import { concatBytes, decodeHex, encodeUtf8 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { Actor, Vault } from "../../vault/vault.ts";
+import type { Actor, Vault } from "@attestry/vault/internal/vault";
 import type { ExportFile } from "../model/feed-target.ts";
 import { listMainFirst } from "./store-recordings.ts";
 

@@ -1,9 +1,7 @@
 /** English words of the pages about feeds, which people know as nightly exports. */
 
+import { mappingWords, publication, refusalWords } from "@attestry/portal/internal/words-en";
 import { progress } from "./feed-progress.ts";
-import { mappingWords } from "./register-mapping.ts";
-import { publication } from "./register-publication.ts";
-import { refusalWords } from "./register-refusals.ts";
 
 type Waiting = (name: string, file: string) => string;
 

@@ -1,10 +1,8 @@
 /** Spanish words of the pages about feeds. */
 
+import { mappingWords, publication, refusalWords } from "@attestry/portal/internal/words-es";
 import type { words as en } from "../en/register-feeds.ts";
 import { progress } from "./feed-progress.ts";
-import { mappingWords } from "./register-mapping.ts";
-import { publication } from "./register-publication.ts";
-import { refusalWords } from "./register-refusals.ts";
 
 export const words: typeof en = {
   title: "Exportaciones nocturnas",

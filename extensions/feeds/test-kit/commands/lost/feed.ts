@@ -1,9 +1,9 @@
 /** The commands of feeds. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { writeExport } from "../../../server/test-kit/feeds.ts";
-import type { Json } from "../program.ts";
-import type { Office, Scenario } from "./trial.ts";
+import type { Office, Scenario } from "../../../../../packages/cli/test-kit/lost/trial.ts";
+import type { Json } from "../../../../../packages/cli/test-kit/program.ts";
+import { writeExport } from "../../server/feeds.ts";
 
 const feed = "births";
 const feedPath = `/v1/feeds/${feed}`;

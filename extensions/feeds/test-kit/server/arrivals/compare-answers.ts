@@ -1,5 +1,5 @@
 /** Compares the whole answers of three offices, value by value. */
-import { withoutRandom } from "../registers/probes.ts";
+import { withoutRandom } from "../../../../../packages/registers/test-kit/probes.ts";
 import { type Answers, type Arrival, timeZone } from "./office.ts";
 
 export interface Difference {

@@ -4,9 +4,9 @@ import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
+import { startMailServer } from "../../../../../packages/notary/test-kit/mail.ts";
+import { temporaryFolder } from "../../../../../packages/server/test-kit/notary.ts";
 import { type FeedOffice, startFeedOffice } from "../feeds.ts";
-import { startMailServer } from "../mail.ts";
-import { temporaryFolder } from "../notary.ts";
 
 export const arrivals = ["typed", "imported", "fed"] as const;
 export type Arrival = (typeof arrivals)[number];

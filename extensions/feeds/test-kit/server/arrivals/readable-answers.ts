@@ -1,6 +1,6 @@
 /** Turns papers and exported folders into texts, and takes out of each answer the lines that name the record's source. */
 import { execFileSync } from "node:child_process";
-import { textOf } from "../registers/counter.ts";
+import { textOf } from "../../../../../packages/registers/test-kit/counter.ts";
 import { type Answers, type FolderPart, linesOf } from "./office.ts";
 
 /** The steps by which the stories' records arrive. An imported one gets its document by a second step. */

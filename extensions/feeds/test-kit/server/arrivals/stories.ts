@@ -5,12 +5,12 @@ import { createChangeDraft } from "@attestry/core/internal/draft";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { partyField } from "@attestry/core/register";
 import type { FeedMapping } from "@attestry/intake/feed";
+import { officeAt, paper, secretArea } from "../../../../../packages/registers/test-kit/counter.ts";
+import { countyAt, createPeople, opening } from "../../../../../packages/registers/test-kit/county.ts";
+import { caption, openCourt } from "../../../../../packages/registers/test-kit/court.ts";
+import { clientOf } from "../../../../../packages/registers/test-kit/register.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../../packages/registers/test-kit/vital.ts";
 import { countsOf, type ExportFiles } from "../feeds.ts";
-import { clientOf } from "../register.ts";
-import { officeAt, paper, secretArea } from "../registers/counter.ts";
-import { countyAt, createPeople, opening } from "../registers/county.ts";
-import { caption, openCourt } from "../registers/court.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../registers/vital.ts";
 import { type ArrivalOffice, timeZone } from "./office.ts";
 
 type Row = Readonly<Record<string, string>>;

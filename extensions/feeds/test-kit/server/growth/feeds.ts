@@ -3,9 +3,14 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { createAccessClient, createFeedClient } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { browardExport, browardMapping, writeExport } from "../../feeds.ts";
-import { uncounted } from "../count-reads.ts";
-import { fedRegister, type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
+import { uncounted } from "../../../../../packages/server/test-kit/growth/count-reads.ts";
+import {
+  fedRegister,
+  type GrowingOffice,
+  readSuccess,
+  type Work,
+} from "../../../../../packages/server/test-kit/growth/growing-office.ts";
+import { browardExport, browardMapping, writeExport } from "../feeds.ts";
 
 /** It names no images. Each night would look for those that are still missing, up to the limit on waiting rows. */
 const mapping: FeedMapping = {

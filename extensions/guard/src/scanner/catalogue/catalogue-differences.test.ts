@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf, pinnedAt, tableAt, validLayout } from "../../test-kit/sample-catalogue.ts";
+import { columnsOf, pinnedAt, tableAt, validLayout } from "../../../test-kit/sample-catalogue.ts";
 import { createContentColumn, type Definition, type SourceColumn } from "../sources/snapshot.ts";
 import {
   type CatalogueFindings,

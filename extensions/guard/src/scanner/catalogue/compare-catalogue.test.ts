@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { TableDescription } from "@attestry/core/row";
-import { columnsOf, locatedAs, pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
+import { columnsOf, locatedAs, pinnedAt, tableAt } from "../../../test-kit/sample-catalogue.ts";
 import {
   createTableFault,
   type Definition,

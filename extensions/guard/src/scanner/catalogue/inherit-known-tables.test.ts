@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf, locatedAs, pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
+import { columnsOf, locatedAs, pinnedAt, tableAt } from "../../../test-kit/sample-catalogue.ts";
 import { inheritKnownTables } from "./inherit-known-tables.ts";
 import type { KnownTable } from "./known-catalogue.ts";
 

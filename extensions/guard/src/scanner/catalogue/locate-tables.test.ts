@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf, locatedAs, pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
-import { createScriptedPostgres, databaseId } from "../../test-kit/scripted-postgres.ts";
+import { columnsOf, locatedAs, pinnedAt, tableAt } from "../../../test-kit/sample-catalogue.ts";
+import { createScriptedPostgres, databaseId } from "../../../test-kit/scripted-postgres.ts";
 import type { TableSettings } from "../guard-settings.ts";
 import { createContentColumn, qualifiedNameOf } from "../sources/snapshot.ts";
 import type { KnownTable } from "./known-catalogue.ts";

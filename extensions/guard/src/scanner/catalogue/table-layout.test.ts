@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf, pinnedAt, tableAt, validLayout } from "../../test-kit/sample-catalogue.ts";
+import { columnsOf, pinnedAt, tableAt, validLayout } from "../../../test-kit/sample-catalogue.ts";
 import type { TableSettings } from "../guard-settings.ts";
 import {
   createContentColumn,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
+import { pinnedAt, tableAt } from "../../../test-kit/sample-catalogue.ts";
 import type { KnownTable } from "./known-catalogue.ts";
 import { currentNameOf, findKnownTable } from "./table-names.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
 import { bucketPrefixes } from "../state/bucket-tree.ts";
 import { createBucketSorter, openScratchFile, readLines } from "./bucket-sorter.ts";
 

@@ -1,8 +1,8 @@
 // How a table's rows are compared with the stored ones, which are not trusted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { createMemoryScanner, type MemoryScanner, memoryTable } from "../../test-kit/memory-scanner.ts";
-import { parseRules } from "../../test-kit/scan-outcome.ts";
+import { createMemoryScanner, type MemoryScanner, memoryTable } from "../../../test-kit/memory-scanner.ts";
+import { parseRules } from "../../../test-kit/scan-outcome.ts";
 import { createContentColumn, type Row } from "../sources/snapshot.ts";
 import { cellsByteLength } from "../state/cells.ts";
 

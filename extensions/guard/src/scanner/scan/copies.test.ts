@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { topicOf } from "@attestry/core/internal/findings";
-import { parseRules } from "../../test-kit/scan-outcome.ts";
-import { createSqliteScanner, type SqliteScanner } from "../../test-kit/sqlite-scanner.ts";
+import { parseRules } from "../../../test-kit/scan-outcome.ts";
+import { createSqliteScanner, type SqliteScanner } from "../../../test-kit/sqlite-scanner.ts";
 
 async function begin(t: TestContext, rules = ["fixed:price"]): Promise<SqliteScanner> {
   const scanner = createSqliteScanner(t, { all: true, tables: [{ name: "deeds", rules: parseRules(...rules) }] });

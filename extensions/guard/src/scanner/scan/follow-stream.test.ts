@@ -1,8 +1,13 @@
 // How the writes of a replication stream change the stored rows, and which of them raise an alarm.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { createMemoryScanner, type MemoryTable, memoryTable, type StepInput } from "../../test-kit/memory-scanner.ts";
-import { addVouchers, parseRules } from "../../test-kit/scan-outcome.ts";
+import {
+  createMemoryScanner,
+  type MemoryTable,
+  memoryTable,
+  type StepInput,
+} from "../../../test-kit/memory-scanner.ts";
+import { addVouchers, parseRules } from "../../../test-kit/scan-outcome.ts";
 import type { GuardSettings } from "../guard-settings.ts";
 import { createContentColumn, type Row } from "../sources/snapshot.ts";
 import type { Tuple } from "../stream/pgoutput.ts";

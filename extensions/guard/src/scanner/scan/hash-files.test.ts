@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
 import type { TableLayout } from "../catalogue/table-layout.ts";
 import { withFileHashes } from "./hash-files.ts";
 

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { test } from "node:test";
 import { hashCell } from "@attestry/core/row";
 import fc from "fast-check";
-import { runs } from "../../../core/test-kit/runs.ts";
+import { runs } from "../../../../../packages/core/test-kit/runs.ts";
 import { hashStoredRows } from "../state/bucket-tree.ts";
 import { cellHashOf, cellSaltOf, createCells, matchesCellHashes } from "../state/cells.ts";
 import { unpackRows } from "../state/packed-rows.ts";

@@ -8,8 +8,8 @@ import {
   memoryTable,
   type StepInput,
   type StreamInput,
-} from "../../test-kit/memory-scanner.ts";
-import { parseRules } from "../../test-kit/scan-outcome.ts";
+} from "../../../test-kit/memory-scanner.ts";
+import { parseRules } from "../../../test-kit/scan-outcome.ts";
 import type { GuardSettings } from "../guard-settings.ts";
 import { createTableFault, unreadableSourceError } from "../sources/snapshot.ts";
 import type { PartitionChange } from "../stream/table-stamps.ts";

@@ -1,8 +1,8 @@
 // No migration hides a forgery, on a real SQLite file.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { parseRules } from "../../test-kit/scan-outcome.ts";
-import { createSqliteScanner, type SqliteScanner } from "../../test-kit/sqlite-scanner.ts";
+import { parseRules } from "../../../test-kit/scan-outcome.ts";
+import { createSqliteScanner, type SqliteScanner } from "../../../test-kit/sqlite-scanner.ts";
 import type { TableSettings } from "../guard-settings.ts";
 
 async function begin(

@@ -1,8 +1,8 @@
 // A fixed column cannot be changed by spelling its row's key anew, wherever the guard learns of that.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { createMemoryScanner, type MemoryScanner, memoryTable } from "../../test-kit/memory-scanner.ts";
-import { parseRules } from "../../test-kit/scan-outcome.ts";
+import { createMemoryScanner, type MemoryScanner, memoryTable } from "../../../test-kit/memory-scanner.ts";
+import { parseRules } from "../../../test-kit/scan-outcome.ts";
 import { createTableFault, type Row, unreadableSourceError, type ValueLabeler } from "../sources/snapshot.ts";
 
 const parcels = (...rows: Row[]) => memoryTable(["pin", "price"], rows);

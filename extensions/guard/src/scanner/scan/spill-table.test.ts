@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { ftruncateSync } from "node:fs";
 import { type TestContext, test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
 import type { TableLayout } from "../catalogue/table-layout.ts";
 import type { Snapshot } from "../sources/snapshot.ts";
 import { createKeyHasher } from "../state/cells.ts";

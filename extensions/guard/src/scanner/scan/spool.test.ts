@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
 import { createSpool } from "./spool.ts";
 
 test("a spool returns its items in order, and leaves no file", (t) => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { createScanState, readOutcome, signScanHash } from "../../test-kit/scan-outcome.ts";
-import { createScriptedPostgres, encodeMessage } from "../../test-kit/scripted-postgres.ts";
+import { createScanState, readOutcome, signScanHash } from "../../../test-kit/scan-outcome.ts";
+import { createScriptedPostgres, encodeMessage } from "../../../test-kit/scripted-postgres.ts";
 import { readLastScan } from "../state/stored-scans.ts";
 import type { StreamPosition } from "../stream/replication-slot.ts";
 import { runStep } from "./run-step.ts";

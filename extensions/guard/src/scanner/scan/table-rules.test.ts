@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseRules } from "../../test-kit/scan-outcome.ts";
+import { parseRules } from "../../../test-kit/scan-outcome.ts";
 import type { GuardedColumn, TableLayout } from "../catalogue/table-layout.ts";
 import { createTableFault, type Snapshot, unreadableSourceError } from "../sources/snapshot.ts";
 import { type CellSource, createCells } from "../state/cells.ts";

@@ -8,8 +8,8 @@ import {
   type MemoryScanner,
   type MemoryTable,
   memoryTable,
-} from "../../test-kit/memory-scanner.ts";
-import { addVouchers, parseRules } from "../../test-kit/scan-outcome.ts";
+} from "../../../test-kit/memory-scanner.ts";
+import { addVouchers, parseRules } from "../../../test-kit/scan-outcome.ts";
 import { createTableFault, type Row, type SourceColumn } from "../sources/snapshot.ts";
 
 const createScanner = (t: TestContext, ...rules: string[]): MemoryScanner =>

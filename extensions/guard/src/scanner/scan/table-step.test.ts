@@ -1,8 +1,8 @@
 // Which changes of rows break which rules, on a real SQLite file.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { addVouchers, parseRules } from "../../test-kit/scan-outcome.ts";
-import { createSqliteScanner, type SqliteScanner } from "../../test-kit/sqlite-scanner.ts";
+import { addVouchers, parseRules } from "../../../test-kit/scan-outcome.ts";
+import { createSqliteScanner, type SqliteScanner } from "../../../test-kit/sqlite-scanner.ts";
 import type { GuardSettings } from "../guard-settings.ts";
 
 async function scanDeeds(

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
 import { type Drivers, openSnapshot } from "./open-snapshot.ts";
 import type { Snapshot, SourceTable } from "./snapshot.ts";
 

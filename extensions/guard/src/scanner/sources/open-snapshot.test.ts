@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
 import { type Drivers, openSnapshot, parseSource, readAddressWithPassword } from "./open-snapshot.ts";
 
 const servers = {

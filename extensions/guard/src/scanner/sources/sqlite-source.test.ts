@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { snapshotContract } from "../../test-kit/snapshot-contract.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
+import { snapshotContract } from "../../../test-kit/snapshot-contract.ts";
 import { openSqlite } from "./sqlite-source.ts";
 
 snapshotContract("SQLite", { hasKeys: true, hasIds: false }, async (t) => {

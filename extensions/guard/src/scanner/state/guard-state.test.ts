@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { skipLockWaits } from "../../test-kit/sample-guard.ts";
-import { createState } from "../../test-kit/sample-state.ts";
+import { temporaryFolder } from "../../../../../packages/files/test-kit/folder.ts";
+import { skipLockWaits } from "../../../test-kit/sample-guard.ts";
+import { createState } from "../../../test-kit/sample-state.ts";
 import { openGuardState, setJournalMode, withGuardLock } from "./guard-state.ts";
 
 test("a state without settings, or that is no database, differs from the log", (t) => {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pinnedAt } from "../../test-kit/sample-catalogue.ts";
-import { editState } from "../../test-kit/sample-guard.ts";
-import { createState, storeInventedScan } from "../../test-kit/sample-state.ts";
+import { pinnedAt } from "../../../test-kit/sample-catalogue.ts";
+import { editState } from "../../../test-kit/sample-guard.ts";
+import { createState, storeInventedScan } from "../../../test-kit/sample-state.ts";
 import { readCatalogue } from "../catalogue/known-catalogue.ts";
 import { readChanges } from "./change-list.ts";
 import { readScan } from "./stored-scans.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { TableDescription } from "@attestry/core/row";
-import { editState } from "../../test-kit/sample-guard.ts";
-import { createState } from "../../test-kit/sample-state.ts";
+import { editState } from "../../../test-kit/sample-guard.ts";
+import { createState } from "../../../test-kit/sample-state.ts";
 import { hashStoredRows } from "./bucket-tree.ts";
 import { createCells, createKeyHasher, formatKeylessRowName, matchesCellHash, toNumberedKey } from "./cells.ts";
 import { unpackRows } from "./packed-rows.ts";

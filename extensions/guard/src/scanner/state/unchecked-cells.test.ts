@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createScanState } from "../../test-kit/scan-outcome.ts";
+import { createScanState } from "../../../test-kit/scan-outcome.ts";
 import { createCells, matchesCellHash } from "./cells.ts";
 import { openUncheckedCells, wipeBaselines } from "./unchecked-cells.ts";
 

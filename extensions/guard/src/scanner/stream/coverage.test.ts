@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { locatedAs, pinnedAt, tableAt, validLayout } from "../../test-kit/sample-catalogue.ts";
-import { createScriptedPostgres, type PostgresFacts } from "../../test-kit/scripted-postgres.ts";
+import { locatedAs, pinnedAt, tableAt, validLayout } from "../../../test-kit/sample-catalogue.ts";
+import { createScriptedPostgres, type PostgresFacts } from "../../../test-kit/scripted-postgres.ts";
 import type { ComparedTable } from "../catalogue/compare-catalogue.ts";
 import { createTableFault } from "../sources/snapshot.ts";
 import { type CoverageRecord, readCoverage, type TableCoverage } from "./coverage.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodeMessage } from "../../test-kit/scripted-postgres.ts";
+import { encodeMessage } from "../../../test-kit/scripted-postgres.ts";
 import { encodeLsn, parseLsn, parseReplicationMessage, parseSnapshotVisibility } from "./pgoutput.ts";
 
 const tuple = (text: string) => ["\0\x01t", text.length, text];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { tableAt, validLayout } from "../../test-kit/sample-catalogue.ts";
-import { createScriptedPostgres, type PostgresFacts } from "../../test-kit/scripted-postgres.ts";
+import { tableAt, validLayout } from "../../../test-kit/sample-catalogue.ts";
+import { createScriptedPostgres, type PostgresFacts } from "../../../test-kit/scripted-postgres.ts";
 import { inspectPublication, type Publication, type PublicationSettings } from "./publication.ts";
 
 interface Case extends Partial<PostgresFacts>, Partial<Pick<PublicationSettings, "all">> {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createScriptedPostgres, encodeMessage, type PostgresFacts } from "../../test-kit/scripted-postgres.ts";
+import { createScriptedPostgres, encodeMessage, type PostgresFacts } from "../../../test-kit/scripted-postgres.ts";
 import type { CoverageRecord, StreamCoverage } from "./coverage.ts";
 import { checkReplicationServer, dropSlot, openReplicationStream, type StreamPosition } from "./replication-slot.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { tableAt } from "../../test-kit/sample-catalogue.ts";
-import { createScriptedPostgres } from "../../test-kit/scripted-postgres.ts";
+import { tableAt } from "../../../test-kit/sample-catalogue.ts";
+import { createScriptedPostgres } from "../../../test-kit/scripted-postgres.ts";
 import type { SnapshotPosition } from "../sources/snapshot.ts";
 import { findPartitionChanges, isAltered, readTableStamps, type TableStamps } from "./table-stamps.ts";
 

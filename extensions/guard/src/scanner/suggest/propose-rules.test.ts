@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf } from "../../test-kit/sample-catalogue.ts";
+import { columnsOf } from "../../../test-kit/sample-catalogue.ts";
 import type { Change } from "../state/change-list.ts";
 import { countChange, proposeRules, type TableActivity } from "./propose-rules.ts";
 

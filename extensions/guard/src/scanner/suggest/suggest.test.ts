@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { columnsOf, pinnedAt, tableAt } from "../../test-kit/sample-catalogue.ts";
-import { holdLock } from "../../test-kit/sample-guard.ts";
-import { createState, type InventedScan, storeInventedScan } from "../../test-kit/sample-state.ts";
+import { columnsOf, pinnedAt, tableAt } from "../../../test-kit/sample-catalogue.ts";
+import { holdLock } from "../../../test-kit/sample-guard.ts";
+import { createState, type InventedScan, storeInventedScan } from "../../../test-kit/sample-state.ts";
 import type { KnownTable } from "../catalogue/known-catalogue.ts";
 import type { GuardSettings } from "../guard-settings.ts";
 import { createContentColumn } from "../sources/snapshot.ts";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { request } from "node:http";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
-import { createState } from "../../test-kit/sample-state.ts";
+import { createState } from "../../../test-kit/sample-state.ts";
 import { openVoucherInbox } from "./voucher-inbox.ts";
 import { listenForVouchers } from "./voucher-listener.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { createState } from "../../test-kit/sample-state.ts";
+import { createState } from "../../../test-kit/sample-state.ts";
 import type { Voucher } from "./voucher.ts";
 import { openVoucherInbox } from "./voucher-inbox.ts";
 import { openVoucherMatcher } from "./voucher-matcher.ts";

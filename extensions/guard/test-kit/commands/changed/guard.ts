@@ -1,9 +1,9 @@
 /** The guard's calls that save what a notary serves. */
 import assert from "node:assert/strict";
 import { readRowProof } from "@attestry/core/row";
+import { assertProves } from "../../../../../packages/cli/test-kit/changed/downloads.ts";
+import type { CallScenario } from "../../../../../packages/cli/test-kit/changed/trial.ts";
 import { changed } from "../lost/guard.ts";
-import { assertProves } from "./downloads.ts";
-import type { CallScenario } from "./trial.ts";
 
 export const guardCalls: Readonly<Record<string, CallScenario>> = {
   async "guard prove"(office, id) {

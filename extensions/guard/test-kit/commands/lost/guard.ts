@@ -1,7 +1,8 @@
 /** The commands of a guard that report to the notary, or use its vault. */
+
+import type { Office, Scenario } from "../../../../../packages/cli/test-kit/lost/trial.ts";
+import type { Json } from "../../../../../packages/cli/test-kit/program.ts";
 import { guardOf, sqliteIn } from "../guard.ts";
-import type { Json } from "../program.ts";
-import type { Office, Scenario } from "./trial.ts";
 
 /** Guards a table, scans it, and then changes a row. */
 export async function changed({ home, data, url }: Office, id: string, ...options: string[]): Promise<void> {

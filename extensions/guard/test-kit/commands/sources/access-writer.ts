@@ -5,7 +5,7 @@ import { globSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after } from "node:test";
-import { findAddOn } from "@attestry/server/add-ons";
+import { findAddOn } from "@attestry/platform/internal/add-ons";
 
 export interface AccessWriter {
   /** Why tests cannot run here. */
@@ -18,7 +18,7 @@ export interface AccessWriter {
 export const cell = (text: string | null): string => (text === null ? "-" : Buffer.from(text).toString("hex"));
 
 export function accessWriter(): AccessWriter {
-  const [jar] = globSync(join(import.meta.dirname, "../../../../.nodes/jackcess/*.jar"));
+  const [jar] = globSync(join(import.meta.dirname, "../../../../../.nodes/jackcess/*.jar"));
   const isThere = jar && findAddOn("access", "mdb-reader") && spawnSync("javac", ["-version"]).status === 0;
   let child: ChildProcessWithoutNullStreams | undefined;
   let answers: AsyncIterator<string>;

@@ -7,10 +7,10 @@ import { delimiter, dirname, join } from "node:path";
 import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import type { MysqlSession } from "@attestry/guard";
-import { findAddOn } from "@attestry/server/add-ons";
-import { findPort } from "../../../network/src/free-ports.ts";
-import { connectMysql } from "../../src/guard/mysql.ts";
+import { findAddOn } from "@attestry/platform/internal/add-ons";
+import { findPort } from "../../../../../packages/network/src/free-ports.ts";
+import { connectMysql } from "../../../src/commands/mysql.ts";
+import type { MysqlSession } from "../../../src/scanner/index.ts";
 
 export interface TestMysql {
   readonly port: number;
@@ -27,7 +27,7 @@ export interface MysqlForTests {
 
 export function mysqlForTests(kind: "MariaDB" | "MySQL", settings: readonly string[] = []): MysqlForTests {
   const folders = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin"];
-  const ofConda = fileURLToPath(new URL("../../../../.nodes/mysql/bin/mysqld", import.meta.url));
+  const ofConda = fileURLToPath(new URL("../../../../../.nodes/mysql/bin/mysqld", import.meta.url));
   const program = (kind === "MySQL" ? [ofConda] : folders.map((one) => join(one, "mariadbd"))).find(existsSync);
   const opened = new AsyncDisposableStack();
   after(() => opened.disposeAsync());

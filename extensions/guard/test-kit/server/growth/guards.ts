@@ -1,9 +1,9 @@
 /** A guard's reports, and its alarms. */
 import assert from "node:assert/strict";
 import { createGuardClient } from "@attestry/core/client";
-import { changedOwner, inventGuard } from "../../guard.ts";
-import { uncounted } from "../count-reads.ts";
-import type { GrowingOffice, Work } from "../growing-office.ts";
+import { uncounted } from "../../../../../packages/server/test-kit/growth/count-reads.ts";
+import type { GrowingOffice, Work } from "../../../../../packages/server/test-kit/growth/growing-office.ts";
+import { changedOwner, inventGuard } from "../guard.ts";
 
 export function prepareGuardWork({ server, contact, post }: GrowingOffice): Work {
   const guards = createGuardClient(contact);

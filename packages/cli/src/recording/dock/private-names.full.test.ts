@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createDeviceClient, createVaultClient, type ObjectQuery } from "@attestry/core/client";
 import { ffmpeg, withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
-import { startDiscloser, unpack, wishFor } from "../../../../server/test-kit/disclosure.ts";
+import { startDiscloser, unpack, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
 import { run, start, temporaryHome } from "../../../test-kit/program.ts";
 
 const stem = "Jane_Roe/Interview_of_victim_Jane_Roe";

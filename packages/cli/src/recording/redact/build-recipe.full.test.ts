@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { parseProofFile } from "@attestry/core";
-import { compareWithOriginal, openScratchFile } from "@attestry/server/internal/render";
+import { compareWithOriginal, openScratchFile } from "@attestry/evidence/internal/render";
 import { ffmpeg, withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
 import { contentOf } from "../../../../core/test-kit/recording.ts";
 import { run, runJson, startSuite } from "../../../test-kit/program.ts";

@@ -5,7 +5,7 @@
 import { buffer } from "node:stream/consumers";
 import { AttestryError, type RecordingSpan } from "@attestry/core";
 import { formatSpan } from "@attestry/core/internal/report";
-import { hasBlockOver, runFfmpeg } from "@attestry/server/internal/render";
+import { hasBlockOver, runFfmpeg } from "@attestry/evidence/internal/render";
 
 interface VideoTrack {
   readonly path: string;

@@ -1,7 +1,7 @@
 /** Tells the renderer which seconds to take from a video that was changed with another program (`--redacted`). */
 import { AttestryError, type RecordingSpan } from "@attestry/core";
 import { type FrameTree, parseSignedFrames } from "@attestry/core/internal/rendering";
-import { type ExternalEdit, type ProbedTrack, probeTracks } from "@attestry/server/internal/render";
+import { type ExternalEdit, type ProbedTrack, probeTracks } from "@attestry/evidence/internal/render";
 import { checkEdit } from "./compare-edit.ts";
 import { hashTracks } from "./read-tracks.ts";
 

@@ -5,10 +5,10 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { createDeviceClient, createVaultClient } from "@attestry/core/client";
 import { withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
-import { startDiscloser, unpack } from "../../../../server/test-kit/disclosure.ts";
+import { startDiscloser, unpack } from "../../../../evidence/test-kit/disclosure.ts";
+import { seededCameras, writeSeededVideo } from "../../../../evidence/test-kit/seeded-video.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { pairOffices, startOffice } from "../../../../server/test-kit/pairing.ts";
-import { waitUntil } from "../../../../server/test-kit/postgres/until.ts";
-import { seededCameras, writeSeededVideo } from "../../../../server/test-kit/seeded-video.ts";
 import { run, temporaryHome } from "../../../test-kit/program.ts";
 
 test("a redacted copy from an outage verifies once the partner is back", { skip: withoutFfmpeg }, async (t) => {

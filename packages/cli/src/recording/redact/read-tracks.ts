@@ -2,7 +2,7 @@
 import { buffer } from "node:stream/consumers";
 import { AttestryError } from "@attestry/core";
 import { type Fragment, type Movie, parseFragment, parseMovie, readBoxHeader } from "@attestry/core/camera";
-import { probeTracks, runFfmpeg } from "@attestry/server/internal/render";
+import { probeTracks, runFfmpeg } from "@attestry/evidence/internal/render";
 
 /**
  * The hash of each track's encoded content, in order. An unchanged copy has the same hash.

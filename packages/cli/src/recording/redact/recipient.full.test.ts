@@ -5,13 +5,13 @@ import { test } from "node:test";
 import { createDeviceClient, createVaultClient } from "@attestry/core/client";
 import { withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
 import { sampleCases } from "../../../../core/test-kit/runs.ts";
-import { startDiscloser, unpack, wishFor } from "../../../../server/test-kit/disclosure.ts";
+import { startDiscloser, unpack, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
 import {
   describeCamera,
   privateName,
   seededCameras,
   writeSeededVideo,
-} from "../../../../server/test-kit/seeded-video.ts";
+} from "../../../../evidence/test-kit/seeded-video.ts";
 import { run, temporaryHome } from "../../../test-kit/program.ts";
 
 test("the recipient gets no covered frame, no muted sound and no file name", { skip: withoutFfmpeg }, async (t) => {

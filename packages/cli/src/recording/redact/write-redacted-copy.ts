@@ -17,14 +17,14 @@ import {
 import { checkClock } from "@attestry/core/client";
 import { chooseSegments, proofOfPart, tracksOf } from "@attestry/core/frames";
 import { formatSpan } from "@attestry/core/internal/report";
-import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import {
   normalizeRecipe,
   openScratchFile,
   probeTracks,
   type RedactedCopy,
   render,
-} from "@attestry/server/internal/render";
+} from "@attestry/evidence/internal/render";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { checkWritable } from "../../files/check-writable.ts";
 import { hashFile } from "../../files/hash-file.ts";
 import { writeFileAtomic } from "../../files/write-file.ts";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { override } from "../../../../../test-kit/bare-features.ts";
-import { openDisclosureFixture, sampleArchive } from "../../../../../test-kit/disclosure-fixture.ts";
-import { createSealedStore } from "../../../../log/state/sealed-collection.ts";
+import { createSealedStore } from "../../../../notary/src/log/state/sealed-collection.ts";
+import { override } from "../../../../server/test-kit/bare-features.ts";
+import { openDisclosureFixture, sampleArchive } from "../../../test-kit/disclosure-fixture.ts";
 import { packageRows } from "../disclosure-collections.ts";
 import { createArchiveStore } from "./archive-store.ts";
 

@@ -2,9 +2,8 @@
 import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { accessSchema } from "../../../../access/access-schema.ts";
-import { decryptWithSecret, encryptWithSecret } from "../../../../access/secrets.ts";
-import { createSealedStore } from "../../../../log/state/sealed-collection.ts";
+import { accessSchema, decryptWithSecret, encryptWithSecret } from "@attestry/notary/internal/access";
+import { createSealedStore } from "@attestry/notary/internal/collections";
 import { packageRows } from "../disclosure-collections.ts";
 import { type DisclosureDeps, deriveDisclosureSecret } from "../disclosure-deps.ts";
 import type { Archive } from "./archive.ts";

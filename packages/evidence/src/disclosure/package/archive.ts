@@ -6,9 +6,9 @@
 import { crc32 } from "node:zlib";
 import type { ExhibitList } from "@attestry/core/internal/package";
 import { layOutZip } from "@attestry/core/internal/zip";
-import type { ByteRange } from "../../../../platform/http/range.ts";
-import type { DisclosureDecision } from "../../../vault/papers/paper-owner.ts";
-import type { Vault } from "../../../vault/vault.ts";
+import type { ByteRange } from "@attestry/platform/internal/http";
+import type { DisclosureDecision } from "@attestry/vault/internal/papers";
+import type { Vault } from "@attestry/vault/internal/vault";
 
 export type ArchiveMember =
   | { readonly path: string; readonly bytes: Uint8Array }

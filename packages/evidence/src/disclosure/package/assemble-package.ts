@@ -22,11 +22,10 @@ import {
 } from "@attestry/core/internal/package";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
-import { readTrustDraft } from "../../../../access/published-trust.ts";
-import { isOnlyStored } from "../../../../log/only-stored.ts";
-import type { Notary } from "../../../../notary/notary.ts";
-import type { AttributedRecord } from "../../../vault/event-cases.ts";
-import type { Vault, VaultObject } from "../../../vault/vault.ts";
+import { readTrustDraft } from "@attestry/notary/internal/access-store";
+import { isOnlyStored } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { AttributedRecord, Vault, VaultObject } from "@attestry/vault/internal/vault";
 import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
 import { renderDeclaration } from "./declaration.ts";

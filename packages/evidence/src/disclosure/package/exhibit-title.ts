@@ -1,6 +1,6 @@
 /** What a recipient reads as an exhibit's title. The name that its file had is private. */
 import { encodeHex } from "@attestry/core";
-import type { VaultObject } from "../../../vault/vault.ts";
+import type { VaultObject } from "@attestry/vault/internal/vault";
 import { packageMessages } from "./package-messages.ts";
 
 /** False for a subject that only repeats the hash (RFC 6920), or that the system gave to a file which it stored. */

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
-import { startDiscloser, unpack, wishFor } from "../../../../../test-kit/disclosure.ts";
-import { pairOffices, startOffice } from "../../../../../test-kit/pairing.ts";
-import { waitUntil } from "../../../../../test-kit/postgres/until.ts";
-import type { AccessControl } from "../../../../access/access-control.ts";
+import type { AccessControl } from "../../../../notary/src/access/access-control.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
+import { pairOffices, startOffice } from "../../../../server/test-kit/pairing.ts";
+import { startDiscloser, unpack, wishFor } from "../../../test-kit/disclosure.ts";
 
 test("a package names the partner that has fallen silent, even while it was being made", async (t) => {
   const [partner, office] = [await startOffice(t, "Birch County"), await startOffice(t, "Alder County")];

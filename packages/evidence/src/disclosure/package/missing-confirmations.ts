@@ -1,7 +1,7 @@
 /** Finds the witnesses whose confirmation a package lacks, as during a partner's outage (docs/format/package.md). */
 import { AttestryError, parseProofFile, type Trust, verify } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
-import type { Notary } from "../../../../notary/notary.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
 
 /** A little more than the time after which a request to a witness fails. */
 const maxWaitMs = 6000;

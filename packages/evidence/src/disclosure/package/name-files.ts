@@ -2,7 +2,7 @@
 import { buffer } from "node:stream/consumers";
 import { encodeHex } from "@attestry/core";
 import { downloadFileName, type FormatClues, formatHeadBytes } from "@attestry/core/internal/saved-name";
-import type { Vault, VaultObject } from "../../../vault/vault.ts";
+import type { Vault, VaultObject } from "@attestry/vault/internal/vault";
 import { isRecordNumber } from "./exhibit-title.ts";
 
 type NamedObject = Pick<VaultObject, "subject" | "contentHash" | "contentType">;

@@ -1,15 +1,15 @@
 /** The case that a package belongs to, and which custody events it therefore shows. */
 import { AttestryError } from "@attestry/core";
-import { normalizeCaseNumber } from "../../../../access/case-number.ts";
-import { can, type Principal, permittedCaseNumbers } from "../../../../access/roles.ts";
+import { can, normalizeCaseNumber, type Principal, permittedCaseNumbers } from "@attestry/notary/internal/access";
 import {
   type AttributedRecord,
   type CaseAttribution,
   distinctCases,
+  includesCase,
   isWithinCases,
-} from "../../../vault/event-cases.ts";
-import { includesCase } from "../../../vault/exhibits.ts";
-import type { Vault, VaultCase } from "../../../vault/vault.ts";
+  type Vault,
+  type VaultCase,
+} from "@attestry/vault/internal/vault";
 import type { Disclosure } from "../disclosure-collections.ts";
 
 export interface ScopeRequest {

@@ -1,6 +1,6 @@
 /** The names that a package has of an exhibit, besides its title, its officer and its custody events. */
 import type { Statement } from "@attestry/core";
-import type { VaultObject } from "../../../vault/vault.ts";
+import type { VaultObject } from "@attestry/vault/internal/vault";
 import type { DisclosureDeps } from "../disclosure-deps.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
 import { readFileNames } from "./name-files.ts";

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { decodeBase64, encodeHex, parseCustodyEvent, parseProofFile, readCustody, sha256 } from "@attestry/core";
-import { eventually } from "../../../../../test-kit/bare-features.ts";
-import { unpack } from "../../../../../test-kit/disclosure.ts";
-import { custodian, openDisclosureFixture } from "../../../../../test-kit/disclosure-fixture.ts";
-import type { Json } from "../../../../../test-kit/http/programs.ts";
-import type { Principal } from "../../../../access/roles.ts";
-import { createApp } from "../../../../app/app.ts";
+import type { Principal } from "../../../../notary/src/access/roles.ts";
+import { createApp } from "../../../../server/src/app/app.ts";
+import { eventually } from "../../../../server/test-kit/bare-features.ts";
+import type { Json } from "../../../../server/test-kit/http/programs.ts";
+import { unpack } from "../../../test-kit/disclosure.ts";
+import { custodian, openDisclosureFixture } from "../../../test-kit/disclosure-fixture.ts";
 import { createDisclosureService } from "../disclosure-service.ts";
 
 const ana = custodian("Ana");

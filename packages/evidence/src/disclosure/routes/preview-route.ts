@@ -1,14 +1,12 @@
 /** Shows the sender what a package would reveal, before it is made. */
 
 import { vaultActionOf } from "@attestry/core/internal/orders";
+import { principalOf } from "@attestry/notary/internal/access";
+import { defineResource, type ReplyOf } from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { type AttributedRecord, isUnerased } from "@attestry/vault/internal/vault";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../../access/access-hook.ts";
-import { defineResource } from "../../../../platform/http/resource.ts";
-import type { ReplyOf } from "../../../../platform/http/route-types.ts";
-import { toIsoTime } from "../../../../platform/system/iso-time.ts";
-import type { AttributedRecord } from "../../../vault/event-cases.ts";
-import { isUnerased } from "../../../vault/exhibits.ts";
 import type { DisclosureDeps } from "../disclosure-deps.ts";
 import { exhibitTitleOf } from "../package/exhibit-title.ts";
 import { type PackageScope, readPackageScope } from "../package/package-scope.ts";

@@ -1,5 +1,5 @@
 /** The limits of the routes for a disclosure's recipient. */
-import { KiB, type LimitTable, MiB, rate } from "../../../../platform/http/route-limit.ts";
+import { KiB, type LimitTable, MiB, rate } from "@attestry/platform/internal/http";
 
 export const recipientLimits: LimitTable<"recipient" | "received"> = {
   // The tries of a code are limited for each disclosure too.

@@ -2,14 +2,12 @@
 
 import { AttestryError } from "@attestry/core";
 import type { LinkReplies, ReceivedPackage } from "@attestry/core/internal/disclosure";
+import { createCookieJar, generateSecret, isCrossSite, passkeyOriginOf } from "@attestry/notary/internal/access";
+import { challengeResponseProperties } from "@attestry/notary/internal/access-store";
+import { forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Static, TObject, TProperties } from "typebox";
 import { Type } from "typebox";
-import { createCookieJar, isCrossSite } from "../../../../access/browser-requests.ts";
-import { passkeyOriginOf } from "../../../../access/people/passkey-address.ts";
-import { challengeResponseProperties } from "../../../../access/people/passkey-challenge.ts";
-import { generateSecret } from "../../../../access/secrets.ts";
-import { forbidCaching } from "../../../../platform/http/no-store.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import type { Archive } from "../package/archive.ts";
 import { createRecipientAuth } from "../recipient-auth.ts";

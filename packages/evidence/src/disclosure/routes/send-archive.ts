@@ -1,10 +1,10 @@
 /** What the sender's and the recipient's routes share. */
 
 import { Readable } from "node:stream";
+import { parseRange } from "@attestry/platform/internal/http";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { parseRange } from "../../../../platform/http/range.ts";
 import type { DisclosureService } from "../disclosure-service.ts";
 import { type Archive, readArchive } from "../package/archive.ts";
 

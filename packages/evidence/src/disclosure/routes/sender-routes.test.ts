@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { eventually } from "../../../../../test-kit/bare-features.ts";
-import { custodian, openDisclosureFixture } from "../../../../../test-kit/disclosure-fixture.ts";
-import type { Json } from "../../../../../test-kit/http/programs.ts";
-import { type Principal, type Role, roles } from "../../../../access/roles.ts";
-import { createApp } from "../../../../app/app.ts";
+import { type Principal, type Role, roles } from "../../../../notary/src/access/roles.ts";
+import { createApp } from "../../../../server/src/app/app.ts";
+import { eventually } from "../../../../server/test-kit/bare-features.ts";
+import type { Json } from "../../../../server/test-kit/http/programs.ts";
+import { custodian, openDisclosureFixture } from "../../../test-kit/disclosure-fixture.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import { createDisclosureService } from "../disclosure-service.ts";
 

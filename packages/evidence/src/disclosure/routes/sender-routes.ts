@@ -2,24 +2,24 @@
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import {
+  isOwner,
+  normalizeCaseNumber,
+  ownerKeyOf,
+  type Permission,
+  passkeyAddressOf,
+  passkeyOriginOf,
+  principalOf,
+} from "@attestry/notary/internal/access";
+import { createRequestKeyGuard } from "@attestry/notary/internal/access-store";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
+import { defineResource, forbidCaching, type ReplyOf } from "@attestry/platform/internal/http";
+import { columnWidths } from "@attestry/platform/internal/sql";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { permittedCasesOf } from "@attestry/vault/internal/routes";
+import { type CaseAttribution, includesCase, isWithinCases, type VaultObject } from "@attestry/vault/internal/vault";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../../access/access-hook.ts";
-import { normalizeCaseNumber } from "../../../../access/case-number.ts";
-import { passkeyAddressOf, passkeyOriginOf } from "../../../../access/people/passkey-address.ts";
-import { ownerKeyOf } from "../../../../access/principal.ts";
-import { createRequestKeyGuard } from "../../../../access/request-keys.ts";
-import { isOwner, type Permission } from "../../../../access/roles.ts";
-import { requestOriginOf } from "../../../../notary/routes/certificate-routes.ts";
-import { columnWidths } from "../../../../platform/db/sql/dialect.ts";
-import { forbidCaching } from "../../../../platform/http/no-store.ts";
-import { defineResource } from "../../../../platform/http/resource.ts";
-import type { ReplyOf } from "../../../../platform/http/route-types.ts";
-import { toIsoTime } from "../../../../platform/system/iso-time.ts";
-import { type CaseAttribution, isWithinCases } from "../../../vault/event-cases.ts";
-import { includesCase } from "../../../vault/exhibits.ts";
-import { permittedCasesOf } from "../../../vault/routes/case-scope.ts";
-import type { VaultObject } from "../../../vault/vault.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import { exportCasesOf, readDisclosureCases } from "../package/package-scope.ts";
 import { disclosureLinkOf } from "../recipient-mails.ts";

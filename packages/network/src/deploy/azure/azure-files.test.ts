@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { evaluateResources, privateAddressOf } from "../../../../cli/test-kit/deployments/arm-resources.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { roles as allRoles } from "../../../../server/src/access/roles.ts";
+import { roles as allRoles } from "../../../../notary/src/access/roles.ts";
 import { findBusyServer, noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
 import { nodeImage } from "../../node-image.ts";
 import { describeBesu } from "../../quorum/besu-deployment.ts";

@@ -1,9 +1,9 @@
 /** What was last seen of each channel for notices. It is kept in a file, so that it outlasts a restart. */
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { v } from "@attestry/core/internal/schema";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import type { NoticeChannel, NoticeConfig } from "./notice-config.ts";
 
 /** All times are in milliseconds of Unix time. */

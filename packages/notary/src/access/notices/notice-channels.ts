@@ -2,7 +2,7 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
-import { describeIsolation } from "../../platform/folder/writer-state.ts";
+import { describeIsolation } from "@attestry/platform/internal/folder";
 import type { DeliveryRecorder } from "./delivery-record.ts";
 import type { MailConfig } from "./mail/mail-config.ts";
 import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";

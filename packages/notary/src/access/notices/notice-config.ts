@@ -5,8 +5,8 @@
 
 import { dirname, resolve } from "node:path";
 import { exactObject, type Schema, textMatching, v, withParser } from "@attestry/core/internal/schema";
-import { readSettingsSection } from "../../platform/settings/settings-file.ts";
-import { isLoopback } from "../../platform/system/loopback.ts";
+import { readSettingsSection } from "@attestry/platform/internal/settings-file";
+import { isLoopback } from "@attestry/platform/internal/system";
 import type { MailConfig, MailLimits, OauthLogin } from "./mail/mail-config.ts";
 import { findMailProvider } from "./mail/mail-providers.ts";
 import { readMailFiles } from "./mail/smtp-client.ts";

@@ -5,8 +5,8 @@
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { v } from "@attestry/core/internal/schema";
 import { backOff } from "@attestry/core/retry";
+import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import type { NoticeChannel, NoticeMessage } from "./notice-channels.ts";
 
 /** The outbox's delays, in milliseconds. */

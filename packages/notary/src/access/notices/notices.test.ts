@@ -8,9 +8,9 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { afterEach, test } from "node:test";
 import { pause } from "@attestry/core/retry";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { mailPassword, startMailServer } from "../../../test-kit/mail.ts";
-import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { readNoticeConfig } from "./notice-config.ts";
 import { loadNotices, type Notices } from "./notices.ts";
 

@@ -3,9 +3,9 @@
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import type { Logger } from "pino";
 import type { Peers } from "../../notary/peers/peers.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { type ChannelRecord, type DeliveryRecord, loadDeliveryRecorder } from "./delivery-record.ts";
 import type { MailSender } from "./mail/mail-frame.ts";
 import type { RecipientResult } from "./mail/smtp-client.ts";

@@ -1,8 +1,8 @@
 /** Where passkeys work: on a host name, in a secure context (Web Authentication Level 3, §5.1.3). */
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyRequest } from "fastify";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { originOf, type PublicAddress } from "../browser-requests.ts";
 import type { StaffInvite } from "./staff-directory.ts";
 

@@ -1,6 +1,6 @@
 /** Users of single sign-on in the list of staff. Their provider gives their roles, but they leave here like anybody else. */
 import { AttestryError } from "@attestry/core";
-import { columnWidths } from "../../platform/db/sql/dialect.ts";
+import { columnWidths } from "@attestry/platform/internal/sql";
 import type { ActionName } from "../action-event.ts";
 import type { Principal } from "../roles.ts";
 import { type Person, providerOf, providerPersonIdOf } from "./person.ts";

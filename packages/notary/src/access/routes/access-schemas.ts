@@ -1,10 +1,9 @@
 /** JSON schemas of tokens, actions and sessions. */
 
 import { tokenId } from "@attestry/core/client";
+import { defineResource, oneOf, withDefault } from "@attestry/platform/internal/http";
+import { columnWidths } from "@attestry/platform/internal/sql";
 import { Type } from "typebox";
-import { columnWidths } from "../../platform/db/sql/dialect.ts";
-import { oneOf, withDefault } from "../../platform/http/common-schemas.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 import { permissions, roles } from "../roles.ts";
 
 const strict = { additionalProperties: false } as const;

@@ -5,7 +5,7 @@
 
 import { encodeBase64Url } from "@attestry/core";
 import type { AdministrativeAction } from "@attestry/core/client";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { ActionName, RecordedAction } from "../action-event.ts";
 import { can, type Principal } from "../roles.ts";
 

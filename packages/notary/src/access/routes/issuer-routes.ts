@@ -1,10 +1,10 @@
 /** Enrollment: everybody may read the list of issuers, administrators change it. */
 import { AttestryError, decodeBase64Url, parseCoseKey, parsePemCertificates } from "@attestry/core";
 import type { EnrolledIssuer as IssuerJson } from "@attestry/core/client";
+import { commonLimits } from "@attestry/platform/internal/http";
+import { parseIsoTime, toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
 import type { Issuers } from "../../log/issuers/issuers.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import { principalOf } from "../access-hook.ts";
 import type { Enrollment, ListedIssuer } from "../enrollment.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";

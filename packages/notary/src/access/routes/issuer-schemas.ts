@@ -1,8 +1,13 @@
 /** JSON schemas of the routes that enroll, list and revoke issuers. */
 import { issuerId } from "@attestry/core/client";
+import {
+  defineResource,
+  issuerNameSchema,
+  noExtraProperties,
+  textSchema,
+  timeSchema,
+} from "@attestry/platform/internal/http";
 import { Type } from "typebox";
-import { issuerNameSchema, noExtraProperties, textSchema, timeSchema } from "../../platform/http/common-schemas.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 
 const holder = Type.String({
   minLength: 1,

@@ -8,8 +8,8 @@ import * as https from "node:https";
 import { join } from "node:path";
 import { test } from "node:test";
 import { noOpenssl } from "../../../../core/test-kit/openssl.ts";
+import { postJson, startTestServer, type TestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { type Browser, createBrowser } from "../../../test-kit/access/browser.ts";
-import { postJson, startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { permissions } from "../roles.ts";
 
 interface Session {

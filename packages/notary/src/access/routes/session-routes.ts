@@ -1,16 +1,19 @@
 /** Signing in to and out of the portal: OpenID providers, the local one-time link, and the portal's session. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
+import {
+  commonLimits,
+  forbidCaching,
+  logSecurityEvent,
+  type ReplyOf,
+  sendProblem,
+  toProblem,
+  uncheckedSchema,
+} from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { uncheckedSchema } from "../../platform/http/common-schemas.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { sendProblem, toProblem } from "../../platform/http/problem.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import type { ReplyOf } from "../../platform/http/route-types.ts";
-import { logSecurityEvent } from "../../platform/http/security-hook.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AccessControl } from "../access-control.ts";
 import { originOf } from "../browser-requests.ts";
 import { isAuthorizationRejected } from "../openid-provider.ts";

@@ -1,5 +1,5 @@
 /** The limits of the routes for signing in. */
-import { KiB, type LimitTable, MiB, rate } from "../../platform/http/route-limit.ts";
+import { KiB, type LimitTable, MiB, rate } from "@attestry/platform/internal/http";
 
 export const signInLimits: LimitTable<"signIn" | "passkey"> = {
   // A sign-in takes two requests. A whole office may share an IP address, and sign in at the same time.

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { postJson, startTestServer } from "../../../test-kit/notary.ts";
+import { postJson, startTestServer } from "../../../../server/test-kit/notary.ts";
 
 test("a revocation, a token and a search refuse a day that does not exist", async (t) => {
   const server = await startTestServer(t);

@@ -15,8 +15,8 @@ import {
 } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
 import { pino } from "pino";
-import { createIssuer, postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
+import { createIssuer, postJson, startTestServer, type TestServer } from "../../../../server/test-kit/notary.ts";
 import { can, type Permission, roles } from "../roles.ts";
 
 interface Made {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { postJson, startTestServer } from "../../../test-kit/notary.ts";
+import { postJson, startTestServer } from "../../../../server/test-kit/notary.ts";
 
 test("a new token's name must not look like one that is in use", async (t) => {
   const server = await startTestServer(t);

@@ -1,11 +1,10 @@
 /** Tokens, client certificates and the record of administrative actions, for administrators and auditors. */
 
 import { AttestryError } from "@attestry/core";
+import { forbidCaching, type ReplyOf } from "@attestry/platform/internal/http";
+import { parseIsoTime, toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import type { ReplyOf } from "../../platform/http/route-types.ts";
-import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AccessControl } from "../access-control.ts";
 import { principalOf } from "../access-hook.ts";
 import type { Credential, StoredSession } from "../access-store.ts";

@@ -4,11 +4,17 @@ import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { encodeBase64Url, encodeCoseKey, encodeHex, keyThumbprint } from "@attestry/core";
-import { findingsOf } from "../../../test-kit/backup.ts";
-import { createIssuer, type Issuer, now, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { edit } from "../../../test-kit/tampering.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { findingsOf } from "../../../../server/test-kit/backup.ts";
+import {
+  createIssuer,
+  type Issuer,
+  now,
+  startTestServer,
+  temporaryFolder,
+} from "../../../../server/test-kit/notary.ts";
+import { edit } from "../../../../server/test-kit/tampering.ts";
 import { describeStoredItem } from "../../log/map/stored-item.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { actionContentType, actionSubject, encodeAction } from "../action-event.ts";
 import { loadNotaryIssuer } from "../notary-issuer.ts";
 import { localPrincipal } from "../roles.ts";

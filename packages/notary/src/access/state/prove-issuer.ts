@@ -4,13 +4,12 @@
  * log overrides all of them.
  */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
+import type { Storage } from "@attestry/platform/internal/db";
+import { readSelfEnrolledKeyIds, type SealedContent } from "@attestry/platform/internal/keys";
 import type { Issuer, Revocation } from "../../log/issuers/issuer-store.ts";
 import { localUserName } from "../../log/issuers/issuers.ts";
 import type { Proved } from "../../log/map/notary-state.ts";
 import type { CollectionSources } from "../../log/state/collection.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import { readSelfEnrolledKeyIds } from "../../platform/keys/own-keys.ts";
-import type { SealedContent } from "../../platform/keys/row-seal.ts";
 import type { NotaryMarker } from "../notary-marker.ts";
 import type { ActionHistory } from "./action-history.ts";
 import { defaultKeyName } from "./expected-settings.ts";

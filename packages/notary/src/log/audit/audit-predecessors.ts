@@ -10,7 +10,7 @@ import { equalBytes, sha256 } from "@attestry/core";
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
 import { v } from "@attestry/core/internal/schema";
-import { parseStoredJson } from "../../platform/system/stored-json.ts";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 import { hashHeadsFile, listSuccessions } from "../log-succession.ts";
 import type { LogStore } from "../store/log-store.ts";
 import type { AuditFinding } from "./finding.ts";

@@ -4,14 +4,17 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { isAttestryError } from "@attestry/core";
-import { describeForeignCode, findForeignCode, replacesTable } from "../../platform/db/planted-objects.ts";
-import { migrate, readVersion } from "../../platform/db/sql/migrate.ts";
-import type { DatabaseSchema } from "../../platform/db/sql/schema-types.ts";
-import { checkPages } from "../../platform/db/sqlite/check-pages.ts";
-import { toStorageError } from "../../platform/db/sqlite/folder-lock-and-errors.ts";
-import { openReadOnly } from "../../platform/db/sqlite/read-only.ts";
-import { createSqliteTables } from "../../platform/db/sqlite/sqlite-tables.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+import {
+  checkPages,
+  type DatabaseSchema,
+  describeForeignCode,
+  findForeignCode,
+  replacesTable,
+  type Storage,
+  toStorageError,
+} from "@attestry/platform/internal/db";
+import { createSqliteTables, migrate, readVersion } from "@attestry/platform/internal/sql";
+import { openReadOnly } from "@attestry/platform/internal/sqlite";
 import type { AuditFinding } from "./finding.ts";
 
 export interface DatabaseFile {

@@ -1,6 +1,7 @@
 /** The tables of enrolled issuers and their certificate chains. */
+
+import type { DatabaseSchema, Migrator } from "@attestry/platform/internal/db";
 import type { Generated } from "kysely";
-import type { DatabaseSchema, Migrator } from "../../platform/db/sql/schema-types.ts";
 
 export interface IssuerTables {
   issuers: {

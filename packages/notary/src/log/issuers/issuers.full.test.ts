@@ -16,7 +16,6 @@ import {
   verify,
 } from "@attestry/core";
 import { type Issued, issue, noon, pem } from "../../../../core/test-kit/certificates.ts";
-import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";
 import {
   claimsOf,
   createIssuer,
@@ -29,7 +28,8 @@ import {
   type TestServer,
   temporaryFolder,
   trustIn,
-} from "../../../test-kit/notary.ts";
+} from "../../../../server/test-kit/notary.ts";
+import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openIssuerStore } from "./sql-issuer-store.ts";
 

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
+import { createIssuer, refusal } from "../../../../server/test-kit/notary.ts";
 import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";
-import { createIssuer, refusal } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { openIn } from "../../../test-kit/storage.ts";
 import { createIssuers } from "./issuers.ts";
 import { openIssuerStore } from "./sql-issuer-store.ts";

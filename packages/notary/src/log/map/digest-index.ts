@@ -7,9 +7,8 @@
 import { AttestryError, concatBytes, encodeHex, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { parseIfStatement } from "@attestry/core/map";
+import { alwaysAwaited, withTimeout, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
-import { alwaysAwaited, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { digestKey, issuerKey } from "../look-up-keys.ts";
 import { type AdmittedEntry, entriesPerRun, type LookUpRange, lookUpKeyBytes } from "../store/log-store.ts";
 import { createDigestFile, type DigestBlock, recordLength } from "./digest-file.ts";

@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import { encodeHex } from "@attestry/core";
 import { factKey, type LoggedFact, type MapReader, parseLoggedFact, type StatedFact } from "@attestry/core/map";
-import { createBoundedCache } from "../../platform/system/bounded-cache.ts";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 
 /** The newest version of a fact. */
 export interface Fact {

@@ -5,8 +5,8 @@
 import { AttestryError, emptyRoot, leafHash, parseStatement, type Signer, type Statement } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { addEntries, bucketCount, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
+import { alwaysAwaited, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { alwaysAwaited, inChunks, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { type CoveredTree, DamagedMapError, openMapFile, resetMapFile } from "./map-file.ts";
 import type { MismatchTracker } from "./mismatches.ts";
 import { type EntryRun, isTreePrefix, type ProofSource, readProvedEntry, readProvedRuns } from "./read-proved.ts";

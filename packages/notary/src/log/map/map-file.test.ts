@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Signer } from "@attestry/core";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { fileSizeOf } from "../../platform/db/sqlite/wal-files.ts";
-import { openOrCreateSigner } from "../../platform/keys/file-signer.ts";
+import { fileSizeOf } from "../../../../platform/src/db/sqlite/wal-files.ts";
+import { openOrCreateSigner } from "../../../../platform/src/keys/file-signer.ts";
 import { type MapFile, openMapFile } from "./map-file.ts";
 
 const treeOf = (size: number) => ({ size, rootHash: new Uint8Array(32).fill(size) });

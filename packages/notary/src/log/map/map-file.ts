@@ -7,9 +7,9 @@ import { rmSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
 import { type BucketStore, bucketCount } from "@attestry/core/map";
-import { emptyWalOnThread } from "../../platform/db/sqlite/start-bulk-thread.ts";
-import { fileSizeOf } from "../../platform/db/sqlite/wal-files.ts";
-import { type IsAwaited, inChunks } from "../../platform/system/yield-to-requests.ts";
+import { emptyWalOnThread } from "@attestry/platform/internal/db";
+import { fileSizeOf } from "@attestry/platform/internal/sqlite";
+import { type IsAwaited, inChunks } from "@attestry/platform/internal/system";
 import { createBucketCache } from "./bucket-cache.ts";
 
 /** The part of the log that a map was built from. */

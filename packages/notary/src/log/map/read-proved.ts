@@ -9,7 +9,7 @@ import {
   isAttestryError,
   leafHash,
 } from "@attestry/core";
-import { alwaysAwaited, inChunks, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { alwaysAwaited, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { LogReader, TileSource } from "../log-reader.ts";
 import type { CoveredTree } from "./map-file.ts";
 

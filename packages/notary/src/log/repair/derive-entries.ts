@@ -1,7 +1,7 @@
 /** Finds the entries that hash to each signed head's root, and derives tiles, seen rows and look-up rows from them. */
 import { emptyRoot, encodeHex, equalBytes, fullWidth, hashLength, leafHash, parseStatement } from "@attestry/core";
-import { type AnyRow, readRowPairs, readRowsInKeyOrder } from "../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql } from "../../platform/db/sql/schema-types.ts";
+import type { AnyTables, Sql } from "@attestry/platform/internal/db";
+import { type AnyRow, readRowPairs, readRowsInKeyOrder } from "@attestry/platform/internal/sql";
 import { lookUpKeys } from "../look-up-keys.ts";
 import { toBytes, toInteger } from "../store/log-rows.ts";
 import { entriesPerRun, splitKeys } from "../store/log-store.ts";

@@ -3,8 +3,7 @@
  * checkpoints that witnesses cosigned.
  */
 import { equalBytes, parseNote } from "@attestry/core";
-import { type AnyRow, readRowPairs } from "../../platform/db/sql/compare-tables.ts";
-import { limitRows } from "../../platform/db/sql/dialect.ts";
+import { type AnyRow, limitRows, readRowPairs } from "@attestry/platform/internal/sql";
 import type { NoteChecker } from "../audit/note-checker.ts";
 import { createHeadSigner, type HeadSigner, type LogKeys } from "../head-signer.ts";
 import { toBytes, toInteger } from "../store/log-rows.ts";

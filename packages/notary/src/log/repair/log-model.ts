@@ -3,9 +3,8 @@
  * replaced; the other tables are complete.
  */
 import { DatabaseSync } from "node:sqlite";
-import type { AnyRow, KeyedTable } from "../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql, Tables } from "../../platform/db/sql/schema-types.ts";
-import { createSqliteTables } from "../../platform/db/sqlite/sqlite-tables.ts";
+import type { AnyTables, Sql, Tables } from "@attestry/platform/internal/db";
+import { type AnyRow, createSqliteTables, type KeyedTable } from "@attestry/platform/internal/sql";
 import { toHead } from "../store/log-rows.ts";
 import { logSchema, sqliteStatements } from "../store/log-schema.ts";
 import type { SignedHead } from "../store/log-store.ts";

@@ -3,10 +3,8 @@
  * newest known head, the tables are made equal to it in one transaction; otherwise nothing is changed.
  */
 import { AttestryError, encodeHex, parseVerifierKey } from "@attestry/core";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { RepairOutcome } from "../../platform/db/repair-result.ts";
-import { type AnyRow, alignRows, differingColumns } from "../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql, Tables } from "../../platform/db/sql/schema-types.ts";
+import type { AnyTables, RepairOutcome, Sql, Tables } from "@attestry/platform/internal/db";
+import { type AnyRow, alignRows, differingColumns, openTables } from "@attestry/platform/internal/sql";
 import { createNoteChecker } from "../audit/note-checker.ts";
 import { openLogKeys } from "../head-signer.ts";
 import type { RepairDeps } from "../state/repair-collections.ts";

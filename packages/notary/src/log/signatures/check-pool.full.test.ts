@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { type TestContext, test } from "node:test";
 import { Worker } from "node:worker_threads";
 import { keyThumbprint, leafHash, parseStatement } from "@attestry/core";
-import { createIssuer, refusal } from "../../../test-kit/notary.ts";
+import { createIssuer, refusal } from "../../../../server/test-kit/notary.ts";
 import { lookUpKeys } from "../look-up-keys.ts";
 import { type CheckOutcome, type CheckPool, createCheckPool } from "./check-pool.ts";
 import {

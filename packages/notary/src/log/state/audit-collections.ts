@@ -3,8 +3,7 @@
 import { encodeHex, sha256 } from "@attestry/core";
 import type { AuditValue } from "@attestry/core/client";
 import { toBoundedText } from "@attestry/core/internal/audit";
-import { describeOversized, type OversizedValue } from "../../platform/db/sql/column-widths.ts";
-import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
+import { describeOversized, differingColumns, type OversizedValue } from "@attestry/platform/internal/sql";
 import type { AuditFinding } from "../audit/finding.ts";
 import type { Collection, CollectionDeclaration, CollectionSources, RowFinding } from "./collection.ts";
 import { compareCollection, findUnstorable, isAsExpected, type RowComparison } from "./compare-rows.ts";

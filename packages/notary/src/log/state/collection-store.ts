@@ -4,7 +4,7 @@
  */
 import type { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { checkWidths, findOversized, isTooWideError, readWidths } from "../../platform/db/sql/column-widths.ts";
+import { checkWidths, findOversized, isTooWideError, readWidths } from "@attestry/platform/internal/sql";
 import type { Proved } from "../map/notary-state.ts";
 import type { StoredItem } from "../map/stored-item.ts";
 import type { Collection, CollectionSources, NotaryEvent } from "./collection.ts";

@@ -3,8 +3,8 @@
  * this key? Checked reading, the audit and the repair all follow from that answer (`compare-rows.ts`).
  */
 import type { CborValue } from "@attestry/core";
-import type { DatabaseSchema, Tables } from "../../platform/db/sql/schema-types.ts";
-import type { SealCheck, SealedContent } from "../../platform/keys/row-seal.ts";
+import type { DatabaseSchema, Tables } from "@attestry/platform/internal/db";
+import type { SealCheck, SealedContent } from "@attestry/platform/internal/keys";
 import type { AuditFinding } from "../audit/finding.ts";
 import type { NotaryState } from "../map/notary-state.ts";
 import type { StoredItem } from "../map/stored-item.ts";

@@ -2,8 +2,13 @@
  * The one comparison of stored rows with expected ones. The audit prints its differences, and the repair applies them.
  * It reads a page of rows at a time, and the notary may be running.
  */
-import { findOversized, type OversizedValue, readWidths } from "../../platform/db/sql/column-widths.ts";
-import { differingColumns, readPages } from "../../platform/db/sql/compare-tables.ts";
+import {
+  differingColumns,
+  findOversized,
+  type OversizedValue,
+  readPages,
+  readWidths,
+} from "@attestry/platform/internal/sql";
 import type { Collection, CollectionDeclaration, CollectionSources, RowExpectation } from "./collection.ts";
 import { findRows, findTablesWith, restoreColumnNames, rowKeyOf } from "./stored-rows.ts";
 

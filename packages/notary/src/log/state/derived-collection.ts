@@ -5,7 +5,7 @@
  */
 import type { CborValue } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import type { AnyRow } from "../../platform/db/sql/compare-tables.ts";
+import type { AnyRow } from "@attestry/platform/internal/sql";
 import { type Fact, nextFactVersion, type Proved } from "../map/notary-state.ts";
 import type { Collection, CollectionDeclaration, CollectionSources, NotaryEvent } from "./collection.ts";
 import { type CollectionStore, createCollectionStore } from "./collection-store.ts";

@@ -5,7 +5,7 @@
 
 import { equalBytes, type Statement, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
+import { differingColumns } from "@attestry/platform/internal/sql";
 import type { NotaryState } from "../map/notary-state.ts";
 import { type Collection, type CollectionDeclaration, type CollectionSources, memoizeBySources } from "./collection.ts";
 import { findRows, findTablesWith, rowKeyOf } from "./stored-rows.ts";

@@ -3,8 +3,8 @@
  * value determines which rows must be stored. If no copy of a value matches, the item is reported and its rows stay.
  */
 import { isAttestryError } from "@attestry/core";
-import { type AnyRow, readPages } from "../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, DatabaseSchema, Tables } from "../../platform/db/sql/schema-types.ts";
+import type { AnyTables, DatabaseSchema, Tables } from "@attestry/platform/internal/db";
+import { type AnyRow, readPages } from "@attestry/platform/internal/sql";
 import { describeStoredItem } from "../map/stored-item.ts";
 import {
   type Collection,

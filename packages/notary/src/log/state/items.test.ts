@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { openTables } from "../../../../platform/src/db/open-tables.ts";
+import type { AnyTables, DatabaseSchema, Tables } from "../../../../platform/src/db/sql/schema-types.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { AnyTables, DatabaseSchema, Tables } from "../../platform/db/sql/schema-types.ts";
 import { auditCollections } from "./audit-collections.ts";
 import { defineItemCollections, type ItemSources, unproved, withItemScan } from "./item-collections.ts";
 import { type ItemDefinition, readItems, writeItems } from "./items.ts";

@@ -3,12 +3,18 @@
  * feature declares each kind once. Reading and writing (here), the check against the log (`item-prover.ts`), and the
  * audit and the repair (`item-collections.ts`) follow from that.
  */
+
+import {
+  type AnyTables,
+  addMissingRows,
+  type DatabaseSchema,
+  putRows,
+  runPrepared,
+  type Sql,
+  splitIntoBatches,
+} from "@attestry/platform/internal/db";
+import { type AnyRow, checkWidths, findOversized, type SchemaWidths } from "@attestry/platform/internal/sql";
 import { sql } from "kysely";
-import { checkWidths, findOversized, type SchemaWidths } from "../../platform/db/sql/column-widths.ts";
-import type { AnyRow } from "../../platform/db/sql/compare-tables.ts";
-import { runPrepared } from "../../platform/db/sql/prepared-query.ts";
-import type { AnyTables, DatabaseSchema, Sql } from "../../platform/db/sql/schema-types.ts";
-import { addMissingRows, putRows, splitIntoBatches } from "../../platform/db/sql/write-rows.ts";
 import { restoreColumnNames } from "./stored-rows.ts";
 
 export interface ItemDefinition<Value, DB = AnyTables> {

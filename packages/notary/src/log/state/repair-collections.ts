@@ -1,12 +1,8 @@
 /** The repair of declared collections: applies each difference that `compareCollection` finds. */
 
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import type { RepairOutcome, SaveEvidence } from "../../platform/db/repair-result.ts";
-import { isTooWideError } from "../../platform/db/sql/column-widths.ts";
-import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql, Tables } from "../../platform/db/sql/schema-types.ts";
-import { deleteRows, updateRows } from "../../platform/db/sql/simple-queries.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+import type { AnyTables, RepairOutcome, SaveEvidence, Sql, Storage, Tables } from "@attestry/platform/internal/db";
+import { deleteRows, differingColumns, isTooWideError, updateRows } from "@attestry/platform/internal/sql";
 import { rowNameOf } from "./audit-collections.ts";
 import type { Collection, CollectionDeclaration, CollectionSources } from "./collection.ts";
 import { compareCollection, isAsExpected, type RowComparison } from "./compare-rows.ts";

@@ -1,9 +1,8 @@
 /** Collections whose rows have no entry in the log, but the notary's seal in their column `seal`. */
 import { AttestryError } from "@attestry/core";
-import { checkWidths, readWidths } from "../../platform/db/sql/column-widths.ts";
-import type { AnyTables, Tables } from "../../platform/db/sql/schema-types.ts";
-import { deleteRows, updateRows } from "../../platform/db/sql/simple-queries.ts";
-import type { SealedContent } from "../../platform/keys/row-seal.ts";
+import type { AnyTables, Tables } from "@attestry/platform/internal/db";
+import type { SealedContent } from "@attestry/platform/internal/keys";
+import { checkWidths, deleteRows, readWidths, updateRows } from "@attestry/platform/internal/sql";
 import type { Proved } from "../map/notary-state.ts";
 import type { Collection, CollectionDeclaration, CollectionSources } from "./collection.ts";
 import { createCollectionStore } from "./collection-store.ts";

@@ -2,17 +2,15 @@
 
 import { encodeHex, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { AnyRow } from "../../platform/db/sql/compare-tables.ts";
 import {
   type AnyTables,
   type DatabaseSchema,
   type Sql,
+  type Storage,
   storedTableNameOf,
   type Tables,
-} from "../../platform/db/sql/schema-types.ts";
-import { selectRows } from "../../platform/db/sql/simple-queries.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+} from "@attestry/platform/internal/db";
+import { type AnyRow, openTables, selectRows } from "@attestry/platform/internal/sql";
 import type { CollectionDeclaration, TablesOf } from "./collection.ts";
 
 type TableRef = Pick<CollectionDeclaration<object>, "schema" | "table" | "key">;

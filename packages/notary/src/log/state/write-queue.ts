@@ -5,7 +5,7 @@
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
-import { type BatchAttempt, batchCalls } from "../../platform/system/batch-calls.ts";
+import { type BatchAttempt, batchCalls } from "@attestry/platform/internal/system";
 import { createJournal, type JournalDeps, type JournalEntry } from "./journal.ts";
 
 export interface WriteQueue<Write> {

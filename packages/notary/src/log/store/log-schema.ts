@@ -2,7 +2,7 @@
  * The log's tables: one for each member of `LogRows`, and `log` for single values. The first migration has hand-written
  * SQL for each kind of database, since the rows' physical layout decides how fast entries can be appended.
  */
-import type { DatabaseSchema } from "../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema } from "@attestry/platform/internal/db";
 
 /** "Atst": in the header of `log.db`, so that another program's database is not mistaken for a log. */
 export const applicationId = 0x41747374;

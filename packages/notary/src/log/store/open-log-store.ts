@@ -1,7 +1,6 @@
 /** Opens the log's store: `log.db` in the data folder, or its tables in a shared database. */
-import { type Database, openWithNewHandle } from "../../platform/db/shared/shared-database.ts";
-import { prepareTables } from "../../platform/db/shared/shared-tables.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+import { type Database, openWithNewHandle, type Storage } from "@attestry/platform/internal/db";
+import { prepareTables } from "@attestry/platform/internal/sql";
 import { logSchema } from "./log-schema.ts";
 import type { LogOptions, LogStore } from "./log-store.ts";
 import { logSql as postgresSql } from "./postgres/postgres-log-sql.ts";

@@ -5,7 +5,7 @@
  */
 import type { KeyChange, PublicKey, Signer } from "@attestry/core";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
-import { createSeal, createSealCheck, type SealedContent } from "../../platform/keys/row-seal.ts";
+import { createSeal, createSealCheck, type SealedContent } from "@attestry/platform/internal/keys";
 
 export type IsAnchorSealed = (record: AnchorRecord) => Promise<boolean>;
 

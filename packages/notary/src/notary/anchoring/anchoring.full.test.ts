@@ -31,8 +31,8 @@ import { pino } from "pino";
 import { testLedger } from "../../../../core/test-kit/ledger.ts";
 import { noOpenssl, opensslAuthority, opensslFolder } from "../../../../core/test-kit/openssl.ts";
 import { eventually } from "../../../../ledger/test-kit/chain.ts";
-import { storedAnchor } from "../../../test-kit/anchoring.ts";
-import { findingsOf } from "../../../test-kit/backup.ts";
+import { repair } from "../../../../server/src/app/repair/repair.ts";
+import { findingsOf } from "../../../../server/test-kit/backup.ts";
 import {
   bytesOf,
   createIssuer,
@@ -41,11 +41,11 @@ import {
   type TestServer,
   temporaryFolder,
   trustIn,
-} from "../../../test-kit/notary.ts";
-import { edit } from "../../../test-kit/tampering.ts";
+} from "../../../../server/test-kit/notary.ts";
+import { edit } from "../../../../server/test-kit/tampering.ts";
+import { createProxy } from "../../../../vault/test-kit/proxy.ts";
+import { storedAnchor } from "../../../test-kit/anchoring.ts";
 import { serve, serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
-import { createProxy } from "../../../test-kit/vault/proxy.ts";
-import { repair } from "../../app/repair/repair.ts";
 import { evmLedger } from "./evm/evm-ledger.ts";
 import { localLedger } from "./evm/local-ledger.ts";
 import type { LedgerConfig } from "./ledger-config.ts";

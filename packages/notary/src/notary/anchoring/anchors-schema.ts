@@ -4,8 +4,8 @@
  */
 import { join } from "node:path";
 import { anchorFile } from "@attestry/ledger";
-import type { DatabaseSchema, Migrator } from "../../platform/db/sql/schema-types.ts";
-import { openSqliteTables } from "../../platform/db/sqlite/sqlite-tables.ts";
+import type { DatabaseSchema, Migrator } from "@attestry/platform/internal/db";
+import { openSqliteTables } from "@attestry/platform/internal/sql";
 
 export interface AnchorTables {
   anchor: {

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { type Checkpoint, parseCheckpoint, parseNote, sha256 } from "@attestry/core";
 import { type AnchorRecord, openSqliteAnchorStore } from "@attestry/ledger";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
+import { bytesOf, startTestServer } from "../../../../server/test-kit/notary.ts";
 import { storedAnchor } from "../../../test-kit/anchoring.ts";
-import { bytesOf, startTestServer } from "../../../test-kit/notary.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
 
 /** A running notary with an entry, and its checkpoint. */
 async function startWithOne(t: TestContext): Promise<{ data: string; checkpoint: Checkpoint }> {

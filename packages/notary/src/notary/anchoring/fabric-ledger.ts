@@ -1,6 +1,6 @@
 /** A Hyperledger Fabric channel as a ledger that a log can be anchored on. */
 import type { ChannelOptions, FabricLibraries } from "@attestry/ledger/fabric";
-import { loadAddOn } from "../../platform/system/add-ons.ts";
+import { loadAddOn } from "@attestry/platform/internal/add-ons";
 import type { LedgerConfig, OpenLedger, Schedule } from "./ledger-config.ts";
 
 export interface FabricLedgerSettings extends Omit<ChannelOptions, "libraries">, Partial<Schedule> {}

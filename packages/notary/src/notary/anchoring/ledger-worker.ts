@@ -16,10 +16,10 @@ import {
   type Ledger,
   type LedgerKind,
 } from "@attestry/ledger";
+import { describeIsolation } from "@attestry/platform/internal/folder";
 import type { Logger } from "pino";
 import type { SeenHead } from "../../log/continuity.ts";
 import type { CurrentHead } from "../../log/store/log-store.ts";
-import { describeIsolation } from "../../platform/folder/writer-state.ts";
 import type { Peers } from "../peers/peers.ts";
 import type { Isolation } from "../restricted-mode/isolation.ts";
 import type { LedgerConfig, LedgerDetails, OpenLedger } from "./ledger-config.ts";

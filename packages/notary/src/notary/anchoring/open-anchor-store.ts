@@ -1,9 +1,9 @@
 /** Opens a notary's anchors: `anchors.db`, or the table in its shared database. */
 import type { Signer } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
+import type { Storage } from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
 import { syncHighWaterMark } from "../../log/store/high-water.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { Storage } from "../../platform/db/storage.ts";
 import type { IsAnchorSealed } from "./anchor-seals.ts";
 import { anchorsSchema, migrateAnchors } from "./anchors-schema.ts";
 import { createSqlAnchorStore } from "./sql-anchor-store.ts";

@@ -1,8 +1,8 @@
 /** The `AnchorStore` in a shared database. */
 import { isAttestryError } from "@attestry/core";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "@attestry/ledger";
-import { type Dialect, limitRows } from "../../platform/db/sql/dialect.ts";
-import type { Tables } from "../../platform/db/sql/schema-types.ts";
+import type { Tables } from "@attestry/platform/internal/db";
+import { type Dialect, limitRows } from "@attestry/platform/internal/sql";
 import type { AnchorTables } from "./anchors-schema.ts";
 
 type AnchorRow = AnchorTables["anchor"];

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { encodeProofFile, parseProofFile, withTreeEvidence } from "@attestry/core";
 import type { AnchorStore } from "@attestry/ledger";
 import { pino } from "pino";
-import { randomDigest, startTestServer } from "../../../test-kit/notary.ts";
+import { randomDigest, startTestServer } from "../../../../server/test-kit/notary.ts";
 import { createStoredAnchors } from "./stored-anchors.ts";
 
 test("with many ledgers, a proof still has room for the receipts of the cosigned head and the entry's own", async (t) => {

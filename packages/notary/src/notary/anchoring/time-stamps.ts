@@ -1,6 +1,5 @@
 /** A time stamp authority, which stamps the log's checkpoints on a schedule as a ledger anchors them. */
-import { createRequestPace } from "../../platform/tsa/request-pace.ts";
-import { createTimeStampLedger } from "../../platform/tsa/time-stamp-ledger.ts";
+import { createRequestPace, createTimeStampLedger } from "@attestry/platform/internal/tsa";
 import type { LedgerConfig, OpenLedger, Schedule } from "./ledger-config.ts";
 import { hostOf, scheduleOf } from "./ledger-settings.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { type LatencyHistory, loadLatencyHistory } from "./latency-history.ts";
 
 const start = 1_789_999_200; // the start of an hour, and so of a minute

@@ -7,7 +7,7 @@
 import { runEvery } from "@attestry/core/internal/every";
 import { v, wholeNumber } from "@attestry/core/internal/schema";
 import { writeAtomically } from "@attestry/files";
-import { readSavedJson } from "../../platform/system/saved-file.ts";
+import { readSavedJson } from "@attestry/platform/internal/system";
 
 export interface LatencyHistory {
   /** Records that a registration was answered after this many milliseconds. */

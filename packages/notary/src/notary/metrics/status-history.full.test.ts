@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StatusHistory as HistoryJson } from "@attestry/core/client";
-import { startTestServer } from "../../../test-kit/notary.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
 import type { CoveringAnchor } from "../anchoring/covering-anchor.ts";
 import { createHistory, type HistoryDeps } from "./status-history.ts";
 

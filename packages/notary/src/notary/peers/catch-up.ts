@@ -2,10 +2,10 @@
  * Brings a notary up to date before it answers, since the client's last request may have gone to another notary of the
  * database. Without this, a notary would learn of the others' entries only with its next poll.
  */
+
+import { batchCalls, withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { HeadRange } from "../../log/head-range.ts";
-import { batchCalls } from "../../platform/system/batch-calls.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 
 export interface CatchUp {
   /**

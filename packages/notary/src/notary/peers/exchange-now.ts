@@ -1,5 +1,5 @@
 /** Lets a request see what the other notaries have published just before it, instead of a second ago. */
-import { withTimeout } from "../../platform/system/with-timeout.ts";
+import { withTimeout } from "@attestry/platform/internal/system";
 
 /** A blocked table must not hold up a request, which can go on with what the last heartbeat has brought. */
 const timeoutMs = 3000;

@@ -1,12 +1,10 @@
 /** Opens the notaries' tables in a shared database with the log's keys. */
 import type { KeyChange, Signer } from "@attestry/core";
+import { type Sql, type Storage, watchSilentSessions } from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
+import { version } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { MismatchTracker } from "../../log/map/mismatches.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import { watchSilentSessions } from "../../platform/db/shared/silent-sessions.ts";
-import type { Sql } from "../../platform/db/sql/schema-types.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import { version } from "../../platform/system/version.ts";
 import { createPeers, type Peers, type PeersDeps } from "./peers.ts";
 import { type PeerTables, peersSchema } from "./peers-schema.ts";
 import { createSealedNotes, type SealedNotes } from "./sealed-notes.ts";

@@ -1,9 +1,9 @@
 /** The notaries' own tables. Their rows have the seal of the log's key, not of the notary's own. */
 
+import type { Storage } from "@attestry/platform/internal/db";
+import { createSealCheck } from "@attestry/platform/internal/keys";
 import { readLogPublicKeys } from "../../log/head-signer.ts";
 import { type Collection, type CollectionSources, memoizeBySources } from "../../log/state/collection.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import { createSealCheck } from "../../platform/keys/row-seal.ts";
 import { peersSchema, peerTables, type SealedRow } from "./peers-schema.ts";
 import { isRowSealed } from "./sealed-notes.ts";
 

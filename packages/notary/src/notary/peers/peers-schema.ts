@@ -1,5 +1,5 @@
 /** The tables through which the notaries of a shared database know of each other. A data folder needs none. */
-import type { DatabaseSchema, Migrator } from "../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema, Migrator } from "@attestry/platform/internal/db";
 
 /** A value as JSON, under the seal of the log's key. */
 export interface SealedRow {

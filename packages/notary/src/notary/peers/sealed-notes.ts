@@ -4,8 +4,8 @@
  * their own state, and rewrite missing values.
  */
 import { isAttestryError, type PublicKey, type Signer } from "@attestry/core";
-import type { Sql } from "../../platform/db/sql/schema-types.ts";
-import { createSeal, createSealCheck, type SealCheck, type SealedContent } from "../../platform/keys/row-seal.ts";
+import type { Sql } from "@attestry/platform/internal/db";
+import { createSeal, createSealCheck, type SealCheck, type SealedContent } from "@attestry/platform/internal/keys";
 import type { PeerTables, SealedRow } from "./peers-schema.ts";
 
 /** All methods throw UNAVAILABLE_STORAGE. */

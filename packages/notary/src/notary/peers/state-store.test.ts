@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { v } from "@attestry/core/internal/schema";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import type { SealedNotes } from "./sealed-notes.ts";
 import { loadStateStore, openKeyedNotes, openNote } from "./state-store.ts";
 

@@ -3,8 +3,8 @@
  * no `notes`: there, every note is missing, and writing one does nothing.
  */
 import type { Schema } from "@attestry/core/internal/schema";
+import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import type { SealedNotes } from "./sealed-notes.ts";
 
 export interface StateStore<T> {

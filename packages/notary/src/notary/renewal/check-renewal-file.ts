@@ -13,8 +13,8 @@ import {
   renewalImprint,
   renewalTree,
 } from "@attestry/core/renewal";
+import { openReadOnly } from "@attestry/platform/internal/sqlite";
 import type { LogStore } from "../../log/store/log-store.ts";
-import { openReadOnly } from "../../platform/db/sqlite/read-only.ts";
 import { checkTokenStandalone } from "../anchoring/check-stored-proof.ts";
 import { nativeHash } from "./renewal-sealer.ts";
 import { buildBlockTree, proofsPerBlock, readRenewalBlock } from "./stored-renewals.ts";

@@ -7,10 +7,10 @@ import { AttestryError, encodeCbor, isAttestryError, keyThumbprint, thumbprintUr
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type Covered, renewalTree } from "@attestry/core/renewal";
 import { makeFolder, syncFolder } from "@attestry/files";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { lockFolder } from "@attestry/platform/internal/db";
+import { describeSystemError } from "@attestry/platform/internal/system";
 import { readLogPublicKeys } from "../../log/head-signer.ts";
-import { lockFolder } from "../../platform/db/sqlite/folder-lock-and-errors.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { describeSystemError } from "../../platform/system/system-reason.ts";
 import { nativeHash, type Sealer } from "./renewal-sealer.ts";
 import { renewalsFolder } from "./renewer.ts";
 import {

@@ -9,9 +9,9 @@ import {
   renewalKeyName,
   renewalToBeSigned,
 } from "@attestry/core/renewal";
-import { encodeKeyPem, parseKeyPem } from "../../platform/keys/pkcs8.ts";
-import { readPrivateFile, writePrivateFile } from "../../platform/system/private-file.ts";
-import { requestTimeStamp } from "../../platform/tsa/request-time-stamp.ts";
+import { encodeKeyPem, parseKeyPem } from "@attestry/platform/internal/keys";
+import { readPrivateFile, writePrivateFile } from "@attestry/platform/internal/system";
+import { requestTimeStamp } from "@attestry/platform/internal/tsa";
 
 export interface Sealer {
   readonly hash: RenewalHash;

@@ -28,10 +28,17 @@ import {
   withRenewal,
 } from "@attestry/core/renewal";
 import { testLog } from "../../../../core/test-kit/log.ts";
-import { createIssuer, now, refusal, startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
+import { requestTimeStamp } from "../../../../platform/src/tsa/request-time-stamp.ts";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
+import {
+  createIssuer,
+  now,
+  refusal,
+  startTestServer,
+  temporaryFolder,
+  trustIn,
+} from "../../../../server/test-kit/notary.ts";
 import { serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
-import { requestTimeStamp } from "../../platform/tsa/request-time-stamp.ts";
 import { renewLog } from "./renew-log.ts";
 import { createSealer, nativeHash, type Sealer, type SealerOptions } from "./renewal-sealer.ts";
 

@@ -9,7 +9,7 @@ import {
   readWriterState,
   saveWriterState,
   type WriterState,
-} from "../../platform/folder/writer-state.ts";
+} from "@attestry/platform/internal/folder";
 import type { Peers } from "../peers/peers.ts";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
 import { openNote, type StateStore } from "../peers/state-store.ts";

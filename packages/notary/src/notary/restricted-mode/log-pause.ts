@@ -4,7 +4,7 @@
  * A rehearsal takes no entry under the office's name: one such proof would show a fork, and close the office.
  */
 import { AttestryError } from "@attestry/core";
-import { readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
+import { readUnconfirmedRestores } from "@attestry/platform/internal/folder";
 import { isUndecided, type PendingRestore } from "./pending-restores.ts";
 
 export interface LogPause {

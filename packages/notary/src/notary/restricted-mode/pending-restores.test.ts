@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { stub, testCases } from "../../../test-kit/cases.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { stub, testCases } from "../../../../server/test-kit/cases.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { isUndecided, loadPendingRestores, type PendingRestoresDeps } from "./pending-restores.ts";
 
 testCases(

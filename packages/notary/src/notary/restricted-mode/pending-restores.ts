@@ -5,14 +5,14 @@
  */
 import { createLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
-import { type NotaryState, nextFactVersion } from "../../log/map/notary-state.ts";
-import { saveReopening } from "../../platform/folder/last-reopening.ts";
 import {
   readUnconfirmedRestores,
+  saveReopening,
   saveUnconfirmedRestores,
   type UnconfirmedRestore,
-} from "../../platform/folder/unconfirmed-restores.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+} from "@attestry/platform/internal/folder";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { type NotaryState, nextFactVersion } from "../../log/map/notary-state.ts";
 import type { Peers } from "../peers/peers.ts";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
 import { type KeyedNotes, openKeyedNotes } from "../peers/state-store.ts";

@@ -1,9 +1,9 @@
 /** The log's anchors. */
 import { encodeHex } from "@attestry/core";
 import type { AnchorSummary as AnchorJson, AnchorTargetSummary } from "@attestry/core/client";
+import { commonLimits } from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerStatus } from "../anchoring/ledger-worker.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { startTestServer } from "../../../test-kit/notary.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
 
 test("with a public address, only those who are signed in get a sealed certificate, even without rate limits", async (t) => {
   for (const [options, anonymous] of [

@@ -1,9 +1,9 @@
 /** An entry's certificate for people, as a PDF. */
 import { AttestryError, parseProofFile } from "@attestry/core";
+import { networkOf } from "@attestry/platform/internal/http";
+import { isLoopback } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { printQueueLimits } from "../../pdf/printer.ts";
-import { networkOf } from "../../platform/http/rate-limit.ts";
-import { isLoopback } from "../../platform/system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
 import { isOriginalWithdrawn } from "../original-status.ts";
 import { certificateQuerySchema, indexParamsSchema } from "./entry-schemas.ts";

@@ -11,10 +11,10 @@ import {
   encodeNamedCoseKey,
   keyThumbprint,
 } from "@attestry/core";
+import { commonLimits } from "@attestry/platform/internal/http";
+import { parseIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import { parseIsoTime } from "../../platform/system/iso-time.ts";
 import { summarizeEntries } from "../entry-summaries.ts";
 import { entryPageSchema, entryQuerySchema, entrySchema, indexParamsSchema } from "./entry-schemas.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";

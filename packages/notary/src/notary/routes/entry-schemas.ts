@@ -1,8 +1,7 @@
 /** JSON schemas of the routes that show and search the log's entries. */
 
-import { Type } from "typebox";
-import { entryStatuses } from "../../log/entry-status.ts";
 import {
+  defineResource,
   hashSchema,
   issuerNameSchema,
   noExtraProperties,
@@ -11,8 +10,9 @@ import {
   timeSchema,
   uintSchema,
   withDefault,
-} from "../../platform/http/common-schemas.ts";
-import { defineResource } from "../../platform/http/resource.ts";
+} from "@attestry/platform/internal/http";
+import { Type } from "typebox";
+import { entryStatuses } from "../../log/entry-status.ts";
 
 export const indexParamsSchema = Type.Object({ index: uintSchema }, noExtraProperties);
 

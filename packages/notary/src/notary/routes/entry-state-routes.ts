@@ -1,7 +1,7 @@
 /** The state of many entries in one request, for clients that verify whole folders. */
 import { maxEntryStates } from "@attestry/core/client";
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 const querystring = {

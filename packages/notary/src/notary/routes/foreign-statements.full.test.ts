@@ -18,6 +18,7 @@ import {
 } from "@attestry/core";
 import { fromTlogProof, toTlogProof } from "../../../../core/src/tlog/convert-tlog-proof.ts";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
 import {
   bytesOf,
   createIssuer,
@@ -27,8 +28,7 @@ import {
   signerOf,
   startTestServer,
   trustIn,
-} from "../../../test-kit/notary.ts";
-import { auditData } from "../../app/audit/audit-data.ts";
+} from "../../../../server/test-kit/notary.ts";
 
 /** A value, or its raw encoding if our encoder would write it differently. */
 type Item = CborValue | { readonly hex: string };

@@ -1,8 +1,8 @@
 /** The notary's figures over time, for plots. */
 import type { StatusHistory } from "@attestry/core/client";
+import { commonLimits } from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 import { historyQuerySchema, historySchema } from "./status-schemas.ts";
 

@@ -1,9 +1,8 @@
 /** The log for monitors: C2SP tlog-tiles v0.1.0 (https://c2sp.org/tlog-tiles@v0.1.0) under `/log/`. */
 import { AttestryError, encodeHex, fullWidth, parseTilePath, type TileAddress } from "@attestry/core";
+import { acceptRawBodies, commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { Type } from "typebox";
-import { acceptRawBodies } from "../../platform/http/raw-body.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 

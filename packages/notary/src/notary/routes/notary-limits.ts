@@ -1,5 +1,5 @@
 /** The limits of the notary's own routes. */
-import { KiB, type LimitTable, MiB, rate } from "../../platform/http/route-limit.ts";
+import { KiB, type LimitTable, MiB, rate } from "@attestry/platform/internal/http";
 
 export const notaryLimits: LimitTable<
   "batch" | "statement" | "search" | "otherContent" | "certificate" | "compare" | "health"

@@ -5,11 +5,11 @@
 import { decodeHex, equalBytes } from "@attestry/core";
 import { reservedSignerOf } from "@attestry/core/internal/owners";
 import { manifestContentType } from "@attestry/core/manifest";
+import { noExtraProperties, uintSchema } from "@attestry/platform/internal/http";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
 import { type Static, Type } from "typebox";
 import { type FoundEntry, findAllEntries } from "../../log/find-entries.ts";
-import { noExtraProperties, uintSchema } from "../../platform/http/common-schemas.ts";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import type { Notary } from "../notary.ts";
 import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";

@@ -1,8 +1,8 @@
 /** A notary whose database a newer version has migrated refuses every request, and says why. */
 import { AttestryError } from "@attestry/core";
+import type { Database } from "@attestry/platform/internal/db";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
-import type { Database } from "../../platform/db/shared/shared-database.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 
 /** These paths are still served, so that an operator's monitoring keeps working. */
 const servedPaths: ReadonlySet<string | undefined> = new Set(["/healthz", "/metrics"]);

@@ -26,7 +26,7 @@ import {
   postCose,
   startTestServer,
   trustIn,
-} from "../../../test-kit/notary.ts";
+} from "../../../../server/test-kit/notary.ts";
 import { createGroupedRegistration } from "../group-statements.ts";
 
 test("a batch is answered in order, and a bad statement does not affect the others", async (t) => {

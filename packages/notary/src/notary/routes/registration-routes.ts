@@ -3,12 +3,15 @@
  * once the entries are durable.
  */
 import { AttestryError, CborWriter, decodeCbor, encodeCbor } from "@attestry/core";
+import {
+  acceptRawBodies,
+  formatCount,
+  logRefusals,
+  statementMediaTypes,
+  toRefusal,
+} from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { formatCount } from "../../platform/http/format-limits.ts";
-import { toRefusal } from "../../platform/http/problem.ts";
-import { acceptRawBodies, statementMediaTypes } from "../../platform/http/raw-body.ts";
-import { logRefusals } from "../../platform/http/security-hook.ts";
 import { createGroupedRegistration } from "../group-statements.ts";
 import type { RegistrationResult } from "../register-statements.ts";
 import { requestOriginOf } from "./certificate-routes.ts";

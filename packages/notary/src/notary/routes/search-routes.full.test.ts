@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { EntryPage } from "@attestry/core/client";
-import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
-import { createIssuer } from "../../../test-kit/notary.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
+import { tokenWith } from "../../../../registers/test-kit/register.ts";
+import { randomContent, startVaultServer } from "../../../../server/test-kit/http/vault.ts";
+import { createIssuer } from "../../../../server/test-kit/notary.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 import { numberVariants } from "../../log/number-variants.ts";
 

@@ -7,8 +7,8 @@ import { sign } from "node:crypto";
 import { encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import { answerHeaders, answerToBeSigned, certifyAnswerKey, signedRoutes } from "@attestry/core/answers";
 import { createLock } from "@attestry/core/lock";
+import { generatePrivateKey, publicKeyOf } from "@attestry/platform/internal/keys";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { generatePrivateKey, publicKeyOf } from "../../platform/keys/pkcs8.ts";
 import type { Notary } from "../notary.ts";
 
 /** The lifetime of a key that signs responses. */

@@ -1,8 +1,9 @@
 /** Routes for status proofs (docs/format/map.md). */
+
+import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { minRootAgeSeconds } from "../../log/status/map-roots.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 import { indexParamsSchema } from "./entry-schemas.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 

@@ -2,12 +2,10 @@
 
 import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
 import type { LogGap, NotaryStatus, StatusAnswer } from "@attestry/core/client";
+import { commonLimits, optionalTokenSecurity } from "@attestry/platform/internal/http";
+import { toIsoTime, version } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Gap } from "../../log/freshness.ts";
-import { optionalTokenSecurity } from "../../platform/http/common-schemas.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { version } from "../../platform/system/version.ts";
 import type { Notary } from "../notary.ts";
 import { earliestBackupTime } from "../restricted-mode/pending-restores.ts";
 import { toLedgerJson } from "./anchor-routes.ts";

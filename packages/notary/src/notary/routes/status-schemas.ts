@@ -1,15 +1,15 @@
 /** JSON schemas of the log's status, its history and its anchors. */
 
-import { Type } from "typebox";
 import {
+  defineResource,
   hashSchema,
   noExtraProperties,
   oneOf,
   timeSchema,
   uintSchema,
   withDefault,
-} from "../../platform/http/common-schemas.ts";
-import { defineResource } from "../../platform/http/resource.ts";
+} from "@attestry/platform/internal/http";
+import { Type } from "typebox";
 
 export const historyQuerySchema = Type.Object(
   {

@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { stub, testCases } from "../../../test-kit/cases.ts";
+import { stub, testCases } from "../../../../server/test-kit/cases.ts";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
 import { createPaceStore } from "./pace-store.ts";
 

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
-import { readPrivateFile, replacePrivateFile } from "../../platform/system/private-file.ts";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
 import type { SealedNotes } from "../peers/sealed-notes.ts";
 import { openNote, type StateStore } from "../peers/state-store.ts";
 

@@ -2,21 +2,18 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, type Signer } from "@attestry/core";
-import { pino } from "pino";
 import {
   checkNoNotary,
   createDataFolder,
   type DataFolder,
   witnessKeyFiles,
-} from "../../platform/folder/data-folder.ts";
-import { warnOfNetworkShare } from "../../platform/folder/network-share.ts";
-import type { HttpOptions } from "../../platform/http/create-http.ts";
-import { listen, stopServer } from "../../platform/http/listen.ts";
-import { replaceTls, type Tls } from "../../platform/http/tls.ts";
-import { openOrCreateSigner } from "../../platform/keys/file-signer.ts";
-import { checkFipsProvider } from "../../platform/keys/fips.ts";
-import type { LegacyMarkerReader } from "../../platform/keys/marker-file.ts";
-import { isLoopback } from "../../platform/system/loopback.ts";
+} from "@attestry/platform/internal/data-folder";
+import { warnOfNetworkShare } from "@attestry/platform/internal/folder";
+import { type HttpOptions, listen, stopServer } from "@attestry/platform/internal/http-server";
+import { checkFipsProvider, type LegacyMarkerReader, openOrCreateSigner } from "@attestry/platform/internal/keys";
+import { isLoopback } from "@attestry/platform/internal/system";
+import { replaceTls, type Tls } from "@attestry/platform/internal/tls";
+import { pino } from "pino";
 import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
 import { createWitnessApp } from "./witness-app.ts";
 import { loadWitnessName } from "./witness-name.ts";

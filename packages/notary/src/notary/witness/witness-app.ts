@@ -1,9 +1,8 @@
 /** A witness server's HTTP interface: the routes of every witness, and a page for people. */
 import type { Readable } from "node:stream";
+import { createTrafficLimiter, type RateLimit } from "@attestry/platform/internal/http";
+import { createHttp, type HttpOptions } from "@attestry/platform/internal/http-server";
 import type { FastifyInstance } from "fastify";
-import { createHttp, type HttpOptions } from "../../platform/http/create-http.ts";
-import type { RateLimit } from "../../platform/http/rate-limit.ts";
-import { createTrafficLimiter } from "../../platform/http/traffic-limiter.ts";
 import { hashText } from "./pairing/pairing-protocol.ts";
 import type { Witness } from "./witness.ts";
 import { sendWitnessPage, witnessPageQuery } from "./witness-page.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { startTestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { startWitness } from "./start-witness.ts";
 
 test("a witness keeps its name, also one that only an earlier version's checkpoints show", async (t) => {

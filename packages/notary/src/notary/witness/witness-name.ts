@@ -13,8 +13,8 @@ import {
   signatureType,
 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { readPrivateFile, replacePrivateFile } from "../../platform/system/private-file.ts";
 import type { WitnessState } from "./witness-state.ts";
 
 export interface WitnessNameDeps {

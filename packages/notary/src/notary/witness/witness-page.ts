@@ -4,11 +4,10 @@
  */
 
 import { encodeHex } from "@attestry/core";
+import { escapeHtml, sendPlainPage, uncheckedSchema } from "@attestry/platform/internal/http";
 import type { FastifyReply } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { uncheckedSchema } from "../../platform/http/common-schemas.ts";
-import { escapeHtml, sendPlainPage } from "../../platform/http/plain-page.ts";
 import type { Witness } from "./witness.ts";
 import { pageScript } from "./witness-page-script.ts";
 

@@ -4,10 +4,9 @@
  */
 
 import { AttestryError, decodeBase64, decodeUtf8, encodeSignatureLines, maxKeyChanges } from "@attestry/core";
+import { acceptRawBodies, createBodyMemoryBudget, type RouteLimit } from "@attestry/platform/internal/http";
 import type { FastifyContextConfig, FastifyInstance, FastifyReply } from "fastify";
 import { Type } from "typebox";
-import { acceptRawBodies, createBodyMemoryBudget } from "../../platform/http/raw-body.ts";
-import type { RouteLimit } from "../../platform/http/route-limit.ts";
 import { hashText } from "./pairing/pairing-protocol.ts";
 import type { AddCheckpointResponse, Witness } from "./witness.ts";
 

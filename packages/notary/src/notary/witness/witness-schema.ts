@@ -1,5 +1,5 @@
 /** The tables of `witness.db`. */
-import type { DatabaseSchema, Migrator } from "../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema, Migrator } from "@attestry/platform/internal/db";
 
 export interface WitnessTables {
   heads: { origin: string; size: number; root_hash: Uint8Array; note: string };

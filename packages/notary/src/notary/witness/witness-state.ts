@@ -4,9 +4,9 @@ import type { KeyHistory } from "@attestry/core";
 import { equalBytes } from "@attestry/core";
 import { type Schema, v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
-import { putRows } from "../../platform/db/sql/write-rows.ts";
-import { openSqliteTables } from "../../platform/db/sqlite/sqlite-tables.ts";
-import { parseStoredJson } from "../../platform/system/stored-json.ts";
+import { putRows } from "@attestry/platform/internal/db";
+import { openSqliteTables } from "@attestry/platform/internal/sql";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 import { witnessSchema } from "./witness-schema.ts";
 
 export interface WitnessedHead {

@@ -9,10 +9,9 @@ import { AttestryError, type KeyHistory, keysFingerprint, type PublicKey, type S
 import { runEvery } from "@attestry/core/internal/every";
 import { v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
+import { createMarkerWriter, createSeal, type LegacyMarkerReader, readMarker } from "@attestry/platform/internal/keys";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { createMarkerWriter, type LegacyMarkerReader, readMarker } from "../../platform/keys/marker-file.ts";
-import { createSeal } from "../../platform/keys/row-seal.ts";
-import { parseStoredJson } from "../../platform/system/stored-json.ts";
 import type { WitnessState } from "./witness-state.ts";
 
 export interface LogWatermark {

@@ -29,6 +29,8 @@ import {
   verify,
 } from "@attestry/core";
 import { pino } from "pino";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
+import { startServer } from "../../../../server/src/app/server.ts";
 import {
   bytesOf,
   postCbor,
@@ -38,9 +40,7 @@ import {
   startTestServer,
   temporaryFolder,
   trustIn,
-} from "../../../test-kit/notary.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { startServer } from "../../app/server.ts";
+} from "../../../../server/test-kit/notary.ts";
 import { type RunningWitness, startWitness } from "./start-witness.ts";
 import { openWitnessState } from "./witness-state.ts";
 

@@ -20,7 +20,7 @@ import {
   parseCertificate,
   tag,
 } from "@attestry/core/timestamp";
-import { serialOf } from "../../platform/tsa/signed-data.ts";
+import { serialOf } from "@attestry/platform/internal/tsa";
 
 export interface CertificateStatus {
   readonly isRevoked: boolean;

@@ -17,13 +17,16 @@ import { noOpenssl } from "../../../../core/test-kit/openssl.ts";
 import { filledForm, testPdf } from "../../../../core/test-kit/pdf.ts";
 import { positions } from "../../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { type AgencyCertificate, startCertificateAuthority } from "../../../test-kit/certificate-authority.ts";
+import { createFileSigner } from "../../../../platform/src/keys/file-signer.ts";
+import { createNotaryAuthority } from "../../../../platform/src/tsa/notary-authority.ts";
+import { encodeEcdsaSignature } from "../../../../platform/src/tsa/signed-data.ts";
+import {
+  type AgencyCertificate,
+  startCertificateAuthority,
+} from "../../../../platform/test-kit/certificate-authority.ts";
+import { upgradeAuthorityRoot } from "../../../../server/src/app/upgrade/tsa-root.ts";
 import { checkedSigner, signaturesOf } from "../../../test-kit/pdf-signatures.ts";
 import { day, now, testSigner } from "../../../test-kit/tsa.ts";
-import { upgradeAuthorityRoot } from "../../app/upgrade/tsa-root.ts";
-import { createFileSigner } from "../../platform/keys/file-signer.ts";
-import { createNotaryAuthority } from "../../platform/tsa/notary-authority.ts";
-import { encodeEcdsaSignature } from "../../platform/tsa/signed-data.ts";
 import {
   addToPdf,
   createInProcessStamper,

@@ -13,7 +13,7 @@ import {
   parseTimeStampToken,
 } from "@attestry/core/timestamp";
 import { checkChain, orderChain } from "@attestry/core/x509";
-import { encodeAttribute, encodeSignedData, hashAlgorithmOf } from "../../platform/tsa/signed-data.ts";
+import { encodeAttribute, encodeSignedData, hashAlgorithmOf } from "@attestry/platform/internal/tsa";
 import type { PdfEditor } from "./pdf/pdf-editor.ts";
 import { type CrlSource, createRevocationCache, type RevocationData } from "./revocation-data.ts";
 import { addAppearance, addSignature, separateAnnotations } from "./signature-field.ts";

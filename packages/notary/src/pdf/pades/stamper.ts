@@ -1,8 +1,7 @@
 /** The time stamp authority of a signature: a notary's own, in its process or over HTTP, or any other. */
 import { parsePemCertificates } from "@attestry/core";
 import { encodeTimeStampRequest, type Imprint, parseTimeStampResponse } from "@attestry/core/timestamp";
-import type { NotaryAuthority } from "../../platform/tsa/notary-authority.ts";
-import { requestTimeStamp } from "../../platform/tsa/request-time-stamp.ts";
+import { type NotaryAuthority, requestTimeStamp } from "@attestry/platform/internal/tsa";
 import { download } from "./download.ts";
 import type { CrlSource } from "./revocation-data.ts";
 

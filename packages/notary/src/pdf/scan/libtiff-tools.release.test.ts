@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { inflateSync } from "node:zlib";
 import fc from "fast-check";
 import { runs } from "../../../../core/test-kit/runs.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { type TiffPicture, writeTiff } from "../../../test-kit/write-tiff.ts";
 import { renderPagePng } from "./render-pages.ts";
 import { convertTiffToPdf } from "./tiff.ts";

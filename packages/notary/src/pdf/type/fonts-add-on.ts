@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { addOns, findAddOn, loadAddOn } from "../../platform/system/add-ons.ts";
+import { addOns, findAddOn, loadAddOn } from "@attestry/platform/internal/add-ons";
 
 /** Lengths are in the font's units. */
 export interface ShapedGlyph {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
+import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { encodeBigintArray, encodeByteaArray } from "./binary-arrays.ts";
 import { openDatabase } from "./postgres-database.ts";
 

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { pino } from "pino";
-import { issue, noon, pem } from "../../../../../core/test-kit/certificates.ts";
-import { refusal, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
+import { issue, noon, pem } from "../../../../core/test-kit/certificates.ts";
+import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { openDatabase } from "./postgres-database.ts";
 
 const postgres = postgresForTests();

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
-import { refusal, temporaryFolder } from "../../../../test-kit/notary.ts";
+import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { isDatabaseUrl, parseDatabaseUrl } from "./postgres-url.ts";
 
 test("an address contains host, port, database, user and password, each decoded", () => {
@@ -82,7 +82,7 @@ test("a notary on embedded storage does not load the driver", (t) => {
   const folder = temporaryFolder(t);
   const script = `
     import Module from "node:module";
-    const { createNotary } = await import(${JSON.stringify(join(import.meta.dirname, "../../../index.ts"))});
+    const { createNotary } = await import(${JSON.stringify(join(import.meta.dirname, "../../../../server/src/index.ts"))});
     const notary = await createNotary({ data: ${JSON.stringify(folder)} });
     await notary.close();
     console.log(JSON.stringify(Object.keys(Module._cache).filter((path) => /node_modules.pg\\W/.test(path))));

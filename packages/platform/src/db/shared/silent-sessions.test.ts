@@ -1,8 +1,8 @@
 /** What a notary sends to SQL Server about locks and silent sessions, against a stand-in that records the statements. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { NamedStatement } from "../../../../test-kit/sqlserver/named-statement.ts";
-import { recordingDatabase } from "../../../../test-kit/sqlserver/recorder.ts";
+import type { NamedStatement } from "../../../test-kit/sqlserver/named-statement.ts";
+import { recordingDatabase } from "../../../test-kit/sqlserver/recorder.ts";
 import { endSilentSessionsSql, watchSilentSessions } from "./silent-sessions.ts";
 import { tryLock } from "./transaction-lock.ts";
 

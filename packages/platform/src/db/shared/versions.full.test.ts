@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { runEvery } from "@attestry/core/internal/every";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
+import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { version } from "../../system/version.ts";
 import { openDatabase } from "../postgres/postgres-database.ts";
 import type { DatabaseSchema, Migration } from "../sql/schema-types.ts";

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import type { DatabaseSchema, Sql } from "../sql/schema-types.ts";
 import { insertRows } from "../sql/write-rows.ts";
 import { maxWalBytes } from "./bulk-writer.ts";

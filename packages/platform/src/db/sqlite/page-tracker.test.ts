@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { openPageTracker } from "./page-tracker.ts";
 
 /** A database, and a copy of its pages that only the tracker keeps up to date. */

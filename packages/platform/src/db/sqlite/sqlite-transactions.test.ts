@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import type { DatabaseSchema } from "../sql/schema-types.ts";
 import { createSqliteTables } from "./sqlite-tables.ts";
 

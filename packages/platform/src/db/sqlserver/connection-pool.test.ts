@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { refusal } from "../../../../test-kit/notary.ts";
+import { refusal } from "../../../../server/test-kit/notary.ts";
 import { type ConnectionPool, createConnectionPool } from "./connection-pool.ts";
 import type { SqlServerConnection } from "./sqlserver-driver.ts";
 

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
-import { refusal, temporaryFolder } from "../../../../test-kit/notary.ts";
+import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { isSqlServerUrl, parseSqlServerUrl } from "./sqlserver-url.ts";
 
 test("an address contains host, port, database, user and password, each decoded; without a user Entra ID is used", () => {

@@ -13,9 +13,9 @@ import { createAccount, deployContract } from "@attestry/ledger/evm";
 import type { Locator, Page } from "playwright-core";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
 import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
+import { evmLedger } from "../../../../notary/src/notary/anchoring/evm/evm-ledger.ts";
+import { startWitness } from "../../../../notary/src/notary/witness/start-witness.ts";
 import type { ServerOptions } from "../../../../server/src/app/server.ts";
-import { evmLedger } from "../../../../server/src/notary/anchoring/evm/evm-ledger.ts";
-import { startWitness } from "../../../../server/src/notary/witness/start-witness.ts";
 import {
   claimsOf,
   createIssuer,

@@ -15,8 +15,8 @@ import {
 import { parseCertificate } from "@attestry/core/x509";
 import { openSqliteAnchorStore } from "@attestry/ledger";
 import { issue } from "../../../../core/test-kit/certificates.ts";
-import { startWitness } from "../../../../server/src/notary/witness/start-witness.ts";
-import { storedAnchor } from "../../../../server/test-kit/anchoring.ts";
+import { startWitness } from "../../../../notary/src/notary/witness/start-witness.ts";
+import { storedAnchor } from "../../../../notary/test-kit/anchoring.ts";
 import { now, type TestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,

@@ -6,10 +6,10 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { encodeUtf8 } from "@attestry/core";
 import { run } from "../../../../cli/test-kit/program.ts";
-import { startDiscloser, wishFor } from "../../../../server/test-kit/disclosure.ts";
+import { startDiscloser, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { pairOffices, startOffice } from "../../../../server/test-kit/pairing.ts";
-import { waitUntil } from "../../../../server/test-kit/postgres/until.ts";
 import { builtPortal, look, openBrowser, openPage } from "../../../test-kit/browser.ts";
 import { checkFolder, unzip } from "../../../test-kit/disclosure.ts";
 

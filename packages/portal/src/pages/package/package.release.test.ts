@@ -7,8 +7,8 @@ import { encodeBase64Url, encodeHex, encodeUtf8, keyThumbprint, sha256 } from "@
 import { draftTrustFile, formatTrustFile, trustSourcesFromStatus } from "@attestry/core/internal/trust-draft";
 import { manifestContentType } from "@attestry/core/manifest";
 import { run } from "../../../../cli/test-kit/program.ts";
-import { describeStatus } from "../../../../server/src/notary/routes/status-routes.ts";
-import { startDiscloser, wishFor } from "../../../../server/test-kit/disclosure.ts";
+import { startDiscloser, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
+import { describeStatus } from "../../../../notary/src/notary/routes/status-routes.ts";
 import { startTestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { builtPortal, look, openBrowser, openPage } from "../../../test-kit/browser.ts";
 import { checkFolder, disclose, openFromDisk, unzip } from "../../../test-kit/disclosure.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient, type OldRecord } from "@attestry/core/client";
 import type { Page } from "playwright-core";
-import { hashOf, tokenWith } from "../../../../server/test-kit/register.ts";
+import { hashOf, tokenWith } from "../../../../registers/test-kit/register.ts";
 import { look, openBrowser, startPortal } from "../../../test-kit/browser.ts";
 import { fill } from "../../../test-kit/office/day.ts";
 import { openOwnPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";

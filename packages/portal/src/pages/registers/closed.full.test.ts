@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import { partyOf } from "@attestry/core/register";
+import { countyAt, createPeople, populate } from "../../../../registers/test-kit/county.ts";
+import { hashOf } from "../../../../registers/test-kit/register.ts";
 import { signerOf, startTestServer } from "../../../../server/test-kit/notary.ts";
-import { hashOf } from "../../../../server/test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../../server/test-kit/registers/county.ts";
 import { builtPortal, checkAccessibility, openBrowser, screenshot } from "../../../test-kit/browser.ts";
 import { openPhone } from "../../../test-kit/passkeys.ts";
 

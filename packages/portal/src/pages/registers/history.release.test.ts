@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { type Change, nameFieldOf } from "@attestry/core/register";
 import { run, temporaryHome } from "../../../../cli/test-kit/program.ts";
-import type { Person } from "../../../../server/test-kit/register.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../server/test-kit/registers/county.ts";
+import { countyAt, createPeople, opening, populate } from "../../../../registers/test-kit/county.ts";
+import type { Person } from "../../../../registers/test-kit/register.ts";
 import { look, openPage, startPortal } from "../../../test-kit/browser.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
 

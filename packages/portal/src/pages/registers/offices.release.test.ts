@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
-import { createPerson, startRegister } from "../../../../server/test-kit/register.ts";
+import { createPerson, startRegister } from "../../../../registers/test-kit/register.ts";
 import { builtPortal, look, openBrowser } from "../../../test-kit/browser.ts";
 import { sharedLinkOn } from "../../../test-kit/office/day.ts";
 import { openOwnPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";

@@ -5,7 +5,7 @@ import { parseProfile } from "@attestry/core/internal/register";
 import { recordTitleOf } from "./record-title.ts";
 
 function titleOf(template: string, values: Record<string, string | undefined>, language = "en"): string | undefined {
-  const path = new URL(`../../../../server/templates/${template}/profile.json`, import.meta.url);
+  const path = new URL(`../../../../registers/templates/${template}/profile.json`, import.meta.url);
   const fields = Object.entries(values).map(([name, value]) => ({ name, digest: "", ...(value && { value }) }));
   return recordTitleOf(parseProfile(readFileSync(path, "utf8")), { number: "2026-000002", fields }, language);
 }

@@ -6,8 +6,8 @@ import { type TestContext, test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { partyOf, signApproval } from "@attestry/core/register";
 import type { Page } from "playwright-core";
+import { createPerson, startRegister } from "../../../../registers/test-kit/register.ts";
 import { signerOf, type TestServer } from "../../../../server/test-kit/notary.ts";
-import { createPerson, startRegister } from "../../../../server/test-kit/register.ts";
 import {
   builtPortal,
   checkAccessibility,

@@ -5,9 +5,9 @@ import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import { partyOf } from "@attestry/core/register";
 import type { Page } from "playwright-core";
-import { defaultStrangerLimits } from "../../../../server/src/features/registers/store/state/stranger-quota.ts";
+import { defaultStrangerLimits } from "../../../../registers/src/store/state/stranger-quota.ts";
+import { createPerson, type Person, startRegister } from "../../../../registers/test-kit/register.ts";
 import { signerOf } from "../../../../server/test-kit/notary.ts";
-import { createPerson, type Person, startRegister } from "../../../../server/test-kit/register.ts";
 import {
   builtPortal,
   checkAccessibility,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createStaffClient, type OfficeChange } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../../server/test-kit/access/staff.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../test-kit/browser.ts";
 import { acceptInvitation, goTo } from "../../../test-kit/people.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../../server/test-kit/access/staff.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../test-kit/browser.ts";
 
 test("signing in, and staying signed in", async (t) => {

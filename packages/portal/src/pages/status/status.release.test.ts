@@ -4,10 +4,10 @@ import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { openSqliteAnchorStore } from "@attestry/ledger";
-import { startWitness } from "../../../../server/src/notary/witness/start-witness.ts";
+import { startWitness } from "../../../../notary/src/notary/witness/start-witness.ts";
+import { tokenWith } from "../../../../registers/test-kit/register.ts";
 import type { TestServer } from "../../../../server/test-kit/notary.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
-import { tokenWith } from "../../../../server/test-kit/register.ts";
 import { edit } from "../../../../server/test-kit/tampering.ts";
 import {
   checkAccessibility,

@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Role } from "../../../../server/src/access/roles.ts";
+import type { Role } from "../../../../notary/src/access/roles.ts";
 import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
-import { startDiscloser, wishFor } from "../../../../server/test-kit/disclosure.ts";
-import { ownedPapersRegisters, storeOwnedPapers } from "../../../../server/test-kit/vault/owned-papers.ts";
+import { startDiscloser, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
+import { ownedPapersRegisters, storeOwnedPapers } from "../../../../vault/test-kit/owned-papers.ts";
 import { builtPortal, checkAccessibility, openBrowser, openPage, screenshot } from "../../../test-kit/browser.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
 

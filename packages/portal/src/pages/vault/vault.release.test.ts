@@ -5,7 +5,7 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Page, Request } from "playwright-core";
-import type { Role } from "../../../../server/src/access/roles.ts";
+import type { Role } from "../../../../notary/src/access/roles.ts";
 import { startVaultServer, type VaultServer } from "../../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import {

@@ -7,9 +7,9 @@ import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import PDFDocument from "pdfkit";
 import { encode } from "uqr";
+import { officeAt, paper, startInstruments } from "../../../../registers/test-kit/counter.ts";
 import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
-import { officeAt, paper, startInstruments } from "../../../../server/test-kit/registers/counter.ts";
 import { builtPortal, look, openPage } from "../../../test-kit/browser.ts";
 
 const missingTool = ["qpdf", "pdftoppm"].find((tool) => spawnSync(tool, ["--help"]).error !== undefined);

@@ -1,9 +1,13 @@
 /** The events of applications, and the alerts about them, as collections. The log does not prove their ids. */
 
-import { memoizeBySources } from "../../../../log/state/collection.ts";
-import { type ItemCollection, unaccountedFinding, unproved } from "../../../../log/state/item-collections.ts";
-import { findByIds } from "../../../../log/state/items.ts";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import {
+  findByIds,
+  type ItemCollection,
+  memoizeBySources,
+  unaccountedFinding,
+  unproved,
+} from "@attestry/notary/internal/collections";
+import { selectRows } from "@attestry/platform/internal/sql";
 import type { NewsItem, StoredApplication } from "../../store/register-store.ts";
 import { parseApplication, type RegisterApplication } from "../../store/state/application-state.ts";
 import {

@@ -1,5 +1,5 @@
 import { encodeHex } from "@attestry/core";
-import type { CollectionDeclaration } from "../../../../log/state/collection.ts";
+import type { CollectionDeclaration } from "@attestry/notary/internal/collections";
 import { registersSchema } from "../../store/tables/register-schema.ts";
 
 /** A table of the registers whose rows are named by their keys. */

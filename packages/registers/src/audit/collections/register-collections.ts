@@ -9,20 +9,21 @@ import {
   rulesContentType,
   stepContentType,
 } from "@attestry/core/register";
-import type { Collection } from "../../../../log/state/collection.ts";
-import { type DocumentDeclaration, defineDocumentCollections } from "../../../../log/state/document-collections.ts";
 import {
+  type Collection,
+  type DocumentDeclaration,
+  defineDocumentCollections,
   defineItemCollections,
+  findByIds,
+  type ItemDefinition,
+  parseOwnStatement,
   type ScannedCollections,
   unaccountedFinding,
   withItemScan,
   withRecheck,
-} from "../../../../log/state/item-collections.ts";
-import { findByIds, type ItemDefinition } from "../../../../log/state/items.ts";
-import { parseOwnStatement } from "../../../../log/state/journal.ts";
-import { readPages } from "../../../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql } from "../../../../platform/db/sql/schema-types.ts";
-import { hasRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+} from "@attestry/notary/internal/collections";
+import type { AnyTables, Sql } from "@attestry/platform/internal/db";
+import { hasRows, readPages, selectRows } from "@attestry/platform/internal/sql";
 import { emptyIfThrows } from "../../store/state/index-updater.ts";
 import { isLogged, parseHistoryStep } from "../../store/state/prove-history.ts";
 import { itemKinds } from "../../store/tables/item-kinds.ts";

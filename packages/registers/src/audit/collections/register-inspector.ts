@@ -1,16 +1,20 @@
 /** What the audit and the repair compare the registers' rows with. */
 import { equalBytes, sha256 } from "@attestry/core";
-import type { Fact, NotaryState } from "../../../../log/map/notary-state.ts";
-import type { TablesOf } from "../../../../log/state/collection.ts";
-import type { DocumentSources } from "../../../../log/state/document-collections.ts";
-import { type ItemSources, unproved } from "../../../../log/state/item-collections.ts";
-import { factNameOf, type ItemId, matchesFact } from "../../../../log/state/item-facts.ts";
-import { findByIds } from "../../../../log/state/items.ts";
-import { waitForOtherWriters } from "../../../../log/state/write-queue.ts";
-import { readPages } from "../../../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql } from "../../../../platform/db/sql/schema-types.ts";
-import { selectMax } from "../../../../platform/db/sql/simple-queries.ts";
-import { createSealCheck, type SealCheck } from "../../../../platform/keys/row-seal.ts";
+import {
+  type DocumentSources,
+  factNameOf,
+  findByIds,
+  type ItemId,
+  type ItemSources,
+  matchesFact,
+  type TablesOf,
+  unproved,
+  waitForOtherWriters,
+} from "@attestry/notary/internal/collections";
+import type { Fact, NotaryState } from "@attestry/notary/internal/map";
+import type { AnyTables, Sql } from "@attestry/platform/internal/db";
+import { createSealCheck, type SealCheck } from "@attestry/platform/internal/keys";
+import { readPages, selectMax } from "@attestry/platform/internal/sql";
 import type { ItemKind, ItemValues, RegisterStore } from "../../store/register-store.ts";
 import type { KeyedSecrets } from "../../store/secrets/secrets.ts";
 import {

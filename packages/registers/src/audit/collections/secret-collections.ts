@@ -5,15 +5,15 @@
 import { decodeHex, encodeHex, equalBytes } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import { nameFieldOf } from "@attestry/core/register";
-import type { RowExpectation } from "../../../../log/state/collection.ts";
 import {
   type ItemCollection,
+  type ItemId,
   type ItemPage,
+  type RowExpectation,
   unaccountedFinding,
   unproved,
-} from "../../../../log/state/item-collections.ts";
-import type { ItemId } from "../../../../log/state/item-facts.ts";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+} from "@attestry/notary/internal/collections";
+import { selectRows } from "@attestry/platform/internal/sql";
 import type { StoredApplication } from "../../store/register-store.ts";
 import {
   describeItem,

@@ -24,7 +24,7 @@ import {
   recordsOf,
   stepContentType,
 } from "@attestry/core/register";
-import type { NotaryState } from "../../../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import { parcelsOpenedBy, type RegisterStore } from "../../store/register-store.ts";
 import { parseHistoryStep } from "../../store/state/prove-history.ts";
 import type { RegisterTally } from "../../store/state/register-facts.ts";

@@ -6,13 +6,10 @@
 import { rmSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { type Collection, digestOf, type ItemId, repairCollections } from "@attestry/notary/internal/collections";
+import type { RepairOutcome, SaveEvidence, Storage } from "@attestry/platform/internal/db";
 import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { Collection } from "../../../../log/state/collection.ts";
-import { digestOf, type ItemId } from "../../../../log/state/item-facts.ts";
-import { repairCollections } from "../../../../log/state/repair-collections.ts";
-import type { RepairOutcome, SaveEvidence } from "../../../../platform/db/repair-result.ts";
-import type { Storage } from "../../../../platform/db/storage.ts";
 import { openRegisterStore } from "../../store/register-store.ts";
 import { createSecretsKey, loadExistingSecrets } from "../../store/secrets/secrets-key.ts";
 import { createBlinding } from "../../store/state/blinding.ts";

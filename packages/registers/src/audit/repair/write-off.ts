@@ -5,9 +5,8 @@
  */
 
 import { recordsOf } from "@attestry/core/register";
-import { unproved } from "../../../../log/state/item-collections.ts";
-import { factNameOf, type ItemId } from "../../../../log/state/item-facts.ts";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { factNameOf, type ItemId, unproved } from "@attestry/notary/internal/collections";
+import { selectRows } from "@attestry/platform/internal/sql";
 import { parcelsOpenedBy } from "../../store/register-store.ts";
 import { isDecided, isPending, parseApplication } from "../../store/state/application-state.ts";
 import type { LogFacts } from "../../store/state/start-registers.ts";

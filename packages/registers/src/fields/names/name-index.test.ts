@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { runs } from "../../../../../../core/test-kit/runs.ts";
-import { inventName, namePairs, personArbitrary } from "../../../../../test-kit/registers/name-pairs.ts";
+import { runs } from "../../../../core/test-kit/runs.ts";
+import { inventName, namePairs, personArbitrary } from "../../../test-kit/name-pairs.ts";
 import { compareNames, parseName } from "./compare-names.ts";
 import { createStoredNameIndex, createTypedNameIndex } from "./name-index.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type Change, encodeStep, shippedRules } from "@attestry/core/register";
-import { clientOf, createPerson, startRegister } from "../../../../../test-kit/register.ts";
+import { clientOf, createPerson, startRegister } from "../../../test-kit/register.ts";
 
 test("in a closed register, a damaged record takes away no right in a step's other records", async (t) => {
   const { server, registrar, administrator, anybody, apply, surveyor } = await startRegister(t);

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApplicationState } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { clientOf, createPerson, hashOf, type Person } from "../../../../../test-kit/register.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../../test-kit/registers/county.ts";
-import { daysAgo } from "../../../../../test-kit/registers/vital.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening, populate } from "../../../test-kit/county.ts";
+import { clientOf, createPerson, hashOf, type Person } from "../../../test-kit/register.ts";
+import { daysAgo } from "../../../test-kit/vital.ts";
 
 test("the audience of an application", async (t) => {
   const server = await startTestServer(t);

@@ -4,10 +4,10 @@ import { test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import { removedValue } from "@attestry/core/internal/register";
-import { postJson, startTestServer } from "../../../../../test-kit/notary.ts";
-import { clientOf, tokenWith } from "../../../../../test-kit/register.ts";
-import { createPeople } from "../../../../../test-kit/registers/county.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../../test-kit/registers/vital.ts";
+import { postJson, startTestServer } from "../../../../server/test-kit/notary.ts";
+import { createPeople } from "../../../test-kit/county.ts";
+import { clientOf, tokenWith } from "../../../test-kit/register.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../test-kit/vital.ts";
 
 const people = createPeople();
 const { officer, senior, clerk, judge, mother, neighbour } = people;

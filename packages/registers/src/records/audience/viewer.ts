@@ -1,7 +1,7 @@
 /** The person or program that makes a request. The rule file's `visibility` says what they may see. */
 
 import type { RegisterParty } from "@attestry/core/register";
-import { can, type Principal } from "../../../../access/roles.ts";
+import { can, type Principal } from "@attestry/notary/internal/access";
 import { listRemovals, type Removal } from "../../store/state/agreed-rules.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 

@@ -18,8 +18,8 @@ import {
   type Step,
   signPaper,
 } from "@attestry/core/register";
-import { buildExtractLink, paperFactsOf, remainingQrBytes } from "../../../../pdf/extract-code.ts";
-import type { Certifier } from "../../../../pdf/record-certificate.ts";
+import type { Certifier } from "@attestry/notary/internal/pdf";
+import { buildExtractLink, paperFactsOf, remainingQrBytes } from "@attestry/notary/internal/pdf-text";
 import { readProfile } from "../../store/state/profile-store.ts";
 import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";

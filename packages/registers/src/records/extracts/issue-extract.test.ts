@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { type Evidence, encodeProofFile, parseProofFile, sha256, verify, withTreeEvidence } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { encodeHistory, type History, parseHistory } from "@attestry/core/register";
-import { startTestServer, trustIn } from "../../../../../test-kit/notary.ts";
+import { startTestServer, trustIn } from "../../../../server/test-kit/notary.ts";
 
 test("a missing, foreign or edited history is reported", async (t) => {
   const server = await startTestServer(t);

@@ -32,11 +32,15 @@ import {
   signPaper,
   versionStatus,
 } from "@attestry/core/register";
-import { findNewestEntry } from "../../../../log/find-entries.ts";
-import type { Notary } from "../../../../notary/notary.ts";
-import { buildExtractLink, paperFactsOf, remainingQrBytes } from "../../../../pdf/extract-code.ts";
-import type { CertificateLanguage } from "../../../../pdf/localization.ts";
-import { toIsoTime } from "../../../../platform/system/iso-time.ts";
+import { findNewestEntry } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import {
+  buildExtractLink,
+  type CertificateLanguage,
+  paperFactsOf,
+  remainingQrBytes,
+} from "@attestry/notary/internal/pdf-text";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Secrets } from "../../store/secrets/secrets.ts";
 import {
   type ReadContext,

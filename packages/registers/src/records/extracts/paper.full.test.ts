@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient, judgePaper, type PaperAnswer } from "@attestry/core/client";
 import { signPaper } from "@attestry/core/register";
-import { startTestServer, trustIn } from "../../../../../test-kit/notary.ts";
-import { textOf } from "../../../../../test-kit/registers/counter.ts";
-import { noScanner, scan } from "../../../../../test-kit/scan.ts";
-import { retireCustodyKey } from "../../../../app/keys/retire-keys.ts";
-import { dataFolder } from "../../../../platform/folder/data-folder.ts";
-import { openOrCreateSigner } from "../../../../platform/keys/file-signer.ts";
+import { noScanner, scan } from "../../../../notary/test-kit/scan.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { openOrCreateSigner } from "../../../../platform/src/keys/file-signer.ts";
+import { retireCustodyKey } from "../../../../server/src/app/keys/retire-keys.ts";
+import { startTestServer, trustIn } from "../../../../server/test-kit/notary.ts";
+import { textOf } from "../../../test-kit/counter.ts";
 
 const pins = { list: () => [], add() {} };
 

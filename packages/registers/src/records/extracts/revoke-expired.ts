@@ -7,7 +7,7 @@ import { isExpiredOn } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
 import { createLock } from "@attestry/core/lock";
 import type { RecordState } from "@attestry/core/register";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { selectRows } from "@attestry/platform/internal/sql";
 import type { RegisterStore, StoredExtract } from "../../store/register-store.ts";
 import { hasEnded, type PaperEnding, publicEndingOf } from "../../store/state/paper-endings.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";

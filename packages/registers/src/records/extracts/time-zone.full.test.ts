@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { countyAt, createPeople, opening, populate } from "../../../../../test-kit/registers/county.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { countyAt, createPeople, opening, populate } from "../../../test-kit/county.ts";
 
 const skip = spawnSync("pdftotext", ["-v"]).error !== undefined && "needs pdftotext: apt-get install poppler-utils";
 const textOf = (input: Uint8Array): string =>

@@ -4,12 +4,12 @@ import { test } from "node:test";
 import { encodeHex, openSealedPdf, parseProofFile, sha256 } from "@attestry/core";
 import { createRegisterDataClient } from "@attestry/core/client";
 import { removedValue } from "@attestry/core/internal/register";
-import { parsePaper } from "../../../../../../core/src/register/paper-facts.ts";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { noPdfText, textOf } from "../../../../../test-kit/registers/counter.ts";
-import { createPeople } from "../../../../../test-kit/registers/county.ts";
-import { appointVitalOfficials, vitalOfficeAt } from "../../../../../test-kit/registers/vital.ts";
-import { noScanner, scan } from "../../../../../test-kit/scan.ts";
+import { parsePaper } from "../../../../core/src/register/paper-facts.ts";
+import { noScanner, scan } from "../../../../notary/test-kit/scan.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { noPdfText, textOf } from "../../../test-kit/counter.ts";
+import { createPeople } from "../../../test-kit/county.ts";
+import { appointVitalOfficials, vitalOfficeAt } from "../../../test-kit/vital.ts";
 
 const people = createPeople();
 const { clerk, officer, senior, mother } = people;

@@ -1,4 +1,6 @@
-import { names, party } from "../../../../../../core/test-kit/register-people.ts";
+import { names, party } from "../../../../core/test-kit/register-people.ts";
+import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
+import { testCases } from "../../../../server/test-kit/cases.ts";
 import {
   actionOf,
   announced,
@@ -8,9 +10,7 @@ import {
   rulesOf,
   signed,
   signSheet,
-} from "../../../../../test-kit/access/recovery-log.ts";
-import { testCases } from "../../../../../test-kit/cases.ts";
-import type { RecordedAction } from "../../../../access/action-event.ts";
+} from "../../../test-kit/recovery-log.ts";
 import { findRecoveryGround, type KeyReplacement } from "./judge-recovery.ts";
 import { readRecoveryHistory } from "./recovery-history.ts";
 

@@ -15,7 +15,7 @@ import {
   holdersOf,
   type LoggedRules,
   type RecoveryHistory,
-} from "../../records/recovery/recovery-history.ts";
+} from "./recovery-history.ts";
 
 /** How long an announcement is public before it can be carried out. */
 export const noticeSeconds: number = 30 * 86_400;

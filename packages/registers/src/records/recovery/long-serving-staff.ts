@@ -1,6 +1,6 @@
 /** The members of staff whom the operator cannot have made up for the occasion. */
 import type { RegisterParty } from "@attestry/core/register";
-import type { RecordedAction } from "../../../../access/action-event.ts";
+import type { RecordedAction } from "@attestry/notary/internal/access";
 
 const minServiceSeconds = 90 * 86_400;
 

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Rules } from "@attestry/core/register";
-import { names, party } from "../../../../../../core/test-kit/register-people.ts";
+import { names, party } from "../../../../core/test-kit/register-people.ts";
+import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
+import { stub, testCases } from "../../../../server/test-kit/cases.ts";
 import {
   actionOf,
   announced,
@@ -11,9 +13,7 @@ import {
   daySeconds,
   rulesOf,
   signed,
-} from "../../../../../test-kit/access/recovery-log.ts";
-import { stub, testCases } from "../../../../../test-kit/cases.ts";
-import type { RecordedAction } from "../../../../access/action-event.ts";
+} from "../../../test-kit/recovery-log.ts";
 import { describeRecovery, findRecoveryRemarks, loadRecoveryHistory } from "./read-recoveries.ts";
 
 const first = rulesOf("Ana", "Eva");

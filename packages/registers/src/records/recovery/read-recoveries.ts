@@ -1,15 +1,11 @@
 /** What the running notary knows of its registers' recoveries, and what it shows the public. */
 import { AttestryError } from "@attestry/core";
 import type { RegisterRecovery } from "@attestry/core/client";
-import { requireComplete } from "../../../../log/map/incomplete.ts";
-import type { RecoveryRemark } from "../../../../pdf/recovery-notice.ts";
-import { toIsoTime } from "../../../../platform/system/iso-time.ts";
-import {
-  hasLapsed,
-  hasUnapprovedKeyReplacement,
-  listLoneRecoveries,
-  noticeSeconds,
-} from "../../records/recovery/judge-recovery.ts";
+import { requireComplete } from "@attestry/notary/internal/map";
+import type { RecoveryRemark } from "@attestry/notary/internal/pdf";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import type { ReadContext } from "../../store/state/register-context.ts";
+import { hasLapsed, hasUnapprovedKeyReplacement, listLoneRecoveries, noticeSeconds } from "./judge-recovery.ts";
 import {
   type Announcement,
   approversOf,
@@ -19,8 +15,7 @@ import {
   type RecoveryHistory,
   type RecoveryKey,
   readRecoveryHistory,
-} from "../../records/recovery/recovery-history.ts";
-import type { ReadContext } from "../../store/state/register-context.ts";
+} from "./recovery-history.ts";
 
 /** @throws UNAVAILABLE_MISMATCH while an action is missing, since it may be a key, an announcement or an objection */
 export async function loadRecoveryHistory(context: ReadContext, register: string): Promise<RecoveryHistory> {

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Rules } from "@attestry/core/register";
-import { names, party } from "../../../../../../core/test-kit/register-people.ts";
+import { names, party } from "../../../../core/test-kit/register-people.ts";
+import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
+import { testCases } from "../../../../server/test-kit/cases.ts";
 import {
   actionOf,
   announced,
@@ -12,9 +14,7 @@ import {
   rulesOf,
   signed,
   signSheet,
-} from "../../../../../test-kit/access/recovery-log.ts";
-import { testCases } from "../../../../../test-kit/cases.ts";
-import type { RecordedAction } from "../../../../access/action-event.ts";
+} from "../../../test-kit/recovery-log.ts";
 import { readRecoveryHistory } from "./recovery-history.ts";
 
 const read = (actions: RecordedAction[], rules = rulesOf("Ana", "Eva"), entryIndex = 0) =>

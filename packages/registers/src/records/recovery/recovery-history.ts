@@ -20,7 +20,7 @@ import {
   readApproval,
   type WrittenApproval,
 } from "@attestry/core/register";
-import type { ActionName, RecordedAction } from "../../../../access/action-event.ts";
+import type { ActionName, RecordedAction } from "@attestry/notary/internal/access";
 import { findLongServingStaff } from "./long-serving-staff.ts";
 
 export interface LoggedRules {

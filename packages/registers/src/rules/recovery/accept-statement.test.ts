@@ -1,6 +1,8 @@
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import { type RecoveryStatement, recoveryStatementHash } from "@attestry/core/internal/recovery";
-import { party } from "../../../../../../core/test-kit/register-people.ts";
+import { party } from "../../../../core/test-kit/register-people.ts";
+import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
+import { testCases } from "../../../../server/test-kit/cases.ts";
 import {
   announced,
   announcementId,
@@ -10,9 +12,7 @@ import {
   ruleTextOf,
   signed,
   signSheet,
-} from "../../../../../test-kit/access/recovery-log.ts";
-import { testCases } from "../../../../../test-kit/cases.ts";
-import type { RecordedAction } from "../../../../access/action-event.ts";
+} from "../../../test-kit/recovery-log.ts";
 import { acceptRecoveryStatement } from "./accept-statement.ts";
 
 interface Case extends Omit<RecoveryStatement, "register"> {

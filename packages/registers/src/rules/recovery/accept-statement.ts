@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { type RecoveryStatement, recoveryStatementHash } from "@attestry/core/internal/recovery";
 import type { RegisterParty, WrittenApproval } from "@attestry/core/register";
-import { isMailAddress } from "../../../../access/notices/notice-config.ts";
+import { isMailAddress } from "@attestry/notary/internal/notices";
 import { loadRecoveryHistory } from "../../records/recovery/read-recoveries.ts";
 import {
   findValidSigner,

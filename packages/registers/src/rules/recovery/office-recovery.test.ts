@@ -1,5 +1,7 @@
 import { parseRules, type Rules } from "@attestry/core/register";
-import { names, party } from "../../../../../../core/test-kit/register-people.ts";
+import { names, party } from "../../../../core/test-kit/register-people.ts";
+import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
+import { stub, testCases } from "../../../../server/test-kit/cases.ts";
 import {
   announced,
   approve,
@@ -9,9 +11,7 @@ import {
   ruleTextOf,
   signed,
   signSheet,
-} from "../../../../../test-kit/access/recovery-log.ts";
-import { stub, testCases } from "../../../../../test-kit/cases.ts";
-import type { RecordedAction } from "../../../../access/action-event.ts";
+} from "../../../test-kit/recovery-log.ts";
 import { findRecoveryFault, type RecoveryRecorder, recoverOffices } from "./office-recovery.ts";
 
 testCases(

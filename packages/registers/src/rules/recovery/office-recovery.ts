@@ -5,9 +5,9 @@
 import { AttestryError } from "@attestry/core";
 import type { RulesChange } from "@attestry/core/client";
 import { compareRules, missingForAmendment, parseRules, type RegisterParty, type Rules } from "@attestry/core/register";
-import { confirmClockHint } from "../../../../log/unconfirmed-time.ts";
-import type { RestrictedModeWatch } from "../../../../notary/restricted-mode/restricted-mode.ts";
-import { toIsoTime } from "../../../../platform/system/iso-time.ts";
+import { confirmClockHint } from "@attestry/notary/internal/log";
+import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { signersOf } from "../../applications/approvals.ts";
 import {
   describeKeyReplacement,

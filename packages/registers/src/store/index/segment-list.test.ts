@@ -3,7 +3,7 @@ import { createSecretKey, randomBytes } from "node:crypto";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { exactRange, prefixRange } from "./index-keys.ts";
 import { encodeEntries, openSegment, writeSegment } from "./segment.ts";
 import { listSegmentFiles, openSegments, type SegmentList } from "./segment-list.ts";

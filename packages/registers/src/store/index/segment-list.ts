@@ -9,7 +9,7 @@
 import type { KeyObject } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { alwaysAwaited, type IsAwaited } from "../../../../platform/system/yield-to-requests.ts";
+import { alwaysAwaited, type IsAwaited } from "@attestry/platform/internal/system";
 import {
   bytesPerEntry,
   decodeEntries,

@@ -9,8 +9,8 @@
 import { type KeyObject, randomUUID } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { writeAtomically } from "@attestry/files";
-import { decrypt, encrypt } from "../../../../platform/keys/gcm.ts";
-import { type IsAwaited, yieldToRequests } from "../../../../platform/system/yield-to-requests.ts";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
+import { type IsAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 
 /** The entries ascend, at least those in the segment's own span. */
 export type IndexItem = readonly [key: string, entries: Buffer];

@@ -2,7 +2,7 @@
 
 import { workerData } from "node:worker_threads";
 import { serveTasks } from "@attestry/files/internal/serve";
-import { packValues } from "../../../../platform/system/pack-values.ts";
+import { packValues } from "@attestry/platform/internal/system";
 import { createValueCipher, type NewValue } from "./value-cipher.ts";
 
 const { encryptValue } = createValueCipher(workerData);

@@ -1,12 +1,11 @@
 /** The key that encrypts names and values: stored with them, and wrapped by the newest key of `keys/registers.keyring`. */
 import { existsSync } from "node:fs";
 import { AttestryError, equalBytes } from "@attestry/core";
-import { hasRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
-import type { DataFolder } from "../../../../platform/folder/data-folder.ts";
-import { newDataKey } from "../../../vault/format/segment-stream.ts";
-import { wrapperIdOf } from "../../../vault/keys/key-wrapper.ts";
-import type { FeatureKeyring, SharedKeyrings } from "../../../vault/keys/shared-keyrings.ts";
-import { openLocalKeyring } from "../../../vault/load-vault-keys.ts";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { hasRows, selectRows } from "@attestry/platform/internal/sql";
+import { type FeatureKeyring, type SharedKeyrings, wrapperIdOf } from "@attestry/vault/internal/keys";
+import { newDataKey } from "@attestry/vault/internal/objects";
+import { openLocalKeyring } from "@attestry/vault/internal/vault";
 import type { RegisterStore } from "../register-store.ts";
 import { putWrappedKey, readWrappedKey, replaceKey } from "../tables/secret-queries.ts";
 import { createSecrets, type KeyedSecrets, readEncryptedIdKey, type Secrets } from "./secrets.ts";

@@ -7,7 +7,7 @@ import { createHmac, randomBytes } from "node:crypto";
 import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import { createThreadPool } from "@attestry/files/internal/threads";
-import { type PackedValues, unpackValues } from "../../../../platform/system/pack-values.ts";
+import { type PackedValues, unpackValues } from "@attestry/platform/internal/system";
 import type { EncryptedSecret, RegisterStore, StoredApplication } from "../register-store.ts";
 import { readSecrets } from "../tables/secret-queries.ts";
 import {

@@ -3,7 +3,7 @@
 import { createHmac, createSecretKey, hkdfSync, type KeyObject, randomFillSync } from "node:crypto";
 import { AttestryError, type CborValue, decodeCbor, decodeHex, encodeCbor } from "@attestry/core";
 import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
-import { decrypt, encrypt } from "../../../../platform/keys/gcm.ts";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 import { isComparedField } from "../../fields/duplicate-fields.ts";
 import { cellOf } from "../../fields/map-cells.ts";
 import { withAsciiLetters } from "../../fields/names/plain-letters.ts";

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { createRegisterDataClient } from "@attestry/core/client";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { clientOf, createPerson } from "../../../../../test-kit/register.ts";
-import { adoption, countyAt, createPeople, opening, populate } from "../../../../../test-kit/registers/county.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { adoption, countyAt, createPeople, opening, populate } from "../../../test-kit/county.ts";
+import { clientOf, createPerson } from "../../../test-kit/register.ts";
 
 const mismatch = { code: "UNAVAILABLE_MISMATCH" };
 

@@ -1,8 +1,8 @@
 /** An application as a state machine: its states, the transitions between them, and the reasons for them. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { Hash, RefusalReason, Step, WaitReason, WrittenApproval } from "@attestry/core/register";
-import { digestOf } from "../../../../log/state/item-facts.ts";
-import type { SealedContent } from "../../../../platform/keys/row-seal.ts";
+import { digestOf } from "@attestry/notary/internal/collections";
+import type { SealedContent } from "@attestry/platform/internal/keys";
 import { parseStoredStep } from "../../fields/stored-step.ts";
 import type { StoredApplication } from "../register-store.ts";
 

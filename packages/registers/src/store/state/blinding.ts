@@ -6,11 +6,11 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { equalBytes, sha256 } from "@attestry/core";
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { FactStore, NotaryState } from "../../../../log/map/notary-state.ts";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
-import { addMissingRows } from "../../../../platform/db/sql/write-rows.ts";
-import { replacePrivateFile } from "../../../../platform/system/private-file.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { FactStore, NotaryState } from "@attestry/notary/internal/map";
+import { addMissingRows } from "@attestry/platform/internal/db";
+import { selectRows } from "@attestry/platform/internal/sql";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 import type { RegisterStore } from "../register-store.ts";
 import { sealedSubscriptionsSubject, stateContentType } from "./register-facts.ts";
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Change } from "@attestry/core/register";
-import { findingsOf } from "../../../../../test-kit/backup.ts";
-import { createPerson, type Person, startRegister } from "../../../../../test-kit/register.ts";
+import { findingsOf } from "../../../../server/test-kit/backup.ts";
+import { createPerson, type Person, startRegister } from "../../../test-kit/register.ts";
 
 test("a person who is identified on several titles at the same moment gets one name, which never changes", async (t) => {
   const { server, registrar, anybody, apply, approve, officer, senior } = await startRegister(t);

@@ -2,9 +2,9 @@
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { RecordState } from "@attestry/core/register";
-import type { Proved } from "../../../../log/map/notary-state.ts";
-import { factNameOf, isEmptyFact, matchesFact } from "../../../../log/state/item-facts.ts";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { factNameOf, isEmptyFact, matchesFact } from "@attestry/notary/internal/collections";
+import type { Proved } from "@attestry/notary/internal/map";
+import { selectRows } from "@attestry/platform/internal/sql";
 import type { RegisterStore } from "../register-store.ts";
 import { readSteps } from "../tables/step-queries.ts";
 import { type HistoryStep, parseHistoryStep, proveSteps } from "./prove-history.ts";

@@ -11,7 +11,7 @@ import {
   stepContentType,
   valuesIn,
 } from "@attestry/core/register";
-import type { ItemId } from "../../../../log/state/item-facts.ts";
+import type { ItemId } from "@attestry/notary/internal/collections";
 import { type EncryptedSecret, parcelsOpenedBy, type RegisterStore } from "../register-store.ts";
 import { readSecrets } from "../tables/secret-queries.ts";
 import { encodeApplication, isPending, type RegisterApplication } from "./application-state.ts";

@@ -4,8 +4,8 @@
  * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
 import { recordsOf } from "@attestry/core/register";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
-import type { SealCheck, SealedContent } from "../../../../platform/keys/row-seal.ts";
+import type { SealCheck, SealedContent } from "@attestry/platform/internal/keys";
+import { selectRows } from "@attestry/platform/internal/sql";
 import {
   type Delivery,
   isRequestEvent,

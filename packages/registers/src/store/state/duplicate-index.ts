@@ -3,7 +3,7 @@
  * cannot prove. So this one is built in memory from checked records, and compares their number with the log's.
  */
 import type { RecordState } from "@attestry/core/register";
-import type { PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
+import type { PossiblyIncomplete } from "@attestry/notary/internal/map";
 import {
   type ComparedValue,
   comparedFieldsOf,

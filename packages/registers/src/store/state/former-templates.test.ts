@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { parseRegisters } from "../../../../app/office.ts";
+import { parseRegisters } from "../../../../server/src/app/office.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
 
 test("only the American spelling is offered", () => {
   assert.throws(() => parseRegisters(["dogs"]), { message: /instruments, licenses, marriages, or "none"/ });

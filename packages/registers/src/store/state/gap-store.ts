@@ -1,15 +1,14 @@
 /** The numbers that each register skips after a restore. An administrative action carries each version of a row. */
 import type { CountRange, NumberSeries } from "@attestry/core/internal/register";
 import { type Schema, v } from "@attestry/core/internal/schema";
-import type { AccessControl } from "../../../../access/access-control.ts";
-import { type AccessRow, accessSchema } from "../../../../access/access-schema.ts";
-import type { Principal } from "../../../../access/roles.ts";
+import { type AccessRow, accessSchema, type Principal } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
 import {
   createDerivedStore,
   type DerivedCollection,
   defineDerivedCollection,
-} from "../../../../log/state/derived-collection.ts";
-import { parseStoredJson } from "../../../../platform/system/stored-json.ts";
+} from "@attestry/notary/internal/collections";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 
 export const gapRows: DerivedCollection<AccessRow<"number_gaps">> = defineDerivedCollection({
   schema: accessSchema,

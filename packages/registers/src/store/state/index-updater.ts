@@ -4,7 +4,7 @@
  */
 import { createLock, type Lock } from "@attestry/core/lock";
 import { type RecordState, recordsOf } from "@attestry/core/register";
-import { yieldToRequests } from "../../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import { scanRecords } from "../tables/record-queries.ts";

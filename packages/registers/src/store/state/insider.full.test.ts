@@ -9,17 +9,17 @@ import { decodeBase64Url, encodeBase64Url, encodeHex, sha256 } from "@attestry/c
 import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import { type Change, changeHash, encodeStep, orderHash, parseStep } from "@attestry/core/register";
 import { pino } from "pino";
-import { unpackReleased } from "../../../../../../files/test-kit/released.ts";
-import { startTestServer, temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { answer, createPerson, hashOf, type Person, startRegister } from "../../../../../test-kit/register.ts";
-import { countyAt } from "../../../../../test-kit/registers/county.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
-import { loadNotaryIssuer } from "../../../../access/notary-issuer.ts";
-import { auditData } from "../../../../app/audit/audit-data.ts";
-import { repair as repairAll } from "../../../../app/repair/repair.ts";
-import { describeStoredItem } from "../../../../log/map/stored-item.ts";
-import { createNotary } from "../../../../notary/create-notary.ts";
-import { dataFolder } from "../../../../platform/folder/data-folder.ts";
+import { unpackReleased } from "../../../../files/test-kit/released.ts";
+import { loadNotaryIssuer } from "../../../../notary/src/access/notary-issuer.ts";
+import { describeStoredItem } from "../../../../notary/src/log/map/stored-item.ts";
+import { createNotary } from "../../../../notary/src/notary/create-notary.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
+import { repair as repairAll } from "../../../../server/src/app/repair/repair.ts";
+import { startTestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { countyAt } from "../../../test-kit/county.ts";
+import { answer, createPerson, hashOf, type Person, startRegister } from "../../../test-kit/register.ts";
 import { repairRegisters } from "../../audit/repair/repair-registers.ts";
 
 const mismatch = { code: "UNAVAILABLE_MISMATCH" };

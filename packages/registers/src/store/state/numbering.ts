@@ -1,7 +1,7 @@
 /** Gives out the numbers of applications that arrive at the same time, without making one wait until another is stored. */
 
 import { createKeyedLock } from "@attestry/core/lock";
-import { selectMax } from "../../../../platform/db/sql/simple-queries.ts";
+import { selectMax } from "@attestry/platform/internal/sql";
 import type { RegisterStore } from "../register-store.ts";
 import type { RegisterReader } from "./register-reader.ts";
 

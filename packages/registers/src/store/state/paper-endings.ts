@@ -3,7 +3,7 @@ import { sha256 } from "@attestry/core";
 import { type EndReason, outdatedContentType, standingSubjects } from "@attestry/core/internal/proofs";
 import { canHideRecords, forceOf } from "@attestry/core/internal/register";
 import { isGranted, type Rules, recordSubject } from "@attestry/core/register";
-import type { EventKind } from "../../../../access/notary-issuer.ts";
+import type { EventKind } from "@attestry/notary/internal/access";
 import type { StoredExtract } from "../register-store.ts";
 import type { DraftEntry } from "./register-entries.ts";
 

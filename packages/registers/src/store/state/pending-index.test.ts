@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createPerson, type Person, startRegister } from "../../../../../test-kit/register.ts";
-import { edit } from "../../../../../test-kit/tampering.ts";
+import { edit } from "../../../../server/test-kit/tampering.ts";
+import { createPerson, type Person, startRegister } from "../../../test-kit/register.ts";
 
 test("the applications that await a person", async (t) => {
   let aheadMs = 0;

@@ -5,8 +5,8 @@
  */
 import { createKeyedLock } from "@attestry/core/lock";
 import { partiesIn, partiesOf, type RegisterParty, recordsOf } from "@attestry/core/register";
-import type { Incomplete } from "../../../../log/map/incomplete.ts";
-import { alwaysAwaited, yieldToRequests } from "../../../../platform/system/yield-to-requests.ts";
+import type { Incomplete } from "@attestry/notary/internal/map";
+import { alwaysAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 import type { RegisterStore } from "../register-store.ts";
 import { listUndecidedNumbers } from "../tables/application-queries.ts";
 import { listNews } from "../tables/news-queries.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { readReleasedTemplate } from "../../../../../test-kit/registers/released-template.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { readReleasedTemplate } from "../../../test-kit/released-template.ts";
 
 test("a profile that the office saves is served unchanged, even if it has an earlier template's words", async (t) => {
   const { url, token } = await startTestServer(t);

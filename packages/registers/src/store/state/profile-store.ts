@@ -2,15 +2,14 @@
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { RegisterProfile } from "@attestry/core/client";
 import { type Profile, parseProfile } from "@attestry/core/internal/register";
-import type { AccessControl } from "../../../../access/access-control.ts";
-import { type AccessRow, accessSchema } from "../../../../access/access-schema.ts";
-import type { Principal } from "../../../../access/roles.ts";
+import { type AccessRow, accessSchema, type Principal } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
 import {
   createDerivedStore,
   type DerivedCollection,
   defineDerivedCollection,
-} from "../../../../log/state/derived-collection.ts";
-import { batchCalls } from "../../../../platform/system/batch-calls.ts";
+} from "@attestry/notary/internal/collections";
+import { batchCalls } from "@attestry/platform/internal/system";
 import type { RuleBook } from "./rule-book.ts";
 import { findTemplateOrigin, type TemplateOrigin, withTemplateWords } from "./template-update.ts";
 import { loadTemplatesWithFormerNames } from "./templates.ts";

@@ -9,9 +9,9 @@ import {
   type Step,
   stepContentType,
 } from "@attestry/core/register";
-import type { Proved } from "../../../../log/map/notary-state.ts";
-import { isLogged } from "../../../../log/state/document-collections.ts";
-import { selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { isLogged } from "@attestry/notary/internal/collections";
+import type { Proved } from "@attestry/notary/internal/map";
+import { selectRows } from "@attestry/platform/internal/sql";
 import type { RegisterStore, StoredStep } from "../register-store.ts";
 import { readSteps } from "../tables/step-queries.ts";
 import type { RegisterProver } from "./register-prover.ts";

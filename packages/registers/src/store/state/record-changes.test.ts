@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeErasure } from "@attestry/core/register";
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
-import { loadNotaryIssuer } from "../../../../access/notary-issuer.ts";
-import { createNotary } from "../../../../notary/create-notary.ts";
-import { dataFolder } from "../../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../../notary/src/notary/create-notary.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { openRegisterStore } from "../register-store.ts";
 import { createSecretsKey } from "../secrets/secrets-key.ts";
 import { loadRegisterState } from "./register-state.ts";

@@ -2,12 +2,10 @@
 
 import { AttestryError } from "@attestry/core";
 import { isForOthers, parcelsIn, type RegisterParty, recordsOf, type Step } from "@attestry/core/register";
-import type { RecordedAction } from "../../../../access/action-event.ts";
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { EarlierIssuer } from "../../../../access/register-key-replacements.ts";
-import type { PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
-import type { Notary } from "../../../../notary/notary.ts";
-import type { NewClaim, VaultPapers } from "../../../vault/papers/vault-papers.ts";
+import type { EarlierIssuer, NotaryIssuer, RecordedAction } from "@attestry/notary/internal/access";
+import type { PossiblyIncomplete } from "@attestry/notary/internal/map";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { NewClaim, VaultPapers } from "@attestry/vault/internal/papers";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";

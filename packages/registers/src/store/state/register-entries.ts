@@ -1,8 +1,8 @@
 /** The entries that registers add to the log, and how they are signed. */
 import { randomBytes } from "node:crypto";
-import type { EventKind, NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import { padFacts } from "../../../../log/map/notary-state.ts";
-import type { DraftedChanges } from "../../../../log/state/item-draft.ts";
+import type { EventKind, NotaryIssuer } from "@attestry/notary/internal/access";
+import type { DraftedChanges } from "@attestry/notary/internal/collections";
+import { padFacts } from "@attestry/notary/internal/map";
 import type { ItemValues, NewPendingEntry } from "../register-store.ts";
 import { stateContentType, stateSubject } from "./register-facts.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
-import { digestOf } from "../../../../log/state/item-facts.ts";
+import { digestOf } from "../../../../notary/src/log/state/item-facts.ts";
 
 test("an item's digest is that of its canonical JSON, whatever items were hashed before", () => {
   const check = (value: object, text: string): void =>

@@ -4,8 +4,7 @@
  */
 import { equalBytes } from "@attestry/core";
 import { type Hash, isByName, type RecordState } from "@attestry/core/register";
-import type { Fact } from "../../../../log/map/notary-state.ts";
-import { describeStoredItem, type StoredItem } from "../../../../log/map/stored-item.ts";
+import { describeStoredItem, type Fact, type StoredItem } from "@attestry/notary/internal/map";
 
 /** The content type of entries that only state facts. They all have one subject, so they do not say what changed. */
 export const stateContentType = "application/vnd.attestry.register-state";

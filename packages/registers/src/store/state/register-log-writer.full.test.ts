@@ -9,11 +9,11 @@ import { AttestryError, sha256, verify } from "@attestry/core";
 import { createRegisterClient, type RegisterClient } from "@attestry/core/client";
 import { recordSubject } from "@attestry/core/register";
 import { pino } from "pino";
-import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../../../test-kit/notary.ts";
-import { loadNotaryIssuer } from "../../../../access/notary-issuer.ts";
-import { auditData } from "../../../../app/audit/audit-data.ts";
-import { createNotary } from "../../../../notary/create-notary.ts";
-import { dataFolder } from "../../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../../notary/src/notary/create-notary.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
+import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../../server/test-kit/notary.ts";
 import { openRegisters } from "../../open-registers.ts";
 import { registrarViewer } from "../../records/audience/viewer.ts";
 

@@ -1,7 +1,7 @@
 /** The registers' entries in the engine's queue: how they are counted and signed, and where they wait. */
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { Fact } from "../../../../log/map/notary-state.ts";
-import { createWriteQueue, type WriteQueue } from "../../../../log/state/write-queue.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { createWriteQueue, type WriteQueue } from "@attestry/notary/internal/collections";
+import type { Fact } from "@attestry/notary/internal/map";
 import type { EncryptedSecret, PendingEntry, RegisterStore } from "../register-store.ts";
 import {
   addPendingEntries,

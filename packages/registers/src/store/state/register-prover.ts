@@ -1,7 +1,12 @@
 /** The check of the registers' rows against the log. No row is used without passing through it. */
-import type { NotaryState } from "../../../../log/map/notary-state.ts";
-import type { ItemDraft } from "../../../../log/state/item-draft.ts";
-import { createItemProver, type ItemProver, type ReadScope } from "../../../../log/state/item-prover.ts";
+
+import {
+  createItemProver,
+  type ItemDraft,
+  type ItemProver,
+  type ReadScope,
+} from "@attestry/notary/internal/collections";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import type { ItemValues, RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import type { BlindingSecret } from "./blinding.ts";

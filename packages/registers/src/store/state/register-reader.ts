@@ -4,10 +4,9 @@
  */
 
 import type { RecordState } from "@attestry/core/register";
-import type { Incomplete, PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
-import type { Fact, Proved } from "../../../../log/map/notary-state.ts";
-import { countRows } from "../../../../platform/db/sql/simple-queries.ts";
-import type { SealCheck } from "../../../../platform/keys/row-seal.ts";
+import type { Fact, Incomplete, PossiblyIncomplete, Proved } from "@attestry/notary/internal/map";
+import type { SealCheck } from "@attestry/platform/internal/keys";
+import { countRows } from "@attestry/platform/internal/sql";
 import type { ItemKind, ItemValues, Objection, RegisterStore, StoredOrder, StoredProposal } from "../register-store.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import {

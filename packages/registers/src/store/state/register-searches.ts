@@ -5,8 +5,7 @@
 
 import { encodeHex } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
-import type { Incomplete } from "../../../../log/map/incomplete.ts";
-import type { Proved } from "../../../../log/map/notary-state.ts";
+import type { Incomplete, Proved } from "@attestry/notary/internal/map";
 import { type NewsItem, type RegisterStore, recordSearchKeysOf } from "../register-store.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { listNews, type NewsFilter } from "../tables/news-queries.ts";

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Change, encodeStep } from "@attestry/core/register";
-import { folderWithKeysOf } from "../../../../../test-kit/notary.contract.ts";
-import { startTestServer } from "../../../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../../../test-kit/postgres/server.ts";
-import { createPerson, hashOf, type Person, startRegister } from "../../../../../test-kit/register.ts";
-import { openIn } from "../../../../../test-kit/storage.ts";
-import { selectRows, updateRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { openIn } from "../../../../notary/test-kit/storage.ts";
+import { selectRows, updateRows } from "../../../../platform/src/db/sql/simple-queries.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { folderWithKeysOf } from "../../../../server/test-kit/notary.contract.ts";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { createPerson, hashOf, type Person, startRegister } from "../../../test-kit/register.ts";
 import { openRegisterStore } from "../register-store.ts";
 
 const postgres = postgresForTests();

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { StatementSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
-import { loadNotaryIssuer } from "../../../../access/notary-issuer.ts";
-import { createNotary } from "../../../../notary/create-notary.ts";
-import { deleteRows, updateRows } from "../../../../platform/db/sql/simple-queries.ts";
-import { dataFolder } from "../../../../platform/folder/data-folder.ts";
+import { loadNotaryIssuer } from "../../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../../notary/src/notary/create-notary.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { deleteRows, updateRows } from "../../../../platform/src/db/sql/simple-queries.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { openRegisterStore } from "../register-store.ts";
 import { createSecretsKey } from "../secrets/secrets-key.ts";
 import type { RegisterReader } from "./register-reader.ts";

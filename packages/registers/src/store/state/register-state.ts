@@ -2,8 +2,8 @@
 import type { AttestryError } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Step } from "@attestry/core/register";
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { ProvedValues, ReadScope, ReadSet } from "../../../../log/state/item-prover.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { ProvedValues, ReadScope, ReadSet } from "@attestry/notary/internal/collections";
 import type { RegisterStore } from "../register-store.ts";
 import type { SecretsKey } from "../secrets/secrets-key.ts";
 import { listRules } from "../tables/step-queries.ts";

@@ -15,11 +15,9 @@ import {
   rulesContentType,
   rulesSubject,
 } from "@attestry/core/register";
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { Fact } from "../../../../log/map/notary-state.ts";
-import { createDraft } from "../../../../log/state/item-draft.ts";
-import type { ItemId } from "../../../../log/state/item-facts.ts";
-import type { ReadSet } from "../../../../log/state/item-prover.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { createDraft, type ItemId, type ReadSet } from "@attestry/notary/internal/collections";
+import type { Fact } from "@attestry/notary/internal/map";
 import {
   type ApplicationNote,
   byTime,

@@ -2,7 +2,7 @@
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { alsoKind } from "@attestry/core/map";
 import { parseRules, type Rules, rulesContentType, rulesSubject, shippedRules } from "@attestry/core/register";
-import type { NotaryState } from "../../../../log/map/notary-state.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
 import type { RegisterStore } from "../register-store.ts";
 import { listPendingEntries } from "../tables/pending-entries.ts";
 import { listRules } from "../tables/step-queries.ts";

@@ -1,13 +1,12 @@
 /** Start-up of the registers: finishes what a crash interrupted, and lets an upgrade bring them into today's form. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { ItemId } from "@attestry/notary/internal/collections";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { SealCheck } from "@attestry/platform/internal/keys";
+import { type AnyRow, hasRows } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { NotaryState } from "../../../../log/map/notary-state.ts";
-import type { ItemId } from "../../../../log/state/item-facts.ts";
-import type { AnyRow } from "../../../../platform/db/sql/compare-tables.ts";
-import { hasRows } from "../../../../platform/db/sql/simple-queries.ts";
-import type { SealCheck } from "../../../../platform/keys/row-seal.ts";
 import type { RegisterStore } from "../register-store.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { RegisterProver } from "./register-prover.ts";

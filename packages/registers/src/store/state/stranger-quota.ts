@@ -4,8 +4,8 @@
  * record. The counts are this process's own, and are reset when it restarts.
  */
 import { isAttestryError } from "@attestry/core";
-import { createRateLimiter, networkOf, type RateLimiter } from "../../../../platform/http/rate-limit.ts";
-import { isLoopback } from "../../../../platform/system/loopback.ts";
+import { createRateLimiter, networkOf, type RateLimiter } from "@attestry/platform/internal/http";
+import { isLoopback } from "@attestry/platform/internal/system";
 import { unsignedTtlSeconds } from "./application-state.ts";
 
 const KiB = 1024;

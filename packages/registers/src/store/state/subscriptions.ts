@@ -4,7 +4,7 @@
  */
 import { decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { RecordState } from "@attestry/core/register";
-import type { Fact, Proved } from "../../../../log/map/notary-state.ts";
+import type { Fact, Proved } from "@attestry/notary/internal/map";
 import type { Subscriber, Subscription } from "../register-store.ts";
 import { byRecord } from "../tables/stored-types.ts";
 import { parseTally, tallyFactName } from "./register-facts.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkProfile, parseProfile, renameRules, withProofsOnly } from "@attestry/core/internal/register";
 import { checkContinuity, parseRules } from "@attestry/core/register";
-import { readReleasedTemplate } from "../../../../../test-kit/registers/released-template.ts";
+import { readReleasedTemplate } from "../../../test-kit/released-template.ts";
 import { omitDefaultMembers } from "./default-members.ts";
 import { loadTemplateHistories } from "./released-templates.ts";
 import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";

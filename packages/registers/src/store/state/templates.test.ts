@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { checkProfile, needsNewVerifier, parseProfile, renameRules } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
+import { listServerSources, repositoryRoot } from "../../../../server/test-kit/server-sources.ts";
 import { loadTemplates, templateComparisonsFor } from "./templates.ts";
 
 test("each template's profile fits its rules, and names every step and state in both languages", () => {
@@ -41,8 +42,8 @@ test("only the templates that cannot do without newer rules need a new verifier"
 });
 
 test("no source file of core, the server or the command knows a register by its name", () => {
-  const packages = join(import.meta.dirname, "../../../../../..");
-  const files = globSync("{core,server,cli}/src/**/*.ts", { cwd: packages }).filter((one) => !one.endsWith(".test.ts"));
+  const patterns = ["packages/{core,cli}/src/**/*.ts", "extensions/*/src/commands/**/*.ts"];
+  const files = [...listServerSources(), ...globSync(patterns, { cwd: repositoryRoot, exclude: ["**/*.test.ts"] })];
   assert.ok(files.length > 500);
   // A step has a member called `instruments`, so that word counts only beside the word "register".
   const names = [...loadTemplates().keys()].filter((name) => name !== "instruments").join("|");
@@ -50,7 +51,7 @@ test("no source file of core, the server or the command knows a register by its 
     `(["'\`])(${names})\\1|[{,]\\s*(${names}):|[rR]egister\\w*:? (?:[!=]?==? )?"instruments"|(?<!function )\\b(isDeclared|isCertifyStep)\\(|[!=]== courtRegister`,
   );
   const found = files.flatMap((file) =>
-    readFileSync(join(packages, file), "utf8")
+    readFileSync(join(repositoryRoot, file), "utf8")
       .replaceAll(/^\s*\/\*[\s\S]*?\*\//gm, "")
       .split("\n")
       .flatMap((line) => (knows.test(line) ? `${file}: ${line.trim()}` : [])),

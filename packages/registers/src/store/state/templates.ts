@@ -4,7 +4,7 @@ import type { RegisterTemplate } from "@attestry/core/client";
 import { type Profile, parseComparisons, renameRules } from "@attestry/core/internal/register";
 import { parseRules, type Rules, shippedRules } from "@attestry/core/register";
 
-export const templatesFolder: URL = new URL("../../../../../templates/", import.meta.url);
+export const templatesFolder: URL = new URL("../../../templates/", import.meta.url);
 let cachedTemplates: ReadonlyMap<string, RegisterTemplate> | undefined;
 let cachedWithFormerNames: ReadonlyMap<string, RegisterTemplate> | undefined;
 

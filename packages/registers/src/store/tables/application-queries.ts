@@ -1,8 +1,7 @@
 /** Applications, with the values that came with them. */
-import { limitRows } from "../../../../platform/db/sql/dialect.ts";
-import { runPrepared } from "../../../../platform/db/sql/prepared-query.ts";
-import { deleteRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
-import { splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+
+import { runPrepared, splitIntoBatches } from "@attestry/platform/internal/db";
+import { deleteRows, limitRows, selectRows } from "@attestry/platform/internal/sql";
 import { fromApplicationRow as fromRow } from "./application-rows.ts";
 import type { RegisterSql, RegisterStore } from "./store-types.ts";
 import type { StoredApplication } from "./stored-types.ts";

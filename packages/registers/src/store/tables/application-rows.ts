@@ -1,7 +1,7 @@
 /** An application's row, and what is written with it. */
 import { isAttestryError } from "@attestry/core";
 import type { Step } from "@attestry/core/register";
-import { deleteRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { deleteRows, selectRows } from "@attestry/platform/internal/sql";
 import { parseStoredStep } from "../../fields/stored-step.ts";
 import { requestEventsOf } from "./application-events.ts";
 import { addNews } from "./news-rows.ts";

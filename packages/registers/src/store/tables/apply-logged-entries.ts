@@ -2,8 +2,8 @@
 import { decodeHex } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import { parseErasure, type RecordState } from "@attestry/core/register";
-import { writeItems } from "../../../../log/state/items.ts";
-import { addMissingRows, splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+import { writeItems } from "@attestry/notary/internal/collections";
+import { addMissingRows, splitIntoBatches } from "@attestry/platform/internal/db";
 import { itemKinds, type RegisterItemChange, writeItem } from "./item-kinds.ts";
 import type { RegisterSql } from "./store-types.ts";
 

@@ -1,15 +1,16 @@
 /** Reads and writes items of any of the declared kinds (`items.ts`). */
 
-import type { ItemValueChange as Change, ItemStorage } from "../../../../log/state/item-draft.ts";
 import {
+  type ItemValueChange as Change,
   checkItemFits,
   type ItemDefinition,
+  type ItemStorage,
   ownedTablesOf,
   readItems as read,
   writeItems,
-} from "../../../../log/state/items.ts";
-import { readWidths } from "../../../../platform/db/sql/column-widths.ts";
-import type { DatabaseSchema } from "../../../../platform/db/sql/schema-types.ts";
+} from "@attestry/notary/internal/collections";
+import type { DatabaseSchema } from "@attestry/platform/internal/db";
+import { readWidths } from "@attestry/platform/internal/sql";
 import * as declared from "./items.ts";
 import { type RegisterTables, registersSchema } from "./register-schema.ts";
 import type { RegisterSql } from "./store-types.ts";

@@ -11,8 +11,7 @@ import {
   type RecordState,
   recordsOf,
 } from "@attestry/core/register";
-import type { ItemDefinition } from "../../../../log/state/items.ts";
-import { findByIds } from "../../../../log/state/items.ts";
+import { findByIds, type ItemDefinition } from "@attestry/notary/internal/collections";
 import { comparedFieldsOf } from "../../fields/duplicate-fields.ts";
 import { otherRecordsOf } from "../../fields/other-records.ts";
 import { indexedFieldsOf } from "../../fields/place-fields.ts";

@@ -1,10 +1,10 @@
 // Needs a process of its own: it counts every query of the process.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countReads } from "../../../../../test-kit/growth/count-reads.ts";
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
-import { openTables } from "../../../../platform/db/open-tables.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { openTables } from "../../../../platform/src/db/open-tables.ts";
+import { countReads } from "../../../../server/test-kit/growth/count-reads.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { listNews } from "./news-queries.ts";
 import { type RegisterTables, registersSchema } from "./register-schema.ts";
 

@@ -1,6 +1,5 @@
 /** Events of applications, their subscribers, and the queue of deliveries. */
-import { limitRows } from "../../../../platform/db/sql/dialect.ts";
-import { deleteRows, selectRows, updateRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { deleteRows, limitRows, selectRows, updateRows } from "@attestry/platform/internal/sql";
 import type { RegisterSql, RegisterStore } from "./store-types.ts";
 import type { Delivery, NewsItem } from "./stored-types.ts";
 

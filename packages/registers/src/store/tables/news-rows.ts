@@ -1,9 +1,7 @@
 /** Writes an application's event in the same transaction as its state, so that a crash loses none. */
 import { parseStep } from "@attestry/core/register";
-import { limitRows } from "../../../../platform/db/sql/dialect.ts";
-import { runPrepared } from "../../../../platform/db/sql/prepared-query.ts";
-import { selectMax } from "../../../../platform/db/sql/simple-queries.ts";
-import { insertRows, splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+import { insertRows, runPrepared, splitIntoBatches } from "@attestry/platform/internal/db";
+import { limitRows, selectMax } from "@attestry/platform/internal/sql";
 import { timeOfEvent } from "./application-events.ts";
 import type { RegisterSql } from "./store-types.ts";
 import type { Delivery, NewsItem, StoredApplication } from "./stored-types.ts";

@@ -1,7 +1,7 @@
 /** Pending entries: they wait to enter the log, and take effect once they are in it. */
 import { decodeBase64, encodeBase64 } from "@attestry/core";
-import { selectMax } from "../../../../platform/db/sql/simple-queries.ts";
-import { insertRows, putRows, splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+import { insertRows, putRows, splitIntoBatches } from "@attestry/platform/internal/db";
+import { selectMax } from "@attestry/platform/internal/sql";
 import { applyLoggedEntries, type NewPendingEntry, type PendingEntry } from "./apply-logged-entries.ts";
 import { writeItem } from "./item-kinds.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { useRegisters } from "../../../../../test-kit/registers/store.contract.ts";
-import { callAll } from "../../../../../test-kit/sqlserver/register-statements.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { callAll } from "../../../../server/test-kit/sqlserver/register-statements.ts";
+import { useRegisters } from "../../../test-kit/store.contract.ts";
 import { openRegisterStore } from "../register-store.ts";
 
 /** The tables that have rows for every record. */

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { postgresForTests } from "../../../../../test-kit/postgres/server.ts";
-import { testSharedRegisters } from "../../../../../test-kit/registers/notaries.contract.ts";
-import { testRegisterStore } from "../../../../../test-kit/registers/store.contract.ts";
-import { openIn } from "../../../../../test-kit/storage.ts";
+import { openIn } from "../../../../notary/test-kit/storage.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { testSharedRegisters } from "../../../test-kit/notaries.contract.ts";
+import { testRegisterStore } from "../../../test-kit/store.contract.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { openRegisterStore } from "../register-store.ts";
 import { readItems, writeItem } from "./item-kinds.ts";

@@ -1,7 +1,7 @@
 /** Searches and scans records. */
 import { encodeHex } from "@attestry/core";
-import { limitRows, withoutIndex } from "../../../../platform/db/sql/dialect.ts";
-import { splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+import { splitIntoBatches } from "@attestry/platform/internal/db";
+import { limitRows, withoutIndex } from "@attestry/platform/internal/sql";
 import type { RegisterSql } from "./store-types.ts";
 import type { StoredRecord } from "./stored-types.ts";
 

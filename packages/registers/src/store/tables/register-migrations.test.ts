@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { openRegisterStore } from "../register-store.ts";
 import { listApplications, listWaiting } from "./application-queries.ts";
 

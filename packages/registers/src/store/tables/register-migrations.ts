@@ -1,5 +1,5 @@
 /** The migrations of the registers' tables, in order. Append only; `register-schema.ts` has the result. */
-import type { Migration, Migrator, TableShape } from "../../../../platform/db/sql/schema-types.ts";
+import type { Migration, Migrator, TableShape } from "@attestry/platform/internal/db";
 
 const initialTables: Readonly<Record<string, TableShape>> = {
   rules: { columns: { entry: "integer", register: "name", text: "long" }, key: ["entry"] },

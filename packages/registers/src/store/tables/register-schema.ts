@@ -1,5 +1,5 @@
 /** The tables of registers as they are now. `register-migrations.ts` creates them. */
-import type { DatabaseSchema } from "../../../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema } from "@attestry/platform/internal/db";
 import { registerMigrations } from "./register-migrations.ts";
 
 export interface RegisterTables {

@@ -1,8 +1,8 @@
 /** Names and values, encrypted, and their key. */
 import { decodeHex, encodeHex } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
-import { limitRows } from "../../../../platform/db/sql/dialect.ts";
-import { putRows, splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+import { putRows, splitIntoBatches } from "@attestry/platform/internal/db";
+import { limitRows } from "@attestry/platform/internal/sql";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
 import type { RegisterSql, RegisterStore } from "./store-types.ts";
 import type { KeyReplacement } from "./stored-types.ts";

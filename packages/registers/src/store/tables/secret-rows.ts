@@ -1,5 +1,5 @@
 /** Rows of encrypted values, which several parts of the store write. */
-import { putRows } from "../../../../platform/db/sql/write-rows.ts";
+import { putRows } from "@attestry/platform/internal/db";
 import type { RegisterTables } from "./register-schema.ts";
 import type { RegisterSql } from "./store-types.ts";
 import type { EncryptedSecret } from "./stored-types.ts";

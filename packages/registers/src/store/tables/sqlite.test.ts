@@ -1,6 +1,6 @@
-import { temporaryFolder } from "../../../../../test-kit/notary.ts";
-import { testRegisterStore } from "../../../../../test-kit/registers/store.contract.ts";
-import { filesIn } from "../../../../../test-kit/storage.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { testRegisterStore } from "../../../test-kit/store.contract.ts";
 import { openRegisterStore } from "../register-store.ts";
 
 testRegisterStore("SQLite", async (t) => {

@@ -1,7 +1,7 @@
 /** Reads the stored content of the log's entries: steps, rule files and erasures. */
 import { encodeUtf8 } from "@attestry/core";
-import { limitRows } from "../../../../platform/db/sql/dialect.ts";
-import { splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
+import { splitIntoBatches } from "@attestry/platform/internal/db";
+import { limitRows } from "@attestry/platform/internal/sql";
 import type { RegisterSql } from "./store-types.ts";
 import type { LoggedStep, StoredEntry, StoredRules, StoredStep } from "./stored-types.ts";
 

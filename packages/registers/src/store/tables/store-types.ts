@@ -1,6 +1,5 @@
 /** The handle that the registers' queries run on. */
-import type { GroupedWrite } from "../../../../platform/db/shared/write-group.ts";
-import type { Sql, Tables } from "../../../../platform/db/sql/schema-types.ts";
+import type { GroupedWrite, Sql, Tables } from "@attestry/platform/internal/db";
 import type { RegisterTables } from "./register-schema.ts";
 
 /** The tables, or a transaction on them. */

@@ -1,7 +1,7 @@
 /** The write lock, on an in-memory database that fails on command. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Database } from "../../../../platform/db/shared/shared-database.ts";
+import type { Database } from "../../../../platform/src/db/shared/shared-database.ts";
 import type { RegisterSql } from "./store-types.ts";
 import { createSharedWriteLock, type SharedWriteLock } from "./write-lock.ts";
 

@@ -7,10 +7,8 @@
 import { randomUUID } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { retry } from "@attestry/core/retry";
+import { type Database, type HeldLock, type LockName, lockedReason, tryLock } from "@attestry/platform/internal/db";
 import { sql } from "kysely";
-import { lockedReason } from "../../../../platform/db/shared/refusal-error.ts";
-import type { Database } from "../../../../platform/db/shared/shared-database.ts";
-import { type HeldLock, type LockName, tryLock } from "../../../../platform/db/shared/transaction-lock.ts";
 import type { RegisterSql } from "./store-types.ts";
 
 export interface SharedWriteLock {

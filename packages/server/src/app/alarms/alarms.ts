@@ -5,18 +5,15 @@
 
 import type { Alarm, NotaryStatus } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
+import { can, type Principal } from "@attestry/notary/internal/access";
+import { ledgerPart, type Mismatch, type MismatchTracker, storedItemKeyOf } from "@attestry/notary/internal/map";
+import { addGauge } from "@attestry/notary/internal/metrics";
+import { isDeliveryFailing, type Notices } from "@attestry/notary/internal/notices";
+import type { Peers } from "@attestry/notary/internal/peers";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { createJsonSaver, toIsoTime } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { Registry } from "prom-client";
-import { isDeliveryFailing } from "../../access/notices/delivery-failing.ts";
-import type { Notices } from "../../access/notices/notices.ts";
-import { can, type Principal } from "../../access/roles.ts";
-import { ledgerPart, type Mismatch, type MismatchTracker } from "../../log/map/mismatches.ts";
-import { storedItemKeyOf } from "../../log/map/stored-item.ts";
-import { addGauge } from "../../notary/metrics/gauge.ts";
-import type { Peers } from "../../notary/peers/peers.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { createJsonSaver } from "../../platform/system/saved-file.ts";
 import { type AuditReport, readAuditReport } from "../audit/audit-report.ts";
 import { type IsRegisterVisible, redactMismatch, redactReport } from "../audit/redact-items.ts";
 import { confirmMismatches } from "./confirm-mismatches.ts";

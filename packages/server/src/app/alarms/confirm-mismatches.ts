@@ -3,7 +3,7 @@
  * refuses such data, but that is no sign of tampering. So on a shared database, a mismatch counts only once the notary
  * has found that its keys are current.
  */
-import type { Mismatch, MismatchTracker } from "../../log/map/mismatches.ts";
+import type { Mismatch, MismatchTracker } from "@attestry/notary/internal/map";
 
 /** The same tracker, whose list and listeners get a new mismatch only after it is confirmed. */
 export function confirmMismatches(tracker: MismatchTracker, hasOutdatedKeys: () => Promise<boolean>): MismatchTracker {

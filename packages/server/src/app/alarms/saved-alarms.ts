@@ -3,11 +3,9 @@
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { Alarm } from "@attestry/core/client";
 import { v } from "@attestry/core/internal/schema";
-import { ledgerPart, type Mismatch } from "../../log/map/mismatches.ts";
-import { describeStoredItem, toAlarmItem } from "../../log/map/stored-item.ts";
-import { type DataFolder, dataFolder, isWitnessFolder } from "../../platform/folder/data-folder.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { readSavedJson } from "../../platform/system/saved-file.ts";
+import { describeStoredItem, ledgerPart, type Mismatch, toAlarmItem } from "@attestry/notary/internal/map";
+import { type DataFolder, dataFolder, isWitnessFolder } from "@attestry/platform/internal/data-folder";
+import { readSavedJson, toIsoTime } from "@attestry/platform/internal/system";
 import { type AuditReport, readAuditReport } from "../audit/audit-report.ts";
 import { savedMismatchSchema } from "../upgrade/legacy-mismatches.ts";
 

@@ -2,9 +2,8 @@
  * Synchronizes the list of mismatches among the notaries of a database. Each notary merges the shared list with its
  * own, so deleting the shared list or restoring an old one ends no alarm.
  */
-import { ledgerPart, type Mismatch, type MismatchTracker } from "../../log/map/mismatches.ts";
-import { storedItemKeyOf } from "../../log/map/stored-item.ts";
-import type { Peers } from "../../notary/peers/peers.ts";
+import { ledgerPart, type Mismatch, type MismatchTracker, storedItemKeyOf } from "@attestry/notary/internal/map";
+import type { Peers } from "@attestry/notary/internal/peers";
 import { repairedNoteName } from "../audit/audit-report.ts";
 import { type SavedMismatch, upgradeMismatch } from "../upgrade/legacy-mismatches.ts";
 

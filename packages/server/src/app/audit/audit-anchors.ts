@@ -1,20 +1,18 @@
 /** Audits and repairs the stored anchors (`notary/anchoring/anchor-collection.ts`), in the data folder's file while that still exists. */
 import { hasCode } from "@attestry/core/internal/fallback";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { loadNotaryEvents } from "../../log/audit/load-notary-events.ts";
-import { reasonOf } from "../../log/audit/scan-store.ts";
-import { openLogKeys, readLogPublicKeys } from "../../log/head-signer.ts";
-import type { NotaryState } from "../../log/map/notary-state.ts";
-import { auditCollections } from "../../log/state/audit-collections.ts";
-import { openRepairTables, type RepairDeps, repairCollections } from "../../log/state/repair-collections.ts";
-import { createTablesOpener } from "../../log/state/stored-rows.ts";
-import type { LogStore } from "../../log/store/log-store.ts";
-import { anchorCollection } from "../../notary/anchoring/anchor-collection.ts";
-import { createAnchorSealCheck } from "../../notary/anchoring/anchor-seals.ts";
-import { anchorsSchema } from "../../notary/anchoring/anchors-schema.ts";
-import type { RepairOutcome } from "../../platform/db/repair-result.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import { createSealCheck } from "../../platform/keys/row-seal.ts";
+import { anchorCollection, anchorsSchema, createAnchorSealCheck } from "@attestry/notary/internal/anchoring";
+import { type AuditFinding, loadNotaryEvents, reasonOf } from "@attestry/notary/internal/audit";
+import {
+  auditCollections,
+  createTablesOpener,
+  openRepairTables,
+  type RepairDeps,
+  repairCollections,
+} from "@attestry/notary/internal/collections";
+import { type LogStore, openLogKeys, readLogPublicKeys } from "@attestry/notary/internal/log";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { RepairOutcome, Storage } from "@attestry/platform/internal/db";
+import { createSealCheck } from "@attestry/platform/internal/keys";
 import { getSealRequirements } from "../upgrade/anchors-upgrade.ts";
 import { currentStorage, hasSchemaFile } from "../upgrade/legacy-files.ts";
 

@@ -6,35 +6,41 @@
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
-import { actionContentType } from "../../access/action-event.ts";
-import type { RegistersAuditSummary } from "../../features/registers/audit/audit-registers.ts";
-import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
-import { caseEventKind } from "../../features/vault/state/custody-facts.ts";
-import { auditKeyChanges } from "../../log/audit/audit-key-changes.ts";
-import { type AuditSummary, auditLog } from "../../log/audit/audit-log.ts";
-import { auditMapRoots } from "../../log/audit/audit-map-roots.ts";
-import { auditPredecessors } from "../../log/audit/audit-predecessors.ts";
-import { createAuthorityAudit } from "../../log/audit/authority-audit.ts";
-import { type AuditBookmarks, runBookmarked } from "../../log/audit/bookmarks.ts";
-import { checkDatabaseFiles } from "../../log/audit/check-database-files.ts";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { loadNotaryEvents } from "../../log/audit/load-notary-events.ts";
-import { createNoteChecker } from "../../log/audit/note-checker.ts";
-import { isClockCorrection } from "../../log/clock-correction.ts";
-import { createHeadVerifier, type HeadVerifier, readLogPublicKeys } from "../../log/head-signer.ts";
-import { needsChain } from "../../log/issuers/chains.ts";
-import { readInheritedSize } from "../../log/log-succession.ts";
-import { lookUpKeys } from "../../log/look-up-keys.ts";
-import type { NotaryState } from "../../log/map/notary-state.ts";
-import { receiptKeysOf } from "../../log/notary-keys.ts";
-import type { LogStore } from "../../log/store/log-store.ts";
-import { openLogStore } from "../../log/store/open-log-store.ts";
-import { auditRenewals } from "../../notary/renewal/audit-renewals.ts";
-import type { WitnessAuditSummary } from "../../notary/witness/audit/audit-witness.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import { openStorage } from "../../platform/db/storage.ts";
-import { type DataFolder, dataFolder, isWitnessFolder } from "../../platform/folder/data-folder.ts";
-import { readNotaryKeys, thumbprintUrisOf } from "../../platform/keys/own-keys.ts";
+import { actionContentType } from "@attestry/notary/internal/access";
+import {
+  type AuditBookmarks,
+  type AuditFinding,
+  type AuditSummary,
+  auditKeyChanges,
+  auditLog,
+  auditMapRoots,
+  auditPredecessors,
+  auditRenewals,
+  checkDatabaseFiles,
+  createAuthorityAudit,
+  createNoteChecker,
+  loadNotaryEvents,
+  runBookmarked,
+} from "@attestry/notary/internal/audit";
+import {
+  createHeadVerifier,
+  type HeadVerifier,
+  isClockCorrection,
+  type LogStore,
+  lookUpKeys,
+  needsChain,
+  readInheritedSize,
+  readLogPublicKeys,
+  receiptKeysOf,
+} from "@attestry/notary/internal/log";
+import { openLogStore } from "@attestry/notary/internal/log-store";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { WitnessAuditSummary } from "@attestry/notary/internal/witness-audit";
+import { type DataFolder, dataFolder, isWitnessFolder } from "@attestry/platform/internal/data-folder";
+import { openStorage, type Storage } from "@attestry/platform/internal/db";
+import { readNotaryKeys, thumbprintUrisOf } from "@attestry/platform/internal/keys";
+import type { RegistersAuditSummary } from "@attestry/registers/internal/audit";
+import { caseEventKind, type VaultAuditSummary } from "@attestry/vault/internal/vault";
 import { allSchemas } from "../all-schemas.ts";
 import { formerTriggers } from "../upgrade/former-triggers.ts";
 import { readLegacyWitnessMarker } from "../upgrade/legacy-marker-files.ts";
@@ -95,7 +101,7 @@ export interface DataAuditSummary extends AuditSummary {
 export async function* auditData(options: AuditDataOptions): AsyncGenerator<AuditFinding, DataAuditSummary> {
   const folder = dataFolder(options.data);
   if (isWitnessFolder(folder)) {
-    const { auditWitness } = await import("../../notary/witness/audit/audit-witness.ts");
+    const { auditWitness } = await import("@attestry/notary/internal/witness-audit");
     const { findings, logs, ...summary } = await auditWitness(folder, readLegacyWitnessMarker);
     yield* findings.map(boundFinding);
     const emptySummary = { notChecked: [], head: undefined, unentitled: [], vault: undefined, registers: undefined };
@@ -173,7 +179,7 @@ async function* auditAll(
       auditSideData(storage, store, notaryState, { certificates, isLogIntact }),
     ),
   )) ?? { unknown: [], limits: [] };
-  const { auditVaultData } = await import("../../features/vault/audit/audit-vault-data.ts");
+  const { auditVaultData } = await import("@attestry/vault/internal/audit");
   const vaultAudit = auditVaultData({
     folder,
     storage,
@@ -183,7 +189,7 @@ async function* auditAll(
     onProgress: options.onObjects,
   });
   const vault = yield* runPart("vault", () => auditPart(partInfos.vault, damagedFiles, vaultAudit));
-  const { auditRegisters } = await import("../../features/registers/audit/audit-registers.ts");
+  const { auditRegisters } = await import("@attestry/registers/internal/audit");
   const { registersUpgrade } = await import("../upgrade/registers/index.ts");
   const registersAudit = auditRegisters({
     storage,

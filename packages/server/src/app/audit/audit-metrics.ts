@@ -1,5 +1,5 @@
+import { addLabeledGauge } from "@attestry/notary/internal/metrics";
 import type { Registry } from "prom-client";
-import { addLabeledGauge } from "../../notary/metrics/gauge.ts";
 import type { AuditReport } from "./audit-report.ts";
 
 /** The last audit's result. Before the first audit there is no sample, since a 0 would look like a clean result. */

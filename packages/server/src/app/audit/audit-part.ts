@@ -1,7 +1,6 @@
 /** Runs the parts of an audit, so that damage that stops one part does not hide what the others find. */
 import { isAttestryError } from "@attestry/core";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { reasonOf } from "../../log/audit/scan-store.ts";
+import { type AuditFinding, reasonOf } from "@attestry/notary/internal/audit";
 
 export interface AuditPartInfo {
   /** The part's name, worded to follow "the audit of": "the vault". */

@@ -1,11 +1,11 @@
 /** The report of an audit that the notary ran, as stored in the data folder and returned over HTTP. */
 import { readFileSync } from "node:fs";
 import type { AuditLimit } from "@attestry/core/client";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import { defineResource } from "@attestry/platform/internal/http";
+import type { VaultAuditSummary } from "@attestry/vault/internal/vault";
 import { Type } from "typebox";
 import { Check } from "typebox/schema";
-import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 
 /** The parts of an audit, in their order. */
 export const auditParts = ["log", "map", "renewals", "files", "settings", "vault", "registers"] as const;

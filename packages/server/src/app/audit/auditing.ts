@@ -9,14 +9,15 @@ import { type ChildProcess, fork } from "node:child_process";
 import { rm } from "node:fs/promises";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { runEvery as repeat } from "@attestry/core/internal/every";
+import {
+  type ActionLog,
+  createLocalPrincipal,
+  type Principal,
+  type RecordedAction,
+} from "@attestry/notary/internal/access";
+import { leaderDuty, openNote, type Peers } from "@attestry/notary/internal/peers";
+import { lowerPriority, replacePrivateFile } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { RecordedAction } from "../../access/action-event.ts";
-import type { ActionLog } from "../../access/action-log.ts";
-import { createLocalPrincipal, type Principal } from "../../access/roles.ts";
-import { leaderDuty, type Peers } from "../../notary/peers/peers.ts";
-import { openNote } from "../../notary/peers/state-store.ts";
-import { lowerPriority } from "../../platform/system/priority.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { type AuditReport, readAuditReport, repairedNoteName } from "./audit-report.ts";
 import type { AuditMessage, AuditProgress, AuditTask } from "./process.ts";
 import type { UnfinishedAudit, UnfinishedAudits } from "./unfinished-audits.ts";

@@ -1,7 +1,7 @@
 /** Findings quote stored data, which an intruder may have written. Each text leaves the audit as one line of limited length. */
 import type { AuditLimit } from "@attestry/core/client";
 import { toBoundedText } from "@attestry/core/internal/audit";
-import type { AuditFinding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
 
 /** Long enough for every message whose names are as long as Attestry allows. */
 const maxSentenceLength = 2000;

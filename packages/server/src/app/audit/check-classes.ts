@@ -1,9 +1,9 @@
 /** Audits the retention periods: the record classes of `vault.json` against the actions in the log. */
 
 import type { AuditValue } from "@attestry/core/client";
-import type { ExpectedClass } from "../../access/state/expected-settings.ts";
-import { defaultRecordClasses, type RecordClasses, type Retention } from "../../features/vault/retention.ts";
-import type { AuditFinding } from "../../log/audit/finding.ts";
+import type { ExpectedClass } from "@attestry/notary/internal/access";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import { defaultRecordClasses, type RecordClasses, type Retention } from "@attestry/vault/internal/vault";
 
 /**
  * Adds inconsistencies to `findings`, and returns the classes that the operator wrote into the file, which no action

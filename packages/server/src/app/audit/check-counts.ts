@@ -8,14 +8,15 @@ import { join } from "node:path";
 import type { PublicKey } from "@attestry/core";
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
-import type { RecordedAction } from "../../access/action-event.ts";
-import { type MarkerCounts, type NotaryMarker, readNotaryMarker } from "../../access/notary-marker.ts";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { reasonOf } from "../../log/audit/scan-store.ts";
-import { checkHeadRanges } from "../../log/head-range.ts";
-import { highWaterPath } from "../../log/store/high-water.ts";
-import type { LogStore } from "../../log/store/log-store.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import {
+  type MarkerCounts,
+  type NotaryMarker,
+  type RecordedAction,
+  readNotaryMarker,
+} from "@attestry/notary/internal/access";
+import { type AuditFinding, reasonOf } from "@attestry/notary/internal/audit";
+import { checkHeadRanges, highWaterPath, type LogStore } from "@attestry/notary/internal/log";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";
 import type { AnchorCounts } from "./audit-anchors.ts";
 

@@ -4,8 +4,8 @@
  * notary.
  */
 import { errorCatalogue, isAttestryError } from "@attestry/core";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { routeRequests } from "../../platform/proxy/process-proxy.ts";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import { routeRequests } from "@attestry/platform/internal/process-proxy";
 import { type AuditDataOptions, auditData } from "./audit-data.ts";
 import { type AuditPart, type AuditReport, maxListedFindings } from "./audit-report.ts";
 import { toReportFields } from "./report-fields.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { itemWordings } from "../../log/map/stored-item.ts";
+import { itemWordings } from "../../../../notary/src/log/map/stored-item.ts";
 import { toAlarm } from "../alarms/saved-alarms.ts";
 import { redactMismatch } from "./redact-items.ts";
 

@@ -4,8 +4,8 @@
  */
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import type { Mismatch } from "../../log/map/mismatches.ts";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import type { Mismatch } from "@attestry/notary/internal/map";
 import type { AuditReport } from "./audit-report.ts";
 
 /** Whether the reader may know of every record of that register. */

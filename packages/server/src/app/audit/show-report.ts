@@ -1,13 +1,11 @@
 /** An audit's report as one principal may see it. */
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import { can, type Principal, withRegisterRoles } from "../../access/roles.ts";
-import { accountViewerFor } from "../../features/registers/records/audience/viewer.ts";
-import type { Registers } from "../../features/registers/registers.ts";
-import { showRecordDifferences } from "../../features/registers/views/record-differences.ts";
-import { createRegisterView } from "../../features/registers/views/register-view.ts";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { can, type Principal, withRegisterRoles } from "@attestry/notary/internal/access";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import { yieldToRequests } from "@attestry/platform/internal/system";
+import { accountViewerFor, createRegisterView, showRecordDifferences } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
 import type { AuditReport } from "./audit-report.ts";
 import { redactReport } from "./redact-items.ts";
 

@@ -6,10 +6,8 @@ import { readFile, rm } from "node:fs/promises";
 import { deserialize, serialize } from "node:v8";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
-import type { RecordedAction } from "../../access/action-event.ts";
-import type { ActionLog } from "../../access/action-log.ts";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import type { ActionLog, NotaryIssuer, RecordedAction } from "@attestry/notary/internal/access";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 
 export interface UnfinishedAudit {
   /** The action that started it. */

@@ -5,9 +5,8 @@
  * the notary acknowledges an entry even if no witness has cosigned it in time, and anchors it later still.
  */
 import type { RestoreDecision } from "@attestry/core/client";
-import type { Notary, NotaryOptions } from "../../notary/notary.ts";
-import { isUndecided } from "../../notary/restricted-mode/pending-restores.ts";
-import { readRetirementReason, restoredRetirementPrefix } from "../../platform/folder/restore-markers.ts";
+import { isUndecided, type Notary, type NotaryOptions } from "@attestry/notary/internal/notary";
+import { readRetirementReason, restoredRetirementPrefix } from "@attestry/platform/internal/folder";
 import { mayResignHeads } from "./resign-heads.ts";
 
 export interface Succession {

@@ -6,14 +6,18 @@ import { dirname, join, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { isMissing } from "@attestry/core/internal/fallback";
 import { makeFolder, syncFolderSync } from "@attestry/files";
-import { readUpTo } from "../../features/vault/objects/fs-file.ts";
-import { backupLocksFileName } from "../../platform/folder/backup-locks.ts";
-import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
-import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
-import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
-import { writerStateFileName } from "../../platform/folder/writer-state.ts";
-import { addressLockFileName, addressNoteFileName } from "../../platform/own-notary/address-note.ts";
-import { proxyFileName } from "../../platform/proxy/proxy-variables.ts";
+import {
+  addressLockFileName,
+  addressNoteFileName,
+  backupFailureFileName,
+  backupLocksFileName,
+  lastBackupFileName,
+  pendingSuccessorFileName,
+  restoreTrialFileName,
+  writerStateFileName,
+} from "@attestry/platform/internal/folder";
+import { proxyFileName } from "@attestry/platform/internal/proxy-variables";
+import { readUpTo } from "@attestry/vault/internal/objects";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
 import { backupSharesFileName } from "./missing-share.ts";

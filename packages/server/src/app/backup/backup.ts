@@ -5,26 +5,27 @@ import { basename, dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, encodeHex } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
-import {
-  createMissingKeyCheck,
-  readKeyringStatus,
-  registersKeyMissingMessage,
-  vaultKeyMissingMessage,
-} from "../../features/vault/keyring-status.ts";
-import { loadKeysToRead } from "../../features/vault/load-vault-keys.ts";
-import { readVaultConfig } from "../../features/vault/vault-config.ts";
-import { type LockState, readLockState } from "../../platform/folder/backup-locks.ts";
-import { readBackupState } from "../../platform/folder/backup-state.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { saveBackupTime } from "../../platform/folder/last-backup.ts";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
 import {
   checkRestoreFinished,
+  type LockState,
+  readBackupState,
+  readLockState,
   readRetirementReason,
   retiredFileName,
   retireFolder,
-} from "../../platform/folder/restore-markers.ts";
-import { createFileSigner, listKeyFiles } from "../../platform/keys/file-signer.ts";
-import { version } from "../../platform/system/version.ts";
+  saveBackupTime,
+} from "@attestry/platform/internal/folder";
+import { createFileSigner, listKeyFiles } from "@attestry/platform/internal/keys";
+import { version } from "@attestry/platform/internal/system";
+import {
+  createMissingKeyCheck,
+  loadKeysToRead,
+  readKeyringStatus,
+  readVaultConfig,
+  registersKeyMissingMessage,
+  vaultKeyMissingMessage,
+} from "@attestry/vault/internal/vault";
 import { readAlarms } from "../alarms/saved-alarms.ts";
 import { pullSharedKeys } from "../keys/shared/shared-keys.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";

@@ -4,18 +4,19 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import type { Logger } from "pino";
-import type { Notices } from "../../access/notices/notices.ts";
-import type { Peers } from "../../notary/peers/peers.ts";
+import type { Notices } from "@attestry/notary/internal/notices";
+import type { Peers } from "@attestry/notary/internal/peers";
 import {
   type BackupState,
+  describeIsolation,
   readBackupState,
+  readChangeTimes,
+  readLastBackupTime,
   saveBackupFailure,
   saveRestoreTrialResult,
-} from "../../platform/folder/backup-state.ts";
-import { readChangeTimes, readLastBackupTime } from "../../platform/folder/last-backup.ts";
-import { describeIsolation } from "../../platform/folder/writer-state.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+} from "@attestry/platform/internal/folder";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import type { Logger } from "pino";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder } from "./check-location.ts";
 import { type IncrementState, maxLagSeconds, scheduleIncrements } from "./increments/increment-schedule.ts";

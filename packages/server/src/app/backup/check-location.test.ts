@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ObjectsConfig } from "../../features/vault/configured-store.ts";
+import type { ObjectsConfig } from "../../../../vault/src/configured-store.ts";
 import { checkOutsideObjectStore } from "./check-location.ts";
 
 function refused(objects: ObjectsConfig | undefined, locations: readonly string[], endpoint?: string): string[] {

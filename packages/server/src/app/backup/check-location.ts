@@ -4,7 +4,6 @@
  */
 import { resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
-import type { ObjectsConfig } from "../../features/vault/configured-store.ts";
 import {
   type Environment,
   endpointFromEnv,
@@ -12,8 +11,9 @@ import {
   isS3Address,
   parseEndpoint,
   parseS3Address,
-} from "../../platform/s3/s3-address.ts";
-import { realPathOf } from "../../platform/system/mounts.ts";
+} from "@attestry/platform/internal/s3";
+import { realPathOf } from "@attestry/platform/internal/system";
+import type { ObjectsConfig } from "@attestry/vault/internal/vault";
 import { isRemoteLocation } from "./repository/open-backup-store.ts";
 
 /**

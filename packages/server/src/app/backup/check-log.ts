@@ -1,9 +1,9 @@
 /** Keeps another log, an older copy or a fork from writing to a backup. */
 import { AttestryError, decodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import { listReplacedOrigins } from "../../log/predecessor-archives.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import { listReplacedOrigins } from "@attestry/notary/internal/log";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 import type { Snapshot } from "./repository/snapshot.ts";
 import type { StoredLog } from "./stored-log.ts";
 

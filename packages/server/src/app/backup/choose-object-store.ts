@@ -5,10 +5,15 @@
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
-import { type ObjectsConfig, openConfiguredStore } from "../../features/vault/configured-store.ts";
-import { readObjectsFile, readVaultConfig, setObjectStore } from "../../features/vault/vault-config.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { readPrivateFile, replacePrivateFile } from "../../platform/system/private-file.ts";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
+import {
+  type ObjectsConfig,
+  openConfiguredStore,
+  readObjectsFile,
+  readVaultConfig,
+  setObjectStore,
+} from "@attestry/vault/internal/vault";
 import { checkOutsideObjectStore, objectsPrefixOf } from "./check-location.ts";
 import type { BackupLocation } from "./repository/repository.ts";
 import { listCompleteObjects, listErasedObjects, storageIdOf } from "./vault-objects.ts";

@@ -6,9 +6,11 @@ import { test } from "node:test";
 import { createAccessClient, createDeviceClient, createRegisterClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink, type Member, newMember } from "../../../test-kit/access/staff.ts";
+import { holderOf, startDiscloser, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
+import { acceptLink, type Member, newMember } from "../../../../notary/test-kit/access/staff.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { confirmRestore, findingsOf } from "../../../test-kit/backup.ts";
-import { holderOf, startDiscloser, wishFor } from "../../../test-kit/disclosure.ts";
 import { smallPortal } from "../../../test-kit/http/portal.ts";
 import { randomHash } from "../../../test-kit/http/programs.ts";
 import { withRoutes } from "../../../test-kit/http/routes.ts";
@@ -21,8 +23,6 @@ import {
   type TestServer,
   temporaryFolder,
 } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { backUp } from "./backup.ts";
 import { markAsCopied } from "./require-confirmation.ts";
 import { restore } from "./restore.ts";

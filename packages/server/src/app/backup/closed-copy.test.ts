@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import type { Ledger } from "@attestry/ledger";
+import type { LedgerConfig } from "../../../../notary/src/notary/anchoring/ledger-config.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { postCbor, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
 import { backUp } from "./backup.ts";
 import { restore } from "./restore.ts";
 

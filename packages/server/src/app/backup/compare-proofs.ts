@@ -8,7 +8,7 @@ import {
   type Receipt,
   receiptRoot,
 } from "@attestry/core";
-import { createHeadVerifier, type HeadVerifier } from "../../log/head-signer.ts";
+import { createHeadVerifier, type HeadVerifier } from "@attestry/notary/internal/log";
 import type { ObservedHead, StoredLog } from "./stored-log.ts";
 
 export type ClientProofs = Iterable<{ readonly path: string; readonly proof: ProofFile }>;

@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { backup, type DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
-import { openReadOnly } from "../../platform/db/sqlite/read-only.ts";
+import { openReadOnly } from "@attestry/platform/internal/sqlite";
 import { isDatabase, preparePath } from "./backup-files.ts";
 import { type CopySession, openCopySession } from "./database/copy-session.ts";
 import { exportTables } from "./database/copy-tables.ts";

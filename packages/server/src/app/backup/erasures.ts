@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { decodeBase64, decodeHex, encodeBase64 } from "@attestry/core";
 import { parseErasure } from "@attestry/core/register";
-import type { LaterErasure } from "../../platform/folder/unconfirmed-restores.ts";
+import type { LaterErasure } from "@attestry/platform/internal/folder";
 import { readRows } from "./read-rows.ts";
 import type { Erasures } from "./repository/snapshot.ts";
 import { listErasedObjects } from "./vault-objects.ts";

@@ -5,11 +5,11 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { decodeHex, encodeUtf8, equalBytes, parseCheckpoint, parseNote } from "@attestry/core";
-import { readHighWaterMark } from "../../log/store/high-water.ts";
-import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
-import { fetchLatestCheckpoint } from "../../notary/witness/witness-requests.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
+import type { LedgerConfig } from "@attestry/notary/internal/anchoring";
+import { readHighWaterMark } from "@attestry/notary/internal/log";
+import { fetchLatestCheckpoint } from "@attestry/notary/internal/witness";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { withTimeout } from "@attestry/platform/internal/system";
 import { type ClientProofs, compareProofs, type LostProof } from "./compare-proofs.ts";
 import type { Snapshot } from "./repository/snapshot.ts";
 import type { ObservedHead, StoredLog } from "./stored-log.ts";

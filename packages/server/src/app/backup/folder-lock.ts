@@ -1,6 +1,6 @@
 /** Lets only one process at a time use a folder. */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { lockFolder } from "../../platform/db/sqlite/folder-lock-and-errors.ts";
+import { lockFolder } from "@attestry/platform/internal/db";
 
 /**
  * Locks the folder, and returns the function that releases the lock.

@@ -7,9 +7,9 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { encodeProofFile, parseProofFile, parseTrustFile, type Trust, verify, withTreeEvidence } from "@attestry/core";
 import { judge, reachNotary } from "@attestry/core/client";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { awaitCosigned, createOffices, recordDeed, restoreOffice } from "../../../test-kit/confirmed-offices.ts";
 import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { handOutPaper } from "../../../test-kit/reopening.ts";
 import { replaceLogKeys } from "../keys/replace-log-keys.ts";
 

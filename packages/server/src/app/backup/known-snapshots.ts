@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { fileErrorFactory, parseJson, v, wholeNumber } from "@attestry/core/internal/schema";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 import { describeLocation, openBackupStore } from "./repository/open-backup-store.ts";
 import { type BackupLocation, readBackupId } from "./repository/repository.ts";
 import { listSnapshotNumbers } from "./repository/snapshot.ts";

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { refuse, startMockS3 } from "../../../../platform/test-kit/s3/mock.ts";
+import { dayMs } from "../../../../platform/test-kit/s3/mock-locks.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
-import { refuse, startMockS3 } from "../../../test-kit/s3/mock.ts";
-import { dayMs } from "../../../test-kit/s3/mock-locks.ts";
 import { diagnose } from "../doctor/doctor.ts";
 import { backUp, restore } from "./index.ts";
 

@@ -3,7 +3,7 @@ import { mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { parseMountTable } from "../../platform/system/mounts.ts";
+import { parseMountTable } from "../../../../platform/src/system/mounts.ts";
 import { describeMissingShare, rememberShares } from "./missing-share.ts";
 
 const rootRow = "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n";

@@ -7,8 +7,12 @@ import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
-import { findMountPoint, type MountTable, readMountTable } from "../../platform/system/mounts.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import {
+  findMountPoint,
+  type MountTable,
+  readMountTable,
+  replacePrivateFile,
+} from "@attestry/platform/internal/system";
 import { isRemoteLocation } from "./repository/open-backup-store.ts";
 
 /** The mount points that backups were written to, one a line. Not every share is in /etc/fstab. */

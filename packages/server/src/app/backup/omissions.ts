@@ -3,7 +3,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { fileErrorFactory, parseJson, v, wholeNumber } from "@attestry/core/internal/schema";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 
 export const omissionsFileName = "backup.omitted";
 

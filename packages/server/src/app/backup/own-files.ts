@@ -1,8 +1,8 @@
 /** Tells the notary's own files from others that somebody has put into its data folder. Paths use "/". */
 import { relative, sep } from "node:path";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { listSectionFiles, loadSettings } from "../../platform/settings/settings-file.ts";
-import { settingsByName, settingsFileName } from "../../platform/settings/settings-schema.ts";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { listSectionFiles, loadSettings } from "@attestry/platform/internal/settings-file";
+import { settingsByName, settingsFileName } from "@attestry/platform/internal/settings-schema";
 
 const names = dataFolder("");
 

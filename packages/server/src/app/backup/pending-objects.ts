@@ -1,5 +1,5 @@
 /** Vault objects that a snapshot or increment lists before their content is in the backup (docs/format/backup.md). */
-import type { ObjectStore } from "../../features/vault/objects/object-store.ts";
+import type { ObjectStore } from "@attestry/vault/internal/objects";
 import type { SnapshotChoice } from "./increments/read-backup.ts";
 import { type BackupWriter, segmentName } from "./repository/backup-writer.ts";
 import { storageIdOf, type VaultObjectRow } from "./vault-objects.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkOrigin } from "../../log/head-signer.ts";
+import { checkOrigin } from "../../../../notary/src/log/head-signer.ts";
 import { nameSuccessor } from "./pending-successor.ts";
 
 const day = new Date("2030-05-06T12:00:00Z");

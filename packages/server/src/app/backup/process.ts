@@ -4,7 +4,7 @@
  */
 
 import { once } from "node:events";
-import { routeRequests } from "../../platform/proxy/process-proxy.ts";
+import { routeRequests } from "@attestry/platform/internal/process-proxy";
 import { backUp } from "./backup.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { describeFailure } from "./describe-failure.ts";

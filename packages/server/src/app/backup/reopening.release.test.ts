@@ -7,14 +7,14 @@ import { parseTrustFile } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import type { Ledger } from "@attestry/ledger";
+import type { LedgerConfig } from "../../../../notary/src/notary/anchoring/ledger-config.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { pairOffices, startOffice } from "../../../test-kit/pairing.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { checkPaper, handOutPaper, loseOffice, startOnFolder, startRestored } from "../../../test-kit/reopening.ts";
 import { edit } from "../../../test-kit/tampering.ts";
-import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
 import { backUp } from "./backup.ts";
 import { restore } from "./restore.ts";
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { parseTrustFile } from "@attestry/core";
 import { createNotaryClient, createRegisterClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
-import { newMember } from "../../../test-kit/access/staff.ts";
+import { newMember } from "../../../../notary/test-kit/access/staff.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { checkPaper, handOutPaper, loseOffice, startOnFolder, startRestored } from "../../../test-kit/reopening.ts";
 import { backUp } from "./backup.ts";

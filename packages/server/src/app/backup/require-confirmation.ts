@@ -4,24 +4,24 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { accessSchema } from "../../access/access-schema.ts";
-import { openLogKeys } from "../../log/head-signer.ts";
-import { createSharedNotes } from "../../notary/peers/join-peers.ts";
-import { peersSchema } from "../../notary/peers/peers-schema.ts";
-import { openWriterNote } from "../../notary/restricted-mode/isolation.ts";
-import { openRestoreNotes } from "../../notary/restricted-mode/pending-restores.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import { hasRunningNotary } from "../../platform/db/shared/older-notaries.ts";
-import { openSharedDatabase, openStorage } from "../../platform/db/storage.ts";
-import { dataFolder, writeAdminToken } from "../../platform/folder/data-folder.ts";
-import { checkRestoreFinished, markAsRestored } from "../../platform/folder/restore-markers.ts";
+import { accessSchema } from "@attestry/notary/internal/access";
+import { openLogKeys } from "@attestry/notary/internal/log";
+import { openRestoreNotes, openWriterNote } from "@attestry/notary/internal/notary";
+import { createSharedNotes, peersSchema } from "@attestry/notary/internal/peers";
+import { dataFolder, writeAdminToken } from "@attestry/platform/internal/data-folder";
+import { openSharedDatabase, openStorage } from "@attestry/platform/internal/db";
 import {
+  checkRestoreFinished,
+  markAsRestored,
+  nextTerm,
   readUnconfirmedRestores,
+  readWriterState,
   saveUnconfirmedRestores,
+  saveWriterState,
   type UnconfirmedRestore,
-} from "../../platform/folder/unconfirmed-restores.ts";
-import { nextTerm, readWriterState, saveWriterState } from "../../platform/folder/writer-state.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+} from "@attestry/platform/internal/folder";
+import { hasRunningNotary, openTables } from "@attestry/platform/internal/sql";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { openStoredLog } from "./stored-log.ts";
 

@@ -1,11 +1,9 @@
 /** Gives a stopped log another origin, in its embedded file or in a shared database (docs/format/backup.md). */
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { encodeUtf8, receiptToBeSigned } from "@attestry/core";
-import { createHeadSigner, type LogKeys } from "../../log/head-signer.ts";
-import { headColumns, toHead, toInteger } from "../../log/store/log-rows.ts";
-import { permissionErrorCodes } from "../../platform/db/planted-objects.ts";
-import type { PositionalRow } from "../../platform/db/shared/shared-database.ts";
-import { logDatabasePath } from "../../platform/folder/log-database-path.ts";
+import { createHeadSigner, headColumns, type LogKeys, toHead, toInteger } from "@attestry/notary/internal/log";
+import { type PositionalRow, permissionErrorCodes } from "@attestry/platform/internal/db";
+import { logDatabasePath } from "@attestry/platform/internal/log-database-path";
 import { openCopySession } from "./database/copy-session.ts";
 import type { StoredLog } from "./stored-log.ts";
 

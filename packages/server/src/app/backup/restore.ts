@@ -4,21 +4,21 @@ import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolderSync } from "@attestry/files";
-import { checkOrigin } from "../../log/head-signer.ts";
-import { openHighWaterMark } from "../../log/store/high-water.ts";
-import { createDataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
+import { checkOrigin, openHighWaterMark } from "@attestry/notary/internal/log";
+import { createDataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
 import {
+  type LaterErasure,
   markAsRestored,
   readRetirementReason,
+  readUnconfirmedRestores,
   restoredRetirementPrefix,
   restoringFolderName,
   retiredFileName,
   retireFolder,
-} from "../../platform/folder/restore-markers.ts";
-import { type LaterErasure, readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
-import { saveWriterState } from "../../platform/folder/writer-state.ts";
-import { loadSettings } from "../../platform/settings/settings-file.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+  saveWriterState,
+} from "@attestry/platform/internal/folder";
+import { loadSettings } from "@attestry/platform/internal/settings-file";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 import {
   chooseObjectStore,
   type ObjectStoreChoice,

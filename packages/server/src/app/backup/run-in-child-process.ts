@@ -1,7 +1,7 @@
 /** Runs one of the notary's own backups, or one trial of a restore, in the process that `process.ts` describes. */
 import { fork } from "node:child_process";
+import { lowerPriority } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { lowerPriority } from "../../platform/system/priority.ts";
 import type { BackupMessage, BackupTask, BackupTaskResult } from "./process.ts";
 
 /** The time after which a job that hangs, as on a lost share, counts as failed. */

@@ -6,6 +6,12 @@ import { join } from "node:path";
 import { after, type TestContext, test } from "node:test";
 import { runJson } from "../../../../cli/test-kit/program.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { type BucketOptions, openBucket } from "../../../../platform/src/s3/bucket.ts";
+import { startMockS3 } from "../../../../platform/test-kit/s3/mock.ts";
+import { type Seaweed, seaweedWanted, startSeaweed, weedPath } from "../../../../platform/test-kit/s3/seaweedfs.ts";
+import { openS3Store } from "../../../../vault/src/objects/s3-store.ts";
+import { testObjectStore } from "../../../../vault/test-kit/object-store.contract.ts";
+import { createProxy } from "../../../../vault/test-kit/proxy.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { checkBackupStore } from "../../../test-kit/backup-store.contract.ts";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
@@ -15,12 +21,6 @@ import {
   checkLockedVault,
   checkRepeatedWrites,
 } from "../../../test-kit/s3/bucket.contract.ts";
-import { startMockS3 } from "../../../test-kit/s3/mock.ts";
-import { type Seaweed, seaweedWanted, startSeaweed, weedPath } from "../../../test-kit/s3/seaweedfs.ts";
-import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
-import { createProxy } from "../../../test-kit/vault/proxy.ts";
-import { openS3Store } from "../../features/vault/objects/s3-store.ts";
-import { type BucketOptions, openBucket } from "../../platform/s3/bucket.ts";
 import { diagnose } from "../doctor/doctor.ts";
 import { backUp, restore } from "./index.ts";
 import { openBackupStore } from "./repository/open-backup-store.ts";

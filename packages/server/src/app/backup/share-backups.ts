@@ -1,12 +1,17 @@
 /** Makes the backups of a database one matter for all its notaries: one of them runs the jobs, and each tells the same. */
-import { exchangeNow } from "../../notary/peers/exchange-now.ts";
-import type { Peers } from "../../notary/peers/peers.ts";
-import { type SharedField, shareFields } from "../../notary/peers/shared-fields.ts";
-import { type LockState, readLockState, saveLockState } from "../../platform/folder/backup-locks.ts";
-import { type BackupState, readBackupState, saveRestoreTrialResult } from "../../platform/folder/backup-state.ts";
-import { readLastBackupTime, writeLastBackupTime } from "../../platform/folder/last-backup.ts";
-import { hasRoom } from "../../platform/folder/spare-room.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { exchangeNow, type Peers, type SharedField, shareFields } from "@attestry/notary/internal/peers";
+import {
+  type BackupState,
+  hasRoom,
+  type LockState,
+  readBackupState,
+  readLastBackupTime,
+  readLockState,
+  saveLockState,
+  saveRestoreTrialResult,
+  writeLastBackupTime,
+} from "@attestry/platform/internal/folder";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { BackupTask } from "./process.ts";
 
 /** What only the notary that makes the backups knows. Times are seconds of Unix time. */

@@ -1,7 +1,7 @@
 /** The files that one snapshot or increment leaves out, since they are not the notary's and cannot be read. */
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { describeSystemError } from "../../platform/system/system-reason.ts";
+import { describeSystemError } from "@attestry/platform/internal/system";
 import { listBackupFiles } from "./backup-files.ts";
 import type { SkippedFile } from "./omissions.ts";
 import { isOwnFile } from "./own-files.ts";

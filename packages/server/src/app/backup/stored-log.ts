@@ -1,12 +1,17 @@
 /** The log of a data folder, opened to be read and compared. */
 
 import { AttestryError, createFrontier, equalBytes, isAttestryError, leafHash } from "@attestry/core";
-import type { SeenHead } from "../../log/continuity.ts";
-import { createHeadVerifier, type HeadVerifier, readLogPublicKeys } from "../../log/head-signer.ts";
-import type { CurrentHead, LogStore } from "../../log/store/log-store.ts";
-import { hasLog, openLogStore } from "../../log/store/open-log-store.ts";
-import { openStorage } from "../../platform/db/storage.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
+import {
+  type CurrentHead,
+  createHeadVerifier,
+  type HeadVerifier,
+  type LogStore,
+  readLogPublicKeys,
+  type SeenHead,
+} from "@attestry/notary/internal/log";
+import { hasLog, openLogStore } from "@attestry/notary/internal/log-store";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { openStorage } from "@attestry/platform/internal/db";
 
 export interface ObservedHead extends SeenHead {
   /** The checkpoint signed by the log; absent if the head comes from a ledger or a mark file, which store none. */

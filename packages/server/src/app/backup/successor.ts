@@ -18,26 +18,27 @@ import {
 } from "@attestry/core";
 import { v } from "@attestry/core/internal/schema";
 import { makeFolder, renameFileSync, syncFolderSync } from "@attestry/files";
-import { loadNotaryIssuer, type NotaryIssuer } from "../../access/notary-issuer.ts";
-import { encodeMarker, readNotaryMarker } from "../../access/notary-marker.ts";
-import { openLogKeys } from "../../log/head-signer.ts";
-import { hashHeadsFile, successionKind } from "../../log/log-succession.ts";
+import { encodeMarker, loadNotaryIssuer, type NotaryIssuer, readNotaryMarker } from "@attestry/notary/internal/access";
 import {
   announcementName,
   archivePathOf,
+  hashHeadsFile,
   listArchiveNumbers,
   listEarlierOrigins,
-} from "../../log/predecessor-archives.ts";
-import { openHighWaterMark } from "../../log/store/high-water.ts";
-import { createNotary } from "../../notary/create-notary.ts";
-import { type DataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
-import { reopeningFileName } from "../../platform/folder/last-reopening.ts";
-import { retiredFileName } from "../../platform/folder/restore-markers.ts";
-import { readUnconfirmedRestores, saveUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
-import { createMarkerWriter } from "../../platform/keys/marker-file.ts";
-import { readNotaryKeys } from "../../platform/keys/own-keys.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
-import { parseStoredJson } from "../../platform/system/stored-json.ts";
+  openHighWaterMark,
+  openLogKeys,
+  successionKind,
+} from "@attestry/notary/internal/log";
+import { createNotary } from "@attestry/notary/internal/start";
+import { type DataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
+import {
+  readUnconfirmedRestores,
+  reopeningFileName,
+  retiredFileName,
+  saveUnconfirmedRestores,
+} from "@attestry/platform/internal/folder";
+import { createMarkerWriter, readNotaryKeys } from "@attestry/platform/internal/keys";
+import { parseStoredJson, replacePrivateFile } from "@attestry/platform/internal/system";
 import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";
 import type { CopyLocation } from "./require-confirmation.ts";
 import { archiveHeads, beginLogTransaction, resignHeads } from "./resign-heads.ts";

@@ -3,7 +3,7 @@ import { rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
-import { type BackupState, saveRestoreTrialResult } from "../../platform/folder/backup-state.ts";
+import { type BackupState, saveRestoreTrialResult } from "@attestry/platform/internal/folder";
 import { auditData } from "../audit/audit-data.ts";
 import { chunkBytes } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";

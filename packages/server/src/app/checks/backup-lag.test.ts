@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { readDeliveryRecord } from "../../access/notices/delivery-record.ts";
-import { saveLockState } from "../../platform/folder/backup-locks.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { saveBackupTime } from "../../platform/folder/last-backup.ts";
+import { readDeliveryRecord } from "../../../../notary/src/access/notices/delivery-record.ts";
+import { saveLockState } from "../../../../platform/src/folder/backup-locks.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { saveBackupTime } from "../../../../platform/src/folder/last-backup.ts";
 import type { IncrementState } from "../backup/increments/increment-schedule.ts";
 import { runChecks } from "./finding.ts";
 import { folderChecks } from "./folder-checks.ts";

@@ -1,8 +1,12 @@
 /** Whether the people on duty can be reached. Only what a receiver has lately accepted counts, not the settings. */
-import { type DeliveryRecord, hashReceivers } from "../../access/notices/delivery-record.ts";
-import { channelsOf } from "../../access/notices/notice-channels.ts";
-import type { NoticeChannel, NoticeConfig } from "../../access/notices/notice-config.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import {
+  channelsOf,
+  type DeliveryRecord,
+  hashReceivers,
+  type NoticeChannel,
+  type NoticeConfig,
+} from "@attestry/notary/internal/notices";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { daySeconds } from "./expiry.ts";
 import type { CheckResult } from "./finding.ts";
 

@@ -1,9 +1,9 @@
 /** The certificate that clients meet at the public address: the notary's own, or that of its proxy. */
 import { X509Certificate } from "node:crypto";
 import { Agent } from "node:https";
-import { findNameProblem, type Tls } from "../../platform/http/tls.ts";
-import { ProxyError } from "../../platform/proxy/fetch-through-proxy.ts";
-import { getProxyRouter } from "../../platform/proxy/process-proxy.ts";
+import { getProxyRouter } from "@attestry/platform/internal/process-proxy";
+import { ProxyError } from "@attestry/platform/internal/proxy";
+import { findNameProblem, type Tls } from "@attestry/platform/internal/tls";
 import { checkTlsExpiry } from "./expiry.ts";
 import type { CheckItem, CheckResult, CheckResults } from "./finding.ts";
 import { type ProbeAnswer, probe } from "./probe.ts";

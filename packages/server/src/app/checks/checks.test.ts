@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createAccessClient, createNotaryClient, type NotaryStatus } from "@attestry/core/client";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
+import { startMailServer } from "../../../../notary/test-kit/mail.ts";
 import { now, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { daySeconds } from "./expiry.ts";
 import { definitionByCode, runChecks } from "./finding.ts";

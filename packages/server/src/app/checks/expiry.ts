@@ -1,7 +1,7 @@
 /** Findings on what expires. All times are seconds of Unix time. */
 import { X509Certificate } from "node:crypto";
 import { parsePemCertificates } from "@attestry/core";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { ExpiringThing } from "./codes/expiry-codes.ts";
 import type { CheckResult } from "./finding.ts";
 

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
 import { startVaultServer } from "../../../test-kit/http/vault.ts";
-import { filesIn } from "../../../test-kit/storage.ts";
 import { type StorageSubject, storageChecks } from "./storage-checks.ts";
 
 const locate = (program: string): string => execFileSync("which", [program], { encoding: "utf8" }).trim();

@@ -2,9 +2,9 @@
 
 import type { CheckItem as ApiCheckItem } from "@attestry/core/client";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import type { CheckOutcome, CodeDefinition, Facts } from "@attestry/notary/internal/feature";
+import { withTimeout } from "@attestry/platform/internal/system";
 import { extensions } from "../../extensions.ts";
-import type { CheckOutcome, CodeDefinition, Facts } from "../../features/code-definition.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type BackupLockCode, backupLockCodes } from "./codes/backup-lock-codes.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";

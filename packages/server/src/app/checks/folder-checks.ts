@@ -4,20 +4,23 @@ import fs from "node:fs";
 import { basename, join } from "node:path";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { exposureOf } from "@attestry/files";
-import { type DeliveryRecord, readDeliveryRecord } from "../../access/notices/delivery-record.ts";
-import { readNoticeConfig } from "../../access/notices/notice-config.ts";
-import { readSignInConfig } from "../../access/sign-in-config.ts";
-import { readVaultConfig } from "../../features/vault/vault-config.ts";
-import { listWriteAheadFiles } from "../../platform/db/sqlite/wal-files.ts";
-import { readLockState } from "../../platform/folder/backup-locks.ts";
-import { type BackupState, readBackupState } from "../../platform/folder/backup-state.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { readChangeTimes, readLastBackupTime } from "../../platform/folder/last-backup.ts";
-import { networkShareOf } from "../../platform/folder/network-share.ts";
-import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
-import { listKeyFiles } from "../../platform/keys/file-signer.ts";
-import { loadSettings } from "../../platform/settings/settings-file.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { readSignInConfig } from "@attestry/notary/internal/access-store";
+import { type DeliveryRecord, readDeliveryRecord, readNoticeConfig } from "@attestry/notary/internal/notices";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import {
+  type BackupState,
+  networkShareOf,
+  readBackupState,
+  readChangeTimes,
+  readLastBackupTime,
+  readLockState,
+  readRetirementReason,
+} from "@attestry/platform/internal/folder";
+import { listKeyFiles } from "@attestry/platform/internal/keys";
+import { loadSettings } from "@attestry/platform/internal/settings-file";
+import { listWriteAheadFiles } from "@attestry/platform/internal/sqlite";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { readVaultConfig } from "@attestry/vault/internal/vault";
 import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";

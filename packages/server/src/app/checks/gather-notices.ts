@@ -1,5 +1,5 @@
 /** Makes one notice of many findings that have one cause, like a hundred buses behind one failed link. */
-import type { Notice } from "../../access/notices/notices.ts";
+import type { Notice } from "@attestry/notary/internal/notices";
 
 /** At the usual interval, no further finding has come for ten minutes. */
 const settledRuns = 3;

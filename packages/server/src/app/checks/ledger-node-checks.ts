@@ -1,5 +1,5 @@
 /** The check of the nodes that anchors fall back on. The check `anchors` passes as long as one node works. */
-import { describeSource, type LedgerStatus } from "../../notary/anchoring/ledger-worker.ts";
+import { describeSource, type LedgerStatus } from "@attestry/notary/internal/anchoring";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export const ledgerNodeChecks: Checks<readonly Pick<LedgerStatus, "ledger" | "kind" | "nodeProblems">[]> = {

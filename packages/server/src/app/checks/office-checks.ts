@@ -1,9 +1,8 @@
 /** The checks of the office: its name and address, its people, and its trust file. They need the running notary. */
 import type { LedgerWait, RegisterRecovery } from "@attestry/core/client";
 import { findVacancies, type RegisterParty, type Rules } from "@attestry/core/register";
-import type { RecordedAction } from "../../access/action-event.ts";
-import { isAdministrator, type Person, providerOf } from "../../access/people/person.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { isAdministrator, type Person, providerOf, type RecordedAction } from "@attestry/notary/internal/access";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import { findHttpsProblem } from "./check-tls.ts";
 import { warningSeconds } from "./expiry.ts";
 import type { CheckItem, CheckResult, Checks } from "./finding.ts";

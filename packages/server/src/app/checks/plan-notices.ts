@@ -3,8 +3,8 @@
  * is over. It does no I/O.
  */
 import { type Schema, v } from "@attestry/core/internal/schema";
-import type { Notice } from "../../access/notices/notices.ts";
-import type { CodeDefinition } from "../../features/code-definition.ts";
+import type { CodeDefinition } from "@attestry/notary/internal/feature";
+import type { Notice } from "@attestry/notary/internal/notices";
 import { daySeconds } from "./expiry.ts";
 import { type CheckItem, definitionByCode } from "./finding.ts";
 import { type HeldNotice, releaseNotices } from "./gather-notices.ts";

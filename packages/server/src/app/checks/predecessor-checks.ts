@@ -1,9 +1,9 @@
 /** The check that this notary has what its log's predecessors left. One that has joined a restored database lacks it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { archivePathOf } from "../../log/predecessor-archives.ts";
-import type { Notary } from "../../notary/notary.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import { archivePathOf } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import type { Checks } from "./finding.ts";
 
 export const predecessorChecks: Checks<{ readonly notary: Notary; readonly folder: DataFolder }> = {

@@ -1,8 +1,8 @@
 /** The checks of what only the notary's own process knows: the certificates that it uses, its clock, its backups' disk. */
 import { isAttestryError } from "@attestry/core";
-import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { findLostEntries } from "../../notary/routes/status-routes.ts";
+import type { LedgerConfig } from "@attestry/notary/internal/anchoring";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { findLostEntries } from "@attestry/notary/internal/routes";
 import type { LocationAnswer } from "../backup/writer/process.ts";
 import type { PdfSigning } from "../pdf-signing.ts";
 import { checkTls, type TlsSubject } from "./check-tls.ts";

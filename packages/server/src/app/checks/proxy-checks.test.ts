@@ -5,10 +5,10 @@ import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
-import { startOutgoingProxy } from "../../../test-kit/outgoing-proxy.ts";
-import { serve } from "../../../test-kit/tsa.ts";
-import { createProxyRouter, type ProxyRouter } from "../../platform/proxy/proxy-router.ts";
-import { readProxyVariables } from "../../platform/proxy/proxy-variables.ts";
+import { serve } from "../../../../notary/test-kit/tsa.ts";
+import { createProxyRouter, type ProxyRouter } from "../../../../platform/src/proxy/proxy-router.ts";
+import { readProxyVariables } from "../../../../platform/src/proxy/proxy-variables.ts";
+import { startOutgoingProxy } from "../../../../platform/test-kit/outgoing-proxy.ts";
 import { runChecks } from "./finding.ts";
 import { proxyChecks } from "./proxy-checks.ts";
 

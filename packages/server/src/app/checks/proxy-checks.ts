@@ -1,5 +1,5 @@
 /** The check of the way out of the office. It judges the notary's own last requests, and sends none. */
-import type { Attempt, ProxyRouter } from "../../platform/proxy/proxy-router.ts";
+import type { Attempt, ProxyRouter } from "@attestry/platform/internal/proxy";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export const proxyChecks: Checks<ProxyRouter | undefined> = {

@@ -1,5 +1,5 @@
 /** The check of the ledgers that registers are on. Anchors have a check of their own. */
-import type { Registers } from "../../features/registers/registers.ts";
+import type { Registers } from "@attestry/registers/internal/registers";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export const registerLedgerChecks: Checks<Pick<Registers, "readLedgerConditions"> | undefined> = {

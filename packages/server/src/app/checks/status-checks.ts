@@ -1,6 +1,6 @@
 /** The checks that need only the notary's public status, so that the doctor can make them from anywhere. */
 import type { NotaryStatus } from "@attestry/core/client";
-import { describeSource } from "../../notary/anchoring/ledger-worker.ts";
+import { describeSource } from "@attestry/notary/internal/anchoring";
 import { daySeconds } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 

@@ -2,20 +2,22 @@
 
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { openRegisterStore } from "../../features/registers/store/register-store.ts";
-import { readWrappedKey } from "../../features/registers/store/tables/secret-queries.ts";
-import { buildIndexStatements } from "../../features/vault/catalogue/listing-indexes.ts";
-import { openCatalogue } from "../../features/vault/catalogue/sql-catalogue.ts";
-import { type ObjectsConfig, openConfiguredBucket } from "../../features/vault/configured-store.ts";
-import { findVolumeProblem } from "../../features/vault/confirm-store.ts";
-import { createMissingKeyCheck, readKeyringStatus } from "../../features/vault/keyring-status.ts";
-import { readVaultConfig } from "../../features/vault/vault-config.ts";
-import { openIssuerStore } from "../../log/issuers/sql-issuer-store.ts";
-import { redactOneFrame } from "../../media/redact-one-frame.ts";
-import { readReplicas } from "../../platform/db/postgres/read-replicas.ts";
-import { listMissingSnapshotOptions } from "../../platform/db/sqlserver/snapshot-options.ts";
-import type { Storage } from "../../platform/db/storage.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import { redactOneFrame } from "@attestry/evidence/internal/redact-one-frame";
+import { openIssuerStore } from "@attestry/notary/internal/log-store";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import type { Storage } from "@attestry/platform/internal/db";
+import { readReplicas } from "@attestry/platform/internal/postgres";
+import { listMissingSnapshotOptions } from "@attestry/platform/internal/sqlserver";
+import { openRegisterStore, readWrappedKey } from "@attestry/registers/internal/store";
+import { buildIndexStatements, openCatalogue } from "@attestry/vault/internal/tables";
+import {
+  createMissingKeyCheck,
+  findVolumeProblem,
+  type ObjectsConfig,
+  openConfiguredBucket,
+  readKeyringStatus,
+  readVaultConfig,
+} from "@attestry/vault/internal/vault";
 import { openAccessStore } from "../upgrade/legacy-files.ts";
 import { checkLapse, daySeconds, expiryOf, warningSeconds } from "./expiry.ts";
 import type { Checks } from "./finding.ts";

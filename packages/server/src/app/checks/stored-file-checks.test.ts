@@ -9,7 +9,7 @@ import {
   openTestVault,
   sampleContent,
   temporaryFolder,
-} from "../../../test-kit/vault/sample-vault.ts";
+} from "../../../../vault/test-kit/sample-vault.ts";
 import { runChecks } from "./finding.ts";
 import { storedFileChecks } from "./stored-file-checks.ts";
 

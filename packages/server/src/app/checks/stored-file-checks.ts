@@ -1,9 +1,8 @@
 /** The checks that every expungement and erasure has finished, and that every stored file has its owner. */
 import { isAttestryError } from "@attestry/core";
-import type { ErasureFailure } from "../../features/registers/court/expunge.ts";
-import type { Registers } from "../../features/registers/registers.ts";
-import type { RecordName } from "../../features/vault/papers/paper-owner.ts";
-import type { Vault } from "../../features/vault/vault.ts";
+import type { ErasureFailure, Registers } from "@attestry/registers/internal/registers";
+import type { RecordName } from "@attestry/vault/internal/papers";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { StoredFileCode } from "./codes/stored-file-codes.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 

@@ -1,5 +1,5 @@
 /** The checklist's offer of public time stamps. The check `anchors` tells the people on duty when an authority fails. */
-import type { Notary } from "../../notary/notary.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { PublicTimeStamps } from "../public-time-stamps.ts";
 import type { Checks } from "./finding.ts";
 

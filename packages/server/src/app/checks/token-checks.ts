@@ -1,6 +1,7 @@
 /** The checks of whether somebody answers for each token. */
-import type { AccessControl } from "../../access/access-control.ts";
-import { describeOwnership, isInForce, type TokenOwnership } from "../../access/token-ownership.ts";
+
+import { describeOwnership, isInForce, type TokenOwnership } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
 import type { Checks } from "./finding.ts";
 
 type TokenSubject = Pick<AccessControl, "credentials" | "sources" | "now">;

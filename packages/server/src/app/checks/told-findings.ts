@@ -1,9 +1,8 @@
 /** Keeps what the people on duty were told: in the folder, and for the other notaries of a database. */
 import { v } from "@attestry/core/internal/schema";
+import { loadStateStore, openNote, type SealedNotes } from "@attestry/notary/internal/peers";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { SealedNotes } from "../../notary/peers/sealed-notes.ts";
-import { loadStateStore, openNote } from "../../notary/peers/state-store.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type ToldFinding, toldFindingSchema } from "./plan-notices.ts";
 
 /** Neither method rejects: a full disk or a failing database is just what must be told. */

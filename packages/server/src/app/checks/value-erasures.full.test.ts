@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
+import { openCourt, register } from "../../../../registers/test-kit/court.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { openCourt, register } from "../../../test-kit/registers/court.ts";
 
 test("a logged erasure of values fails a check until the database has deleted them", async (t) => {
   const server = await startTestServer(t);

@@ -2,13 +2,12 @@
 import { hostname } from "node:os";
 import { runEvery } from "@attestry/core/internal/every";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
+import { addLabeledGauge } from "@attestry/notary/internal/metrics";
+import type { Notices } from "@attestry/notary/internal/notices";
+import { leaderDuty, type Peers } from "@attestry/notary/internal/peers";
+import { toIsoTime, withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { Registry } from "prom-client";
-import type { Notices } from "../../access/notices/notices.ts";
-import { addLabeledGauge } from "../../notary/metrics/gauge.ts";
-import { leaderDuty, type Peers } from "../../notary/peers/peers.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type CheckItem, type CheckResult, definitionByCode, toCheckItem } from "./finding.ts";
 import { type PlacedItem, planNotices, type Streaks } from "./plan-notices.ts";
 import { loadToldFindings } from "./told-findings.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createAccessClient, createDeviceClient, createNotaryClient } from "@attestry/core/client";
-import { wellReport } from "../../../test-kit/device-report.ts";
+import { wellReport } from "../../../../evidence/test-kit/device-report.ts";
 import { listFindings } from "../../../test-kit/list-findings.ts";
 import { createIssuer, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { runChecks } from "./finding.ts";

@@ -1,6 +1,6 @@
 /** The check of devices, which work unattended. None passes without a recent success. */
-import type { Device, Devices } from "../../features/evidence/devices/devices.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { Device, Devices } from "@attestry/evidence/internal/devices";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export interface WatcherSubject {

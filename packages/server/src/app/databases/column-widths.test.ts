@@ -1,21 +1,21 @@
 // Nothing is logged whose rows some database could not store. These tests run on SQLite, which has no widths of its own.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { accessSchema } from "../../../../notary/src/access/access-schema.ts";
+import { invitationRows } from "../../../../notary/src/access/collections/sealed-rows.ts";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
+import { createDerivedStore } from "../../../../notary/src/log/state/derived-collection.ts";
+import { createDraft } from "../../../../notary/src/log/state/item-draft.ts";
+import { factNameOf } from "../../../../notary/src/log/state/item-facts.ts";
+import { createSealedStore } from "../../../../notary/src/log/state/sealed-collection.ts";
+import { type ItemValues, loadItemStorage } from "../../../../registers/src/store/tables/item-kinds.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { send } from "../../../test-kit/http/programs.ts";
 import { startTestServer, type TestServer } from "../../../test-kit/notary.ts";
 import { listTextColumns } from "../../../test-kit/postgres/sql-server-widths.ts";
 import { allStatements } from "../../../test-kit/sqlserver/statements.ts";
 import { withoutWidths } from "../../../test-kit/widths.ts";
-import { accessSchema } from "../../access/access-schema.ts";
-import { invitationRows } from "../../access/collections/sealed-rows.ts";
-import { localPrincipal } from "../../access/roles.ts";
 import { webhookRows } from "../../features/api-clients/api-client-collections.ts";
-import { type ItemValues, loadItemStorage } from "../../features/registers/store/tables/item-kinds.ts";
-import { createDerivedStore } from "../../log/state/derived-collection.ts";
-import { createDraft } from "../../log/state/item-draft.ts";
-import { factNameOf } from "../../log/state/item-facts.ts";
-import { createSealedStore } from "../../log/state/sealed-collection.ts";
 
 const tooLong = { code: "MALFORMED_REQUEST", message: /too long to be stored/ };
 // Backdated, since an audit waits for actions from the last few seconds.

@@ -1,17 +1,16 @@
 /** `@attestry/server/internal/grant`: gives a shared database's roles the rights that the schemas declare. */
 import { AttestryError } from "@attestry/core";
-import { postgresRights } from "../../platform/db/postgres/postgres-rights.ts";
-import type { GrantRoles, RightRow, RightSource, RightsSql } from "../../platform/db/shared/rights-sql.ts";
-import type { Database, Querier } from "../../platform/db/shared/shared-database.ts";
+import type { Database, GrantRoles, Querier, RightRow, RightSource, RightsSql } from "@attestry/platform/internal/db";
+import { postgresRights } from "@attestry/platform/internal/postgres";
 import {
   listMissingSnapshotOptions,
   snapshotsOffProblem,
   snapshotsOffRemedy,
-} from "../../platform/db/sqlserver/snapshot-options.ts";
-import { sqlServerRights } from "../../platform/db/sqlserver/sqlserver-rights.ts";
+  sqlServerRights,
+} from "@attestry/platform/internal/sqlserver";
 import { sharedSchemas } from "../all-schemas.ts";
 
-export { openSharedDatabase } from "../../platform/db/storage.ts";
+export { openSharedDatabase } from "@attestry/platform/internal/db";
 
 export interface GrantOptions extends GrantRoles {
   /** Changes nothing, and so needs no login as the owner. */

@@ -4,12 +4,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
-import { type Browser, createBrowser } from "../../../test-kit/access/browser.ts";
+import { type Browser, createBrowser } from "../../../../notary/test-kit/access/browser.ts";
+import { readPublicKey } from "../../../../platform/src/keys/file-signer.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { findingsOf, startCopy } from "../../../test-kit/backup.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { readPublicKey } from "../../platform/keys/file-signer.ts";
 import { applyJoinFile, writeJoinFile } from "../join-file.ts";
 import { replaceAdminToken, retireCustodyKey } from "../keys/retire-keys.ts";
 

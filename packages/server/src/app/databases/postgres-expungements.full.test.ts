@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { test } from "node:test";
 import { createAccessClient, createVaultClient } from "@attestry/core/client";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { openCourt } from "../../../../registers/test-kit/court.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { openCourt } from "../../../test-kit/registers/court.ts";
 
 const postgres = postgresForTests();
 

@@ -3,9 +3,13 @@ import assert from "node:assert/strict";
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import {
+  postgresForTests,
+  type RunningPostgres,
+  startPostgres,
+} from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { postCbor, refusal, startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests, type RunningPostgres, startPostgres } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { auditData } from "../audit/audit-data.ts";
 
 const skip = { skip: postgresForTests().skip ?? false };

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { pino } from "pino";
+import { localLedger } from "../../../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
+import { awaitLedger } from "../../../../registers/test-kit/register-sale.ts";
 import { folderWithKeysOf } from "../../../test-kit/notary.contract.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { awaitLedger } from "../../../test-kit/register-sale.ts";
-import { localLedger } from "../../notary/anchoring/evm/local-ledger.ts";
 
 const postgres = postgresForTests();
 

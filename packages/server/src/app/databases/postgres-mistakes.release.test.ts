@@ -5,11 +5,11 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { run, temporaryHome } from "../../../../cli/test-kit/program.ts";
-import { origin } from "../../../test-kit/log/sample-log.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { openLogInDatabase } from "../../log/store/open-log-store.ts";
-import { openDatabase } from "../../platform/db/postgres/postgres-database.ts";
-import { prepareTables } from "../../platform/db/shared/shared-tables.ts";
+import { openLogInDatabase } from "../../../../notary/src/log/store/open-log-store.ts";
+import { origin } from "../../../../notary/test-kit/log/sample-log.ts";
+import { openDatabase } from "../../../../platform/src/db/postgres/postgres-database.ts";
+import { prepareTables } from "../../../../platform/src/db/shared/shared-tables.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { sharedSchemas } from "../all-schemas.ts";
 
 const postgres = postgresForTests();

@@ -6,17 +6,22 @@ import { type TestContext, test } from "node:test";
 import { encodeHex } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
 import { type Ledger, openSqliteAnchorStore } from "@attestry/ledger";
-import { storedAnchor } from "../../../test-kit/anchoring.ts";
+import {
+  type ActionFacts,
+  actionContentType,
+  actionSubject,
+  encodeAction,
+} from "../../../../notary/src/access/action-event.ts";
+import { loadNotaryIssuer } from "../../../../notary/src/access/notary-issuer.ts";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
+import { generateSecret, hashSecret } from "../../../../notary/src/access/secrets.ts";
+import type { LedgerConfig } from "../../../../notary/src/notary/anchoring/ledger-config.ts";
+import { storedAnchor } from "../../../../notary/test-kit/anchoring.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { findingsOf, startCopy } from "../../../test-kit/backup.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { edit } from "../../../test-kit/tampering.ts";
-import { type ActionFacts, actionContentType, actionSubject, encodeAction } from "../../access/action-event.ts";
-import { loadNotaryIssuer } from "../../access/notary-issuer.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { generateSecret, hashSecret } from "../../access/secrets.ts";
-import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { backUp } from "../backup/backup.ts";
 import { restore } from "../backup/restore.ts";
 

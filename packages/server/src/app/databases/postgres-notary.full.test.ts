@@ -1,5 +1,5 @@
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { testNotaries } from "../../../test-kit/notary.contract.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 
 const postgres = postgresForTests();
 

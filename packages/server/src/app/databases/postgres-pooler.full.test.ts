@@ -1,10 +1,10 @@
 /** A notary behind PgBouncer, which hosted servers often put in front of PostgreSQL. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { openDatabase } from "../../../../platform/src/db/postgres/postgres-database.ts";
+import { pgbouncerWanted, startPgBouncer } from "../../../../platform/test-kit/postgres/pgbouncer.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { pgbouncerWanted, startPgBouncer } from "../../../test-kit/postgres/pgbouncer.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { openDatabase } from "../../platform/db/postgres/postgres-database.ts";
 import { auditData } from "../audit/audit-data.ts";
 
 const postgres = postgresForTests();

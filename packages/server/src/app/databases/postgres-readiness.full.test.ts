@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
+import { openDatabase } from "../../../../platform/src/db/postgres/postgres-database.ts";
+import { createDelayingProxy } from "../../../../platform/test-kit/postgres/delaying-proxy.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { createDelayingProxy } from "../../../test-kit/postgres/delaying-proxy.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { openDatabase } from "../../platform/db/postgres/postgres-database.ts";
 
 const postgres = postgresForTests();
 

@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
-import { postgresForTests, startPostgres } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { openStorage } from "../../platform/db/storage.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { openStorage } from "../../../../platform/src/db/storage.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { postgresForTests, startPostgres } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { runChecks } from "../checks/finding.ts";
 import { storageChecks } from "../checks/storage-checks.ts";
 

@@ -7,15 +7,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { checkConsistency, checkInclusion, decodeHex, encodeHex } from "@attestry/core";
 import { nodeOptions } from "../../../../../scripts/test/node-options.ts";
-import { checkWholeLog, readAll } from "../../../test-kit/log/check-whole-log.ts";
-import { collectAudit, origin } from "../../../test-kit/log/sample-log.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { openLogAt } from "../../../test-kit/storage.ts";
-import { createLogReader } from "../../log/log-reader.ts";
-import type { LogStore } from "../../log/store/log-store.ts";
+import { createLogReader } from "../../../../notary/src/log/log-reader.ts";
+import type { LogStore } from "../../../../notary/src/log/store/log-store.ts";
+import { checkWholeLog, readAll } from "../../../../notary/test-kit/log/check-whole-log.ts";
+import { collectAudit, origin } from "../../../../notary/test-kit/log/sample-log.ts";
+import { openLogAt } from "../../../../notary/test-kit/storage.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 
 const postgres = postgresForTests();
-const child = join(import.meta.dirname, "../../../test-kit/postgres/write-child.ts");
+const child = join(import.meta.dirname, "../../../../platform/test-kit/postgres/write-child.ts");
 
 interface Answer {
   readonly index: number;

@@ -8,8 +8,8 @@
 //    after each withdrawal and on each copy, which takes several times as long.
 import { test } from "node:test";
 import { runs, skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { noScanner } from "../../../test-kit/scan.ts";
+import { noScanner } from "../../../../notary/test-kit/scan.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { simulate } from "../../../test-kit/simulation/simulate.ts";
 import { simulateWithdrawals } from "../../../test-kit/simulation/withdrawals/simulate-withdrawals.ts";
 

@@ -1,7 +1,7 @@
 // SQL Server's snapshot options are asked for when rights are granted, and by the list of checks.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { recordingDatabase } from "../../../test-kit/sqlserver/recorder.ts";
+import { recordingDatabase } from "../../../../platform/test-kit/sqlserver/recorder.ts";
 import { runChecks } from "../checks/finding.ts";
 import { type StorageSubject, storageChecks } from "../checks/storage-checks.ts";
 import { listSetUpAdvice } from "./grant.ts";

@@ -5,26 +5,30 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";
-import { testLogStore } from "../../../test-kit/log/log-store.contract.ts";
-import { origin } from "../../../test-kit/log/sample-log.ts";
+import { openIssuerStore } from "../../../../notary/src/log/issuers/sql-issuer-store.ts";
+import { testIssuerStore } from "../../../../notary/test-kit/issuers/issuer-store.contract.ts";
+import { testLogStore } from "../../../../notary/test-kit/log/log-store.contract.ts";
+import { origin } from "../../../../notary/test-kit/log/sample-log.ts";
+import { openIn, openLogAt } from "../../../../notary/test-kit/storage.ts";
+import {
+  describeForeignCode,
+  findForeignCode,
+  removeForeignCode,
+} from "../../../../platform/src/db/planted-objects.ts";
+import { createSharedTables } from "../../../../platform/src/db/shared/shared-tables.ts";
+import { openDatabase } from "../../../../platform/src/db/sqlserver/sqlserver-database.ts";
+import { openRegisterStore } from "../../../../registers/src/store/register-store.ts";
+import { testSharedRegisters } from "../../../../registers/test-kit/notaries.contract.ts";
+import { testRegisterStore } from "../../../../registers/test-kit/store.contract.ts";
+import { catalogueSchema } from "../../../../vault/src/catalogue/catalogue-schema.ts";
+import { openCatalogue } from "../../../../vault/src/catalogue/sql-catalogue.ts";
+import { openObjectStore } from "../../../../vault/src/objects/open-object-store.ts";
+import { testCatalogue } from "../../../../vault/test-kit/catalogue.contract.ts";
+import { testObjectStore } from "../../../../vault/test-kit/object-store.contract.ts";
+import { createProxy } from "../../../../vault/test-kit/proxy.ts";
+import { testTampering } from "../../../../vault/test-kit/tampering.contract.ts";
 import { testNotaries } from "../../../test-kit/notary.contract.ts";
-import { testSharedRegisters } from "../../../test-kit/registers/notaries.contract.ts";
-import { testRegisterStore } from "../../../test-kit/registers/store.contract.ts";
 import { sqlServerForTests } from "../../../test-kit/sqlserver/server.ts";
-import { openIn, openLogAt } from "../../../test-kit/storage.ts";
-import { testCatalogue } from "../../../test-kit/vault/catalogue.contract.ts";
-import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
-import { createProxy } from "../../../test-kit/vault/proxy.ts";
-import { testTampering } from "../../../test-kit/vault/tampering.contract.ts";
-import { openRegisterStore } from "../../features/registers/store/register-store.ts";
-import { catalogueSchema } from "../../features/vault/catalogue/catalogue-schema.ts";
-import { openCatalogue } from "../../features/vault/catalogue/sql-catalogue.ts";
-import { openObjectStore } from "../../features/vault/objects/open-object-store.ts";
-import { openIssuerStore } from "../../log/issuers/sql-issuer-store.ts";
-import { describeForeignCode, findForeignCode, removeForeignCode } from "../../platform/db/planted-objects.ts";
-import { createSharedTables } from "../../platform/db/shared/shared-tables.ts";
-import { openDatabase } from "../../platform/db/sqlserver/sqlserver-database.ts";
 
 const { skip, port, emptyDatabase, sql } = sqlServerForTests();
 const name = "SQL Server";

@@ -5,9 +5,9 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { buildIndexStatements } from "../../../../vault/src/catalogue/listing-indexes.ts";
 import { recordGrant } from "../../../test-kit/sqlserver/grant-statements.ts";
 import { allStatements } from "../../../test-kit/sqlserver/statements.ts";
-import { buildIndexStatements } from "../../features/vault/catalogue/listing-indexes.ts";
 
 const statements = await allStatements();
 

@@ -6,12 +6,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { isFullDepth, sampleCases, skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { findStories, type Story } from "../../../test-kit/cluster/find-stories.ts";
 import { runStories, type StoryResult } from "../../../test-kit/cluster/run-stories.ts";
 import { unreachedRoutes } from "../../../test-kit/cluster/unreached-routes.ts";
 import { withRoutes } from "../../../test-kit/http/routes.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import type { Networks } from "../networks.ts";
 
 // Each notary opens up to 24 connections, and some stories have several offices.

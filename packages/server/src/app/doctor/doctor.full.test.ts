@@ -6,8 +6,8 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
+import { saveBackupTime } from "../../../../platform/src/folder/last-backup.ts";
 import { postJson, refusal, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { saveBackupTime } from "../../platform/folder/last-backup.ts";
 import { type DoctorOptions, diagnose } from "./doctor.ts";
 import { type ProbeTarget, probes } from "./probes.ts";
 

@@ -1,6 +1,5 @@
 /** What the notary cannot see of itself: how it looks from the clients' side, through the proxy if there is one. */
-import { isLoopback } from "../../platform/system/loopback.ts";
-import { version } from "../../platform/system/version.ts";
+import { isLoopback, version } from "@attestry/platform/internal/system";
 import { checkTlsExpiry } from "../checks/expiry.ts";
 import { toCheckItem } from "../checks/finding.ts";
 import { probe } from "../checks/probe.ts";

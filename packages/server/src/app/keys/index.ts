@@ -12,6 +12,6 @@ export {
   openOrCreateSigner,
   type Passphrase,
   threadKey,
-} from "../../platform/keys/file-signer.ts";
+} from "@attestry/platform/internal/keys";
 export { openSigner } from "./open-signer.ts";
 export { openTokenSigner } from "./token-signer.ts";

@@ -1,6 +1,6 @@
 /** Opens a private key wherever an agency keeps it. */
 import { AttestryError, type Signer } from "@attestry/core/signing";
-import { createFileSigner, type Passphrase } from "../../platform/keys/file-signer.ts";
+import { createFileSigner, type Passphrase } from "@attestry/platform/internal/keys";
 import { openTokenSigner } from "./token-signer.ts";
 
 /**
@@ -14,7 +14,7 @@ export async function openSigner(
 ): Promise<Signer> {
   if (address.startsWith("pkcs11:")) return openTokenSigner(address, async () => passphrase ?? ask());
   if (address.startsWith("https://"))
-    return (await import("../../features/vault/azure-drivers.ts")).openAzureSigner(address);
+    return (await import("@attestry/vault/internal/azure-drivers")).openAzureSigner(address);
   try {
     return await createFileSigner(address, { passphrase });
   } catch (error) {

@@ -24,6 +24,14 @@ import {
   reachNotary,
   showsTrustedKeys,
 } from "@attestry/core/client";
+import { createHeadResigner } from "../../../../notary/src/log/head-resigner.ts";
+import { createHeadSigner, openLogKeys } from "../../../../notary/src/log/head-signer.ts";
+import { keyChangesFileName, keyFileNames } from "../../../../notary/src/log/key-change-files.ts";
+import { createLogReader } from "../../../../notary/src/log/log-reader.ts";
+import { openSqliteStore } from "../../../../notary/src/log/store/sqlite/sqlite-log-store.ts";
+import { createNotary } from "../../../../notary/src/notary/create-notary.ts";
+import { startWitness } from "../../../../notary/src/notary/witness/start-witness.ts";
+import { retireFolder } from "../../../../platform/src/folder/restore-markers.ts";
 import {
   now,
   randomDigest,
@@ -33,14 +41,6 @@ import {
   temporaryFolder,
   trustIn,
 } from "../../../test-kit/notary.ts";
-import { createHeadResigner } from "../../log/head-resigner.ts";
-import { createHeadSigner, openLogKeys } from "../../log/head-signer.ts";
-import { keyChangesFileName, keyFileNames } from "../../log/key-change-files.ts";
-import { createLogReader } from "../../log/log-reader.ts";
-import { openSqliteStore } from "../../log/store/sqlite/sqlite-log-store.ts";
-import { createNotary } from "../../notary/create-notary.ts";
-import { startWitness } from "../../notary/witness/start-witness.ts";
-import { retireFolder } from "../../platform/folder/restore-markers.ts";
 import { auditData } from "../audit/audit-data.ts";
 import { replaceLogKeys } from "./replace-log-keys.ts";
 

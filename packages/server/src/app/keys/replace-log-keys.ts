@@ -20,23 +20,29 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { renameFile } from "@attestry/files";
-import { createHeadSigner, type LogKeys, openLogKeys, readLogPublicKeys } from "../../log/head-signer.ts";
 import {
+  checkStatement,
+  createHeadSigner,
+  createKnownKeys,
   discardPreparedKeys,
   finishKeyChange,
+  growTree,
+  type Head,
   keyChangesFileName,
   keyFileNames,
+  type LogKeys,
+  type LogStore,
+  loadTree,
+  nextHeadTime,
+  openLogKeys,
   preparedPathOf,
-} from "../../log/key-change-files.ts";
-import { nextHeadTime } from "../../log/log-writer.ts";
-import { type OpenLogOptions, openLog } from "../../log/open-log.ts";
-import { checkStatement, createKnownKeys } from "../../log/signatures/check-statement.ts";
-import type { Head, LogStore } from "../../log/store/log-store.ts";
-import { growTree, loadTree } from "../../log/tree-edge.ts";
-import { type DataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
-import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
-import { listKeyFiles, openOrCreateSigner } from "../../platform/keys/file-signer.ts";
-import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../platform/system/private-file.ts";
+  readLogPublicKeys,
+} from "@attestry/notary/internal/log";
+import { type OpenLogOptions, openLog } from "@attestry/notary/internal/log-store";
+import { type DataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
+import { readRetirementReason } from "@attestry/platform/internal/folder";
+import { listKeyFiles, openOrCreateSigner } from "@attestry/platform/internal/keys";
+import { readPrivateFile, replacePrivateFile, writePrivateFile } from "@attestry/platform/internal/system";
 import { lockKeys } from "./retire-keys.ts";
 import { createKeyExchange } from "./shared/key-exchange.ts";
 import { pullSharedKeys } from "./shared/shared-keys.ts";

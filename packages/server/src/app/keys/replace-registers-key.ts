@@ -1,13 +1,11 @@
 /** Replaces the key that encrypts the names and values in a stopped notary's registers. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { openRegisterStore } from "../../features/registers/store/register-store.ts";
-import { replaceSecretsKey } from "../../features/registers/store/secrets/secrets-key.ts";
-import { readWrappedKey } from "../../features/registers/store/tables/secret-queries.ts";
-import { hasLog } from "../../log/store/open-log-store.ts";
-import { openStorage } from "../../platform/db/storage.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
-import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
+import { hasLog } from "@attestry/notary/internal/log-store";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { openStorage } from "@attestry/platform/internal/db";
+import { readRetirementReason } from "@attestry/platform/internal/folder";
+import { openRegisterStore, readWrappedKey, replaceSecretsKey } from "@attestry/registers/internal/store";
 import { lockKeys } from "./retire-keys.ts";
 import { createKeyExchange } from "./shared/key-exchange.ts";
 import { createSharedKeyrings } from "./shared/shared-keys.ts";

@@ -8,16 +8,17 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
 import { renameFile } from "@attestry/files";
-import { createAdminTokenRevocation } from "../../access/admin-token.ts";
-import { readPendingRevocations, writePendingRevocations } from "../../access/pending-revocations.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { createSessionRevocation } from "../../access/session-store.ts";
-import { lockFolder } from "../../platform/db/sqlite/folder-lock-and-errors.ts";
-import { openStorage } from "../../platform/db/storage.ts";
-import { type DataFolder, dataFolder, writeAdminToken } from "../../platform/folder/data-folder.ts";
-import { checkRestoreFinished } from "../../platform/folder/restore-markers.ts";
-import { readPublicKey } from "../../platform/keys/file-signer.ts";
-import { readNotaryKeys, saveOwnKeys } from "../../platform/keys/own-keys.ts";
+import {
+  createAdminTokenRevocation,
+  localPrincipal,
+  readPendingRevocations,
+  writePendingRevocations,
+} from "@attestry/notary/internal/access";
+import { createSessionRevocation } from "@attestry/notary/internal/access-store";
+import { type DataFolder, dataFolder, writeAdminToken } from "@attestry/platform/internal/data-folder";
+import { lockFolder, openStorage } from "@attestry/platform/internal/db";
+import { checkRestoreFinished } from "@attestry/platform/internal/folder";
+import { readNotaryKeys, readPublicKey, saveOwnKeys } from "@attestry/platform/internal/keys";
 import { openAccessStore } from "../upgrade/legacy-files.ts";
 
 /**

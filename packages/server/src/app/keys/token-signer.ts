@@ -3,12 +3,12 @@ import { hash } from "node:crypto";
 import { AttestryError, type PublicKey, publicKey, rsaPublicKey, type Signer } from "@attestry/core/signing";
 import {
   loadPkcs11Library,
+  openToken,
   type Pkcs11Attribute,
   type Pkcs11Handle,
   type Pkcs11Library,
   returnValueOf,
-} from "../../features/vault/keys/pkcs11-binding.ts";
-import { openToken } from "../../features/vault/keys/pkcs11-token.ts";
+} from "@attestry/vault/internal/keys";
 import { type Pkcs11Address, parsePkcs11Address } from "./pkcs11-address.ts";
 
 /**

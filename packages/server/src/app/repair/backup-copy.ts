@@ -2,8 +2,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { createStorage, type Storage } from "../../platform/db/storage.ts";
-import { createDataFolder } from "../../platform/folder/data-folder.ts";
+import { createDataFolder } from "@attestry/platform/internal/data-folder";
+import { createStorage, type Storage } from "@attestry/platform/internal/db";
 import { createDamagedChunkError, restoreFiles } from "../backup/backup-files.ts";
 import { isEssentialFile } from "../backup/own-files.ts";
 import {

@@ -13,6 +13,7 @@ import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { findingsOf, type RunningCopy, startCopy } from "../../../test-kit/backup.ts";
 import { aimedEdits, losses } from "../../../test-kit/insider/aimed.ts";
 import { type Edit, labelOf, listEdits, makeEdit, shuffled } from "../../../test-kit/insider/edits.ts";
@@ -30,7 +31,6 @@ import { makeScene, type Place, type Scene } from "../../../test-kit/insider/sce
 import { openAllTables, type Row, type Table, type Tables } from "../../../test-kit/insider/tables.ts";
 import { isChecked } from "../../../test-kit/insider/unchecked.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { allSchemas } from "../all-schemas.ts";
 import { auditData } from "../audit/audit-data.ts";
 import { backUp } from "../backup/backup.ts";

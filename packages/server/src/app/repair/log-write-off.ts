@@ -1,13 +1,15 @@
 /** Records, as an administrative action of a stopped notary, that a register's lost data was written off. */
 
-import { accessSchema } from "../../access/access-schema.ts";
-import { createActionLog } from "../../access/action-log.ts";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { createLocalPrincipal, type Principal } from "../../access/roles.ts";
-import { createAccessStore } from "../../access/sql-access-store.ts";
-import { readActionHistory } from "../../access/state/action-history.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+import {
+  accessSchema,
+  createActionLog,
+  createLocalPrincipal,
+  type NotaryIssuer,
+  type Principal,
+} from "@attestry/notary/internal/access";
+import { createAccessStore, readActionHistory } from "@attestry/notary/internal/access-store";
+import type { Storage } from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
 
 /** No token can have this name. */
 const repairPrincipal: Principal = createLocalPrincipal("operator (repair)", ["administrator"]);

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { checkDatabaseFiles } from "../../../../notary/src/log/audit/check-database-files.ts";
+import { createStorage } from "../../../../platform/src/db/storage.ts";
+import { createDataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { recordingDatabase } from "../../../../platform/test-kit/sqlserver/recorder.ts";
 import { findingsOf, startFullNotary } from "../../../test-kit/backup.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { recordingDatabase } from "../../../test-kit/sqlserver/recorder.ts";
-import { checkDatabaseFiles } from "../../log/audit/check-database-files.ts";
-import { createStorage } from "../../platform/db/storage.ts";
-import { createDataFolder } from "../../platform/folder/data-folder.ts";
 import { allSchemas } from "../all-schemas.ts";
 import { repair } from "./repair.ts";
 import { createRepairEvidence } from "./repair-evidence.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { newObjectId } from "../../../../vault/src/objects/object-store.ts";
 import { findingsOf, startCopy, startFullNotary } from "../../../test-kit/backup.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { newObjectId } from "../../features/vault/objects/object-store.ts";
 import { backUp } from "../backup/backup.ts";
 import { repair } from "./repair.ts";
 

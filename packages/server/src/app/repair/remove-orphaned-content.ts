@@ -1,13 +1,16 @@
 /** Removes ciphertext that belongs to no vault object: reappeared content of an erased object, and orphaned rows. */
 
-import { catalogueSchema } from "../../features/vault/catalogue/catalogue-schema.ts";
-import { createSqlCatalogue } from "../../features/vault/catalogue/sql-catalogue.ts";
-import { isObjectId } from "../../features/vault/objects/object-store.ts";
-import { objectsSchema } from "../../features/vault/objects/objects-schema.ts";
-import { listOrphanedSegmentIds, scanObjects } from "../../features/vault/objects/sql-object-store.ts";
-import type { AuditFinding } from "../../log/audit/finding.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import type { Storage } from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
+import { isObjectId } from "@attestry/vault/internal/objects";
+import {
+  catalogueSchema,
+  createSqlCatalogue,
+  listOrphanedSegmentIds,
+  objectsSchema,
+  scanObjects,
+} from "@attestry/vault/internal/tables";
 import { openVaultObjectStore } from "../backup/vault-objects.ts";
 import type { RepairEvidence } from "./repair-evidence.ts";
 

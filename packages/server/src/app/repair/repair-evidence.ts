@@ -6,8 +6,8 @@ import { join, relative } from "node:path";
 import { encodeHex } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { makeFolder, renameFileSync, syncFolder } from "@attestry/files";
-import type { SaveEvidence } from "../../platform/db/repair-result.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import type { SaveEvidence } from "@attestry/platform/internal/db";
+import { replacePrivateFile } from "@attestry/platform/internal/system";
 import type { AuditReport } from "../audit/audit-report.ts";
 
 export interface RepairEvidence {

@@ -5,21 +5,20 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { equalBytes } from "@attestry/core";
 import { writeAtomically } from "@attestry/files";
-import { catalogueSchema } from "../../features/vault/catalogue/catalogue-schema.ts";
-import type { KeyWrapper } from "../../features/vault/keys/key-wrapper.ts";
-import { checkDatabaseFiles } from "../../log/audit/check-database-files.ts";
-import type { LogStore } from "../../log/store/log-store.ts";
-import { auditRenewals } from "../../notary/renewal/audit-renewals.ts";
-import { renewalsFolder } from "../../notary/renewal/renewer.ts";
-import { listRenewals } from "../../notary/renewal/stored-renewals.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
+import { auditRenewals, checkDatabaseFiles } from "@attestry/notary/internal/audit";
+import type { LogStore } from "@attestry/notary/internal/log";
+import { renewalsFolder } from "@attestry/notary/internal/notary";
+import { listRenewals } from "@attestry/notary/internal/stored-renewals";
 import {
   describeForeignCode,
   findForeignCode,
   removeForeignCode,
   replacesTable,
-} from "../../platform/db/planted-objects.ts";
-import type { Storage } from "../../platform/db/storage.ts";
+  type Storage,
+} from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
+import type { KeyWrapper } from "@attestry/vault/internal/keys";
+import { catalogueSchema } from "@attestry/vault/internal/tables";
 import { allSchemas } from "../all-schemas.ts";
 import { segmentName } from "../backup/repository/backup-writer.ts";
 import { backUpObject, openVaultObjectStore, restoreObject, storageIdOf } from "../backup/vault-objects.ts";

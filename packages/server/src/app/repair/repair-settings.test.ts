@@ -3,12 +3,12 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
+import { loadNotaryIssuer } from "../../../../notary/src/access/notary-issuer.ts";
+import { createNotary } from "../../../../notary/src/notary/create-notary.ts";
+import { createStorage } from "../../../../platform/src/db/storage.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
 import { createIssuer, now, postJson, startTestServer } from "../../../test-kit/notary.ts";
 import { edit } from "../../../test-kit/tampering.ts";
-import { loadNotaryIssuer } from "../../access/notary-issuer.ts";
-import { createNotary } from "../../notary/create-notary.ts";
-import { createStorage } from "../../platform/db/storage.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { auditData } from "../audit/audit-data.ts";
 import { repairSettings } from "./repair-settings.ts";
 

@@ -1,11 +1,10 @@
 /** Repairs the declared collections of a stopped notary. */
 
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
-import { withHistory } from "../../access/collections/recorded-actions.ts";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { readNotaryMarker } from "../../access/notary-marker.ts";
-import { openRepairTables, type RepairDeps, repairCollections } from "../../log/state/repair-collections.ts";
-import type { RepairOutcome } from "../../platform/db/repair-result.ts";
+import { type NotaryIssuer, readNotaryMarker } from "@attestry/notary/internal/access";
+import { withHistory } from "@attestry/notary/internal/access-store";
+import { openRepairTables, type RepairDeps, repairCollections } from "@attestry/notary/internal/collections";
+import type { RepairOutcome } from "@attestry/platform/internal/db";
 import { auditedCollections } from "../audited-collections.ts";
 import { copyAccess } from "../upgrade/access-upgrade.ts";
 import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";

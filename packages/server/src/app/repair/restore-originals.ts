@@ -2,11 +2,15 @@
 import { createHash, hash } from "node:crypto";
 import { open } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
-import { catalogueSchema } from "../../features/vault/catalogue/catalogue-schema.ts";
-import { segmentCapacity, segmentCount, segmentStart } from "../../features/vault/format/segment-geometry.ts";
-import { createSegmentStream } from "../../features/vault/format/segment-stream.ts";
-import { readUpTo } from "../../features/vault/objects/fs-file.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
+import { openTables } from "@attestry/platform/internal/sql";
+import {
+  createSegmentStream,
+  readUpTo,
+  segmentCapacity,
+  segmentCount,
+  segmentStart,
+} from "@attestry/vault/internal/objects";
+import { catalogueSchema } from "@attestry/vault/internal/tables";
 import { openVaultObjectStore, storageIdOf } from "../backup/vault-objects.ts";
 import type { RestoreContentDeps } from "./repair-files.ts";
 

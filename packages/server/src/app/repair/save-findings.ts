@@ -1,6 +1,6 @@
 /** Before a repair changes anything, it audits the data as it is, and keeps the findings as evidence. */
 import { isAttestryError } from "@attestry/core";
-import type { AuditFinding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
 import { type AuditDataOptions, auditData } from "../audit/audit-data.ts";
 import { type AuditReport, maxListedFindings } from "../audit/audit-report.ts";
 import { toReportFields } from "../audit/report-fields.ts";

@@ -1,23 +1,27 @@
 /** Puts the routes of the HTTP API together: those of the features, and those that every notary has. */
 
+import type { RoutesByHeading } from "@attestry/notary/internal/feature";
+import {
+  anchorRoutes,
+  batchRoutes,
+  certificateRoutes,
+  entryRoutes,
+  entryStateRoutes,
+  historyRoutes,
+  issuerRoutes,
+  logRoutes,
+  noticeRoutes,
+  otherContentRoutes,
+  scrapiRoutes,
+  searchRoutes,
+  sessionRoutes,
+  statementRoutes,
+  statusProofRoutes,
+  statusRoutes,
+  tokenRoutes,
+} from "@attestry/notary/internal/routes";
+import { timeStampRoutes } from "@attestry/platform/internal/tsa";
 import type { FastifyInstance } from "fastify";
-import { noticeRoutes } from "../../access/notices/notice-routes.ts";
-import { issuerRoutes } from "../../access/routes/issuer-routes.ts";
-import { sessionRoutes } from "../../access/routes/session-routes.ts";
-import { tokenRoutes } from "../../access/routes/token-routes.ts";
-import type { RoutesByHeading } from "../../features/feature.ts";
-import { anchorRoutes } from "../../notary/routes/anchor-routes.ts";
-import { certificateRoutes } from "../../notary/routes/certificate-routes.ts";
-import { entryRoutes, scrapiRoutes } from "../../notary/routes/entry-routes.ts";
-import { entryStateRoutes } from "../../notary/routes/entry-state-routes.ts";
-import { historyRoutes } from "../../notary/routes/history-routes.ts";
-import { logRoutes } from "../../notary/routes/log-routes.ts";
-import { otherContentRoutes } from "../../notary/routes/other-content-routes.ts";
-import { batchRoutes, statementRoutes } from "../../notary/routes/registration-routes.ts";
-import { searchRoutes } from "../../notary/routes/search-routes.ts";
-import { statusProofRoutes } from "../../notary/routes/status-proof-routes.ts";
-import { statusRoutes } from "../../notary/routes/status-routes.ts";
-import { timeStampRoutes } from "../../platform/tsa/time-stamp-routes.ts";
 import { listFeaturesWith } from "../all-features.ts";
 import { auditRoutes } from "./audit-routes.ts";
 import { backupRoutes } from "./backup-routes.ts";

@@ -1,11 +1,9 @@
 /** The audit of the notary's own data, for administrators and auditors: starts it, and reports the last result, also as a paper. */
 import { AttestryError } from "@attestry/core";
+import { type Principal, principalOf } from "@attestry/notary/internal/access";
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import type { Principal } from "../../access/roles.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 import { auditParts, auditReportSchema } from "../audit/audit-report.ts";
 import type { AuditState } from "../audit/auditing.ts";
 import { issueReport } from "../audit/paper/issue-report.ts";

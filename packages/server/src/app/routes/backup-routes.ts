@@ -1,10 +1,9 @@
 /** The notary's own backups, for administrators: their state, a backup now, and a trial of a restore. */
 
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import type { TOptional, TString } from "typebox";
 import { Type } from "typebox";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;

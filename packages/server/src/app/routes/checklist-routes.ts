@@ -1,13 +1,11 @@
 /** The list of checks, the part of it with which Administration opens, and the note that a fingerprint was announced. */
 import { AttestryError } from "@attestry/core";
 import type { Checklist } from "@attestry/core/client";
+import { principalOf } from "@attestry/notary/internal/access";
+import { readTrustDraft, recordPublication, trustFilePath } from "@attestry/notary/internal/access-store";
+import { defineResource, forbidCaching, oneOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import { readTrustDraft, recordPublication, trustFilePath } from "../../access/published-trust.ts";
-import { oneOf } from "../../platform/http/common-schemas.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 import { type CheckItem, definitionByCode } from "../checks/finding.ts";
 import type { RouteContext } from "./route-context.ts";
 import { omissionSchema } from "./trust-routes.ts";

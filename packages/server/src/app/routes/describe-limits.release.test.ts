@@ -1,10 +1,10 @@
 // Each operation in /openapi.json states its limits. These tests read the words, and try them on the server.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { commonLimits } from "../../../../platform/src/http/route-limit.ts";
 import { allRouteLimits } from "../../../test-kit/http/route-limits.ts";
 import { statusOfAnnounced } from "../../../test-kit/http/routes.ts";
 import { postCbor, postCose, postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 
 interface Described {
   readonly operationId: string;

@@ -1,10 +1,16 @@
 /** States a route's size and rate limits for its OpenAPI description, from the values that the server enforces. */
+
+import { notaryLimits } from "@attestry/notary/internal/routes";
+import {
+  commonLimits,
+  formatByteRate,
+  formatRate,
+  formatSize,
+  type RateLimit,
+  type RouteLimit,
+} from "@attestry/platform/internal/http";
+import { defaultBodyLimit } from "@attestry/platform/internal/http-server";
 import type { RouteOptions } from "fastify";
-import { notaryLimits } from "../../notary/routes/notary-limits.ts";
-import { defaultBodyLimit } from "../../platform/http/create-http.ts";
-import { formatByteRate, formatRate, formatSize } from "../../platform/http/format-limits.ts";
-import type { RateLimit } from "../../platform/http/rate-limit.ts";
-import { commonLimits, type RouteLimit } from "../../platform/http/route-limit.ts";
 import { isMetered } from "./enforce-route-limits.ts";
 
 /** Undefined on a notary that only its own machine can reach. */

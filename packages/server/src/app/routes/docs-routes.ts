@@ -3,10 +3,8 @@
  * external assets.
  */
 
+import { commonLimits, escapeHtml, jsonLimits, sendPlainPage } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import { jsonLimits } from "../../platform/http/json-limits.ts";
-import { escapeHtml, sendPlainPage } from "../../platform/http/plain-page.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const pageOptions = { config: { limit: commonLimits.general, whileClosed: "served" }, schema: { hide: true } } as const;

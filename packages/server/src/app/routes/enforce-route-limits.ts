@@ -1,10 +1,14 @@
 /** Enforces the limit that each route declares. */
 import type { Readable } from "node:stream";
+import {
+  commonLimits,
+  createTrafficLimiter,
+  type RouteLimit,
+  type TrafficLimiter,
+} from "@attestry/platform/internal/http";
+import type { Registers } from "@attestry/registers/internal/registers";
+import { findKnownSender } from "@attestry/registers/internal/routes";
 import type { FastifyInstance } from "fastify";
-import type { Registers } from "../../features/registers/registers.ts";
-import { findKnownSender } from "../../features/registers/routes/request-viewer.ts";
-import { commonLimits, type RouteLimit } from "../../platform/http/route-limit.ts";
-import { createTrafficLimiter, type TrafficLimiter } from "../../platform/http/traffic-limiter.ts";
 
 /** @param isNetworked as for `addRouteLimits` */
 export const isMetered = (limit: RouteLimit, isNetworked: boolean): boolean =>

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
+import { startWitness } from "../../../../notary/src/notary/witness/start-witness.ts";
 import { offsetType, randomContent, startVaultServer, tus } from "../../../test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { startWitness } from "../../notary/witness/start-witness.ts";
 
 test("requests of other clients", async (t) => {
   const server = await startVaultServer(t);

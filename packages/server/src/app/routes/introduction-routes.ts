@@ -3,12 +3,11 @@
  * encrypted with a secret from that code, so the notary learns neither name nor key.
  */
 import { AttestryError } from "@attestry/core";
+import { createSharedValues } from "@attestry/notary/internal/access-store";
+import { commonLimits, forbidCaching } from "@attestry/platform/internal/http";
+import { registerLimits } from "@attestry/registers/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { createSharedValues } from "../../access/shared-values.ts";
-import { registerLimits } from "../../features/registers/routes/register-limits.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { RouteContext } from "./route-context.ts";
 
 /** How long an answer is kept, and how many are kept at once. */

@@ -1,10 +1,9 @@
 /** Each register's last number, which an administrator gives after a restore (docs/operate/restore.md). */
 import { AttestryError } from "@attestry/core";
+import { principalOf } from "@attestry/notary/internal/access";
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;

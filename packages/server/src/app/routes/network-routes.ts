@@ -2,9 +2,9 @@
  * Ledger networks, for administrators: the status of the notary's network, and a new network from the portal's form.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { forbidCaching } from "../../platform/http/no-store.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;

@@ -11,12 +11,12 @@ import { pause } from "@attestry/core/retry";
 import { encodeTimeStampRequest, parseTimeStampResponse } from "@attestry/core/timestamp";
 import { ffmpeg, withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
+import { type Discloser, startDiscloser, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
+import { startMailServer } from "../../../../notary/test-kit/mail.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { askThrice, contactOf, textOf } from "../../../test-kit/cluster/ask.ts";
-import { type Discloser, startDiscloser, wishFor } from "../../../test-kit/disclosure.ts";
 import { randomContent } from "../../../test-kit/http/vault.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
 import { createIssuer, postCose, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 
 const binary = { "content-type": "application/octet-stream" };
 

@@ -4,15 +4,13 @@
  * not JSON come from `consumes` and `produces`.
  */
 
+import { can, type Permission, roles } from "@attestry/notary/internal/access";
+import type { RoutePlugin } from "@attestry/notary/internal/feature";
+import { problemSchema, type RouteLimit, scrapiPathPattern } from "@attestry/platform/internal/http";
+import { version } from "@attestry/platform/internal/system";
 import swagger from "@fastify/swagger";
 import type { FastifyInstance, FastifySchema, RouteOptions } from "fastify";
 import type { TSchema } from "typebox";
-import { can, type Permission, roles } from "../../access/roles.ts";
-import type { RoutePlugin } from "../../features/feature.ts";
-import { problemSchema } from "../../platform/http/common-schemas.ts";
-import { scrapiPathPattern } from "../../platform/http/problem.ts";
-import type { RouteLimit } from "../../platform/http/route-limit.ts";
-import { version } from "../../platform/system/version.ts";
 import { describeLimits, type LimitDescriptionDeps, type RateLimits } from "./describe-limits.ts";
 import { capitalize, createNamedSchemas, type JsonSchema } from "./openapi-schemas.ts";
 import type { RouteContext } from "./route-context.ts";

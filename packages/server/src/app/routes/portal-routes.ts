@@ -7,9 +7,9 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
 import { v } from "@attestry/core/internal/schema";
+import { type RouteLimit, rate } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { type RouteLimit, rate } from "../../platform/http/route-limit.ts";
 import type { Agency } from "../agency.ts";
 import type { OfficeInfo } from "../office.ts";
 

@@ -3,20 +3,16 @@
 import { AttestryError } from "@attestry/core";
 import type { RestoreReview } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { DisclosureService } from "@attestry/evidence/internal/disclosure";
+import { principalOf } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { requireComplete } from "@attestry/notary/internal/map";
+import { createRepeatedFact, earliestBackupTime, isClosedToGrants } from "@attestry/notary/internal/notary";
+import { gapSchema, takeoverSchema, toGapJson } from "@attestry/notary/internal/routes";
+import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
+import { toIsoTime, withTimeout } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import type { AccessControl } from "../../access/access-control.ts";
-import { principalOf } from "../../access/access-hook.ts";
-import type { DisclosureService } from "../../features/evidence/disclosure/disclosure-service.ts";
-import { requireComplete } from "../../log/map/incomplete.ts";
-import { createRepeatedFact, earliestBackupTime } from "../../notary/restricted-mode/pending-restores.ts";
-import { isClosedToGrants } from "../../notary/restricted-mode/restricted-mode.ts";
-import { toGapJson } from "../../notary/routes/status-routes.ts";
-import { gapSchema, takeoverSchema } from "../../notary/routes/status-schemas.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;

@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import Fastify from "fastify";
-import type { RestrictedModeReason, RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
+import type {
+  RestrictedModeReason,
+  RestrictedModeWatch,
+} from "../../../../notary/src/notary/restricted-mode/restricted-mode.ts";
 import { addRestrictedModeHook } from "./restricted-mode-hook.ts";
 
 /** The pass that reaches the handler of a route that a closed copy serves. */

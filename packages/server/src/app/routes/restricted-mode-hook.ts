@@ -2,11 +2,11 @@
  * Refuses requests while the copy is closed. A route is closed until somebody has decided that it shows nothing that can
  * be withdrawn, and has said so in the route's `whileClosed`.
  */
+
+import { can } from "@attestry/notary/internal/access";
+import type { LogPause, RestrictedMode, RestrictedModeWatch } from "@attestry/notary/internal/notary";
+import { hasKeyProof } from "@attestry/registers/internal/routes";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { can } from "../../access/roles.ts";
-import { hasKeyProof } from "../../features/registers/routes/request-viewer.ts";
-import type { LogPause } from "../../notary/restricted-mode/log-pause.ts";
-import type { RestrictedMode, RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
 
 /** Call it after the access hook, which identifies only those whom a closed copy admits. */
 export function addRestrictedModeHook(

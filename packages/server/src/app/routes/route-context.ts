@@ -1,9 +1,8 @@
 /** The combined context of all groups of routes. */
 
-import type { NoticeRouteContext } from "../../access/notices/notice-routes.ts";
-import type { OpenExtension } from "../../features/registers/server-extension.ts";
-import type { StatusRouteContext } from "../../notary/routes/status-routes.ts";
-import type { NotaryAuthority } from "../../platform/tsa/notary-authority.ts";
+import type { NoticeRouteContext, StatusRouteContext } from "@attestry/notary/internal/routes";
+import type { NotaryAuthority } from "@attestry/platform/internal/tsa";
+import type { OpenExtension } from "@attestry/registers/internal/extension";
 import type { FeatureRouteContext } from "../all-features.ts";
 import type { Auditing } from "../audit/auditing.ts";
 import type { Succession } from "../backup/assess-copy.ts";

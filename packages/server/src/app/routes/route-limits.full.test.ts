@@ -3,11 +3,11 @@ import { connect, type Socket } from "node:net";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { encodeCbor } from "@attestry/core";
+import { createHttp } from "../../../../platform/src/http/create-http.ts";
+import { listen, stopServer } from "../../../../platform/src/http/listen.ts";
+import { createRateLimiter } from "../../../../platform/src/http/rate-limit.ts";
+import { createBodyMemoryBudget } from "../../../../platform/src/http/raw-body.ts";
 import { postCbor, postCose, startTestServer } from "../../../test-kit/notary.ts";
-import { createHttp } from "../../platform/http/create-http.ts";
-import { listen, stopServer } from "../../platform/http/listen.ts";
-import { createRateLimiter } from "../../platform/http/rate-limit.ts";
-import { createBodyMemoryBudget } from "../../platform/http/raw-body.ts";
 
 /** Opens a raw connection, to send what no HTTP client would. */
 async function openConnection(url: string): Promise<{ socket: Socket; answer: Promise<string> }> {

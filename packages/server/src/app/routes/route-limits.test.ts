@@ -4,17 +4,17 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { RouteOptions } from "fastify";
+import { notaryLimits } from "../../../../notary/src/notary/routes/notary-limits.ts";
+import { witnessLimits } from "../../../../notary/src/notary/witness/witness-routes.ts";
+import { formatCount, formatSize } from "../../../../platform/src/http/format-limits.ts";
+import type { RateLimit } from "../../../../platform/src/http/rate-limit.ts";
+import { commonLimits } from "../../../../platform/src/http/route-limit.ts";
+import { registerLimits } from "../../../../registers/src/routes/register-limits.ts";
+import { defaultStrangerLimits } from "../../../../registers/src/store/state/stranger-quota.ts";
 import { smallPortal } from "../../../test-kit/http/portal.ts";
 import { allRouteLimits } from "../../../test-kit/http/route-limits.ts";
 import { statusOfAnnounced, withRoutes } from "../../../test-kit/http/routes.ts";
 import { postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
-import { registerLimits } from "../../features/registers/routes/register-limits.ts";
-import { defaultStrangerLimits } from "../../features/registers/store/state/stranger-quota.ts";
-import { notaryLimits } from "../../notary/routes/notary-limits.ts";
-import { witnessLimits } from "../../notary/witness/witness-routes.ts";
-import { formatCount, formatSize } from "../../platform/http/format-limits.ts";
-import type { RateLimit } from "../../platform/http/rate-limit.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
 
 interface Operation {
   readonly security?: readonly object[];

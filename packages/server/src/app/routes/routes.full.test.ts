@@ -26,6 +26,8 @@ import {
   verify,
 } from "@attestry/core";
 import { mirror } from "../../../../core/test-kit/mirror.ts";
+import { problemKey } from "../../../../platform/src/http/problem.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import {
   bytesOf,
   createIssuer,
@@ -36,8 +38,6 @@ import {
   startTestServer,
   trustIn,
 } from "../../../test-kit/notary.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { problemKey } from "../../platform/http/problem.ts";
 
 interface EntryAnswer {
   readonly index: number;

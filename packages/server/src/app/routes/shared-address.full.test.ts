@@ -4,8 +4,15 @@ import { test } from "node:test";
 import { openSealedPdf } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { answer, clientOf, createPerson, hashOf, type Person, startRegister } from "../../../test-kit/register.ts";
-import { registerLimits } from "../../features/registers/routes/register-limits.ts";
+import { registerLimits } from "../../../../registers/src/routes/register-limits.ts";
+import {
+  answer,
+  clientOf,
+  createPerson,
+  hashOf,
+  type Person,
+  startRegister,
+} from "../../../../registers/test-kit/register.ts";
 
 test("a stranger who uses up an address's rate does not limit a holder there, and cannot make the log grow", async (t) => {
   t.mock.property(registerLimits.object, "requestRate", { perSecond: 0.001, burst: 1 });

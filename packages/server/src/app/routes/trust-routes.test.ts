@@ -7,9 +7,9 @@ import { waitFor } from "@attestry/core/internal/every";
 import { listSigners } from "@attestry/core/internal/trust-signers";
 import type { Ledger } from "@attestry/ledger";
 import { issue } from "../../../../core/test-kit/certificates.ts";
+import type { LedgerConfig, LedgerMember } from "../../../../notary/src/notary/anchoring/ledger-config.ts";
+import { readTrustSources } from "../../../../notary/src/notary/anchoring/trust-sources.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import type { LedgerConfig, LedgerMember } from "../../notary/anchoring/ledger-config.ts";
-import { readTrustSources } from "../../notary/anchoring/trust-sources.ts";
 
 const address = (n: number): string => `0x${`a${n}`.repeat(20)}`;
 const entryOf = (numbers: readonly number[], chainId = 7) => ({

@@ -1,15 +1,14 @@
 /** The published trust file, and what `attestry trust new` needs beside the status. */
-import type { FastifyInstance } from "fastify";
-import { Type } from "typebox";
+
 import {
   checkDraftIsWhole,
   readSourcesWithAddress,
   readTrustDraft,
   trustFilePath,
-} from "../../access/published-trust.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
+} from "@attestry/notary/internal/access-store";
+import { commonLimits, defineResource, forbidCaching } from "@attestry/platform/internal/http";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
 import type { RouteContext } from "./route-context.ts";
 
 export const omissionSchema = defineResource("TrustOmission", "A ledger that a trust file leaves out", {

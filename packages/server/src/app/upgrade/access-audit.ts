@@ -2,11 +2,10 @@
 
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
-import { listIssuers } from "../../access/collections/issuer-rows.ts";
-import { type AccessSources, readRecordedActions } from "../../access/collections/recorded-actions.ts";
-import { sealedContentOfIssuer } from "../../access/state/prove-issuer.ts";
-import { formatNameList } from "../../log/audit/finding.ts";
-import { memoizeBySources } from "../../log/state/collection.ts";
+import { sealedContentOfIssuer } from "@attestry/notary/internal/access";
+import { type AccessSources, listIssuers, readRecordedActions } from "@attestry/notary/internal/access-store";
+import { formatNameList } from "@attestry/notary/internal/audit";
+import { memoizeBySources } from "@attestry/notary/internal/collections";
 
 /** Whether an enrollment that nothing records may be an earlier version's. Once one row has a seal, all must have one. */
 export const mayBeUnrecorded: (sources: AccessSources) => Promise<boolean> = memoizeBySources(async (sources) => {

@@ -6,32 +6,35 @@
 
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
-import type { Logger } from "pino";
-import type { AccessControl } from "../../access/access-control.ts";
-import { type AccessTables, accessSchema } from "../../access/access-schema.ts";
-import type { Credential } from "../../access/access-store.ts";
-import { startPrincipal } from "../../access/action-event.ts";
-import type { ActionLog } from "../../access/action-log.ts";
-import { credentialRows } from "../../access/collections/credential-rows.ts";
-import { createAccessStore, toCredential } from "../../access/sql-access-store.ts";
-import { type ActionHistory, readActionHistory } from "../../access/state/action-history.ts";
-import type { ExpectedToken } from "../../access/state/expected-settings.ts";
 import {
+  type AccessTables,
+  type ActionLog,
+  accessSchema,
+  type Credential,
   createRevocationFact,
+  type ExpectedToken,
   type RevocationSubject,
   readRevocationFact,
+  startPrincipal,
   unsharedSubject,
   unsharedSubjectOfEvent,
-} from "../../access/state/revocation-facts.ts";
-import type { NotaryState } from "../../log/map/notary-state.ts";
-import { isAsExpected } from "../../log/state/compare-rows.ts";
-import { syncHighWaterMark } from "../../log/store/high-water.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { Sql } from "../../platform/db/sql/schema-types.ts";
-import { addMissingRows } from "../../platform/db/sql/write-rows.ts";
-import { createStorage, type Storage } from "../../platform/db/storage.ts";
-import { createSealCheck } from "../../platform/keys/row-seal.ts";
+} from "@attestry/notary/internal/access";
+import {
+  type AccessControl,
+  type ActionHistory,
+  createAccessStore,
+  credentialRows,
+  readActionHistory,
+  toCredential,
+} from "@attestry/notary/internal/access-store";
+import { isAsExpected } from "@attestry/notary/internal/collections";
+import { syncHighWaterMark } from "@attestry/notary/internal/log";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { addMissingRows, createStorage, type Sql, type Storage } from "@attestry/platform/internal/db";
+import { createSealCheck } from "@attestry/platform/internal/keys";
+import { openTables } from "@attestry/platform/internal/sql";
+import type { Logger } from "pino";
 import { hasSchemaFile, removeSchemaFile } from "./legacy-files.ts";
 
 const hasAccessToMove = (storage: Storage): boolean => storage.isShared && hasSchemaFile(storage, accessSchema);

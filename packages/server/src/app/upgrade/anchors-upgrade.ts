@@ -5,20 +5,24 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
-import { memoizeBySources } from "../../log/state/collection.ts";
-import { syncHighWaterMark } from "../../log/store/high-water.ts";
-import type { AnchorSources } from "../../notary/anchoring/anchor-collection.ts";
-import { type IsAnchorSealed, listAnchors, sealAnchor } from "../../notary/anchoring/anchor-seals.ts";
-import { type AnchorTables, anchorsSchema } from "../../notary/anchoring/anchors-schema.ts";
 import {
+  type AnchorSources,
+  type AnchorTables,
   type AnchorUpgrade,
   type AnchorUpgradeDeps,
+  anchorsSchema,
+  createSqlAnchorStore,
+  type IsAnchorSealed,
+  listAnchors,
   openAnchorFile,
-} from "../../notary/anchoring/open-anchor-store.ts";
-import { createSqlAnchorStore, overwriteAnchor } from "../../notary/anchoring/sql-anchor-store.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { Tables } from "../../platform/db/sql/schema-types.ts";
-import { openReadOnly } from "../../platform/db/sqlite/read-only.ts";
+  overwriteAnchor,
+  sealAnchor,
+} from "@attestry/notary/internal/anchoring";
+import { memoizeBySources } from "@attestry/notary/internal/collections";
+import { syncHighWaterMark } from "@attestry/notary/internal/log";
+import type { Tables } from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
+import { openReadOnly } from "@attestry/platform/internal/sqlite";
 import { hasSchemaFile, removeSchemaFile } from "./legacy-files.ts";
 
 export const anchorUpgrade: AnchorUpgrade = {

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
-import { access, openTestVault, sampleContent, type TestVault } from "../../../test-kit/vault/sample-vault.ts";
-import { encryptLabel } from "../../features/vault/format/label-encryption.ts";
+import { encryptLabel } from "../../../../vault/src/format/label-encryption.ts";
+import { access, openTestVault, sampleContent, type TestVault } from "../../../../vault/test-kit/sample-vault.ts";
 import { vaultUpgrade } from "./case-labels.ts";
 
 const retained = { code: "POLICY_RETAINED" };

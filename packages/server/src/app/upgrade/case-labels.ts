@@ -9,9 +9,8 @@
  */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { caseFilingOrder } from "@attestry/core/internal/orders";
-import type { CaseDeps } from "../../features/vault/case-actions.ts";
-import type { VaultUpgrade } from "../../features/vault/create-vault.ts";
-import type { Actor } from "../../features/vault/vault.ts";
+import type { VaultUpgrade } from "@attestry/vault/internal/start";
+import type { Actor, CaseDeps } from "@attestry/vault/internal/vault";
 
 const labelPrefix = "case ";
 const upgradeActor: Actor = { who: "notary (upgrade)", purpose: "filed in this case by an earlier version" };

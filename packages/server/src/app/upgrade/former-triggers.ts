@@ -1,5 +1,5 @@
 /** The triggers that earlier releases created, and that a migration drops. */
-import type { KnownTriggers } from "../../log/audit/check-database-files.ts";
+import type { KnownTriggers } from "@attestry/notary/internal/audit";
 
 export const formerTriggers: KnownTriggers = {
   "registers.db": [

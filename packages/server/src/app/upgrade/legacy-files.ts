@@ -5,12 +5,15 @@
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { syncFolderSync } from "@attestry/files";
-import { accessSchema } from "../../access/access-schema.ts";
-import type { AccessStore } from "../../access/access-store.ts";
-import { createAccessStore } from "../../access/sql-access-store.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
-import type { DatabaseSchema, OpenTablesOptions } from "../../platform/db/sql/schema-types.ts";
-import { createStorage, type Storage } from "../../platform/db/storage.ts";
+import { type AccessStore, accessSchema } from "@attestry/notary/internal/access";
+import { createAccessStore } from "@attestry/notary/internal/access-store";
+import {
+  createStorage,
+  type DatabaseSchema,
+  type OpenTablesOptions,
+  type Storage,
+} from "@attestry/platform/internal/db";
+import { openTables } from "@attestry/platform/internal/sql";
 
 export const legacyFiles: readonly string[] = ["access.db", "anchors.db"];
 

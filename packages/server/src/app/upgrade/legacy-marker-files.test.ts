@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { encodeBase64, encodeUtf8 } from "@attestry/core";
 import { unpackReleased } from "../../../../files/test-kit/released.ts";
+import { readNotaryMarker } from "../../../../notary/src/access/notary-marker.ts";
+import { readWitnessWatermark } from "../../../../notary/src/notary/witness/witness-watermark.ts";
+import { dataFolder, witnessKeyFiles } from "../../../../platform/src/folder/data-folder.ts";
+import { openOrCreateSigner } from "../../../../platform/src/keys/file-signer.ts";
+import { readNotaryKeys } from "../../../../platform/src/keys/own-keys.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { readNotaryMarker } from "../../access/notary-marker.ts";
-import { readWitnessWatermark } from "../../notary/witness/witness-watermark.ts";
-import { dataFolder, witnessKeyFiles } from "../../platform/folder/data-folder.ts";
-import { openOrCreateSigner } from "../../platform/keys/file-signer.ts";
-import { readNotaryKeys } from "../../platform/keys/own-keys.ts";
 import { readLegacyNotaryMarker } from "./legacy-marker-files.ts";
 import { startWitness } from "./start-witness.ts";
 

@@ -10,7 +10,7 @@ import {
   verifySignature,
 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
-import type { LegacyMarkerReader } from "../../platform/keys/marker-file.ts";
+import type { LegacyMarkerReader } from "@attestry/platform/internal/keys";
 
 /** The CBOR array of the content and of a statement about its hash. */
 export const readLegacyNotaryMarker: LegacyMarkerReader = async (file, keys) => {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { test } from "node:test";
+import { describeStoredItem, toAlarmItem } from "../../../../notary/src/log/map/stored-item.ts";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { describeStoredItem, toAlarmItem } from "../../log/map/stored-item.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { readSavedAlarms } from "../alarms/saved-alarms.ts";
 
 /** What released versions wrote, then its kind, its category in the HTTP API, and its id. */

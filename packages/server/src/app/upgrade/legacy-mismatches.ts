@@ -1,7 +1,6 @@
 /** Earlier versions saved a mismatch as an English description, in `alarms.json` and in the notaries' shared note. */
 import { type Schema, v, wholeNumber } from "@attestry/core/internal/schema";
-import type { Mismatch } from "../../log/map/mismatches.ts";
-import { describeStoredItem, itemWordings, type StoredItem } from "../../log/map/stored-item.ts";
+import { describeStoredItem, itemWordings, type Mismatch, type StoredItem } from "@attestry/notary/internal/map";
 
 interface DescribedMismatch {
   readonly part: string;

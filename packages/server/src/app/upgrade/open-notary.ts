@@ -1,6 +1,7 @@
 /** Opens a notary on the data of any released version. */
-import { createNotary } from "../../notary/create-notary.ts";
-import type { Notary, NotaryOptions } from "../../notary/notary.ts";
+
+import type { Notary, NotaryOptions } from "@attestry/notary/internal/notary";
+import { createNotary } from "@attestry/notary/internal/start";
 import { sharedSchemas } from "../all-schemas.ts";
 import { anchorUpgrade } from "./anchors-upgrade.ts";
 

@@ -3,10 +3,10 @@
  * earlier key whose file is gone. That key is then put on the list.
  */
 import { custodyContentType } from "@attestry/core";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { openCatalogue } from "../../features/vault/catalogue/sql-catalogue.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { hasStoredKeys, readNotaryKeys, saveOwnKeys } from "../../platform/keys/own-keys.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { hasStoredKeys, readNotaryKeys, saveOwnKeys } from "@attestry/platform/internal/keys";
+import { openCatalogue } from "@attestry/vault/internal/tables";
 
 /** Call it before the vault opens, which saves the list. @throws as `openCatalogue` and `LogState.read` */
 export async function recoverFirstSignerKey({ storage, issuers, status }: Notary, issuer: NotaryIssuer): Promise<void> {

@@ -13,9 +13,9 @@ import { createAccessClient, createDeviceClient, createNotaryClient, createVault
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { findSamples } from "../../../../core/test-kit/samples.ts";
-import { acceptLink, type Member, newMember } from "../../../test-kit/access/staff.ts";
+import { holderOf, unpack, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
+import { acceptLink, type Member, newMember } from "../../../../notary/test-kit/access/staff.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
-import { holderOf, unpack, wishFor } from "../../../test-kit/disclosure.ts";
 import { bytesOf, createIssuer, postJson, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 
 const releases = findSamples("released");

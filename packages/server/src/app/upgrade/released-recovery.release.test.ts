@@ -10,10 +10,10 @@ import { promisify } from "node:util";
 import { createRegisterClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { findSamples } from "../../../../core/test-kit/samples.ts";
+import { noPdfText, textOf } from "../../../../registers/test-kit/counter.ts";
 import { dayMs, inherit, setRecoveryScene } from "../../../test-kit/access/recovery.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { noPdfText, textOf } from "../../../test-kit/registers/counter.ts";
 
 const releases = findSamples("released");
 const skip = releases.skip || noPdfText;

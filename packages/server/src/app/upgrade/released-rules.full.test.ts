@@ -12,12 +12,12 @@ import { createChangeDraft } from "@attestry/core/internal/draft";
 import { removedValue } from "@attestry/core/internal/register";
 import { encodeStep, parseRules } from "@attestry/core/register";
 import { findSamples } from "../../../../core/test-kit/samples.ts";
+import { noPdfText, textOf } from "../../../../registers/test-kit/counter.ts";
+import { createPeople, opening } from "../../../../registers/test-kit/county.ts";
+import { clientOf, hashOf, tokenWith } from "../../../../registers/test-kit/register.ts";
+import { appointVitalOfficials, type VitalOffice, vitalOfficeAt } from "../../../../registers/test-kit/vital.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { clientOf, hashOf, tokenWith } from "../../../test-kit/register.ts";
-import { noPdfText, textOf } from "../../../test-kit/registers/counter.ts";
-import { createPeople, opening } from "../../../test-kit/registers/county.ts";
-import { appointVitalOfficials, type VitalOffice, vitalOfficeAt } from "../../../test-kit/registers/vital.ts";
 
 const releases = findSamples("released");
 const skip = releases.skip || noPdfText;

@@ -7,10 +7,10 @@ import { encodeHex, sha256, verify, withStatusProof } from "@attestry/core";
 import { createNotaryClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
 import { type ReleasedFormat, releasedFormats, unpackReleased } from "../../../../files/test-kit/released.ts";
 import { eventually } from "../../../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../../notary/test-kit/mail.ts";
+import { noPdfText, officeAt, paper, textOf } from "../../../../registers/test-kit/counter.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
-import { noPdfText, officeAt, paper, textOf } from "../../../test-kit/registers/counter.ts";
 
 interface Content {
   readonly verdicts: Readonly<Record<string, string>>;

@@ -1,9 +1,5 @@
 /** Starts a witness on the data of any released version. */
-import {
-  type RunningWitness,
-  startWitness as start,
-  type WitnessServerOptions,
-} from "../../notary/witness/start-witness.ts";
+import { type RunningWitness, startWitness as start, type WitnessServerOptions } from "@attestry/notary/internal/start";
 import { readLegacyWitnessMarker } from "./legacy-marker-files.ts";
 
 /** @throws as `startWitness` of `notary/witness/start-witness.ts` */

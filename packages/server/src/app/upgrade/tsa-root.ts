@@ -3,9 +3,13 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isAttestryError, parsePemCertificates } from "@attestry/core";
 import { parseCertificate } from "@attestry/core/timestamp";
-import { readPrivateFile, replacePrivateFile } from "../../platform/system/private-file.ts";
-import { reissueRoot } from "../../platform/tsa/authority-certificates.ts";
-import { encodePemChain, loadAuthorityRoot, type NotaryAuthorityOptions } from "../../platform/tsa/notary-authority.ts";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
+import {
+  encodePemChain,
+  loadAuthorityRoot,
+  type NotaryAuthorityOptions,
+  reissueRoot,
+} from "@attestry/platform/internal/tsa";
 
 /** Issues such a root again, with the same name and key. A damaged authority does not keep the notary from starting. */
 export async function upgradeAuthorityRoot(

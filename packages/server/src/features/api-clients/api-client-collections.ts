@@ -1,7 +1,11 @@
 /** What the notary stores about the programs that it signs for. */
-import { type AccessRow, accessSchema } from "../../access/access-schema.ts";
-import { type DerivedCollection, defineDerivedCollection } from "../../log/state/derived-collection.ts";
-import { defineSealedCollection, type SealedCollection } from "../../log/state/sealed-collection.ts";
+import { type AccessRow, accessSchema } from "@attestry/notary/internal/access";
+import {
+  type DerivedCollection,
+  defineDerivedCollection,
+  defineSealedCollection,
+  type SealedCollection,
+} from "@attestry/notary/internal/collections";
 
 /** Each program's key: the salt that derives it, and its thumbprint. */
 export const apiClientRows: DerivedCollection<AccessRow<"programs">> = defineDerivedCollection({

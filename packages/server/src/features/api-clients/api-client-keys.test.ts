@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError, keyThumbprint } from "@attestry/core";
+import { localPrincipal, type Principal } from "../../../../notary/src/access/roles.ts";
 import { openBareFeatures, override, recordLog } from "../../../test-kit/bare-features.ts";
 import { createIssuer, now } from "../../../test-kit/notary.ts";
-import { localPrincipal, type Principal } from "../../access/roles.ts";
 import { createApiClientKeys } from "./api-client-keys.ts";
 import { createApiClients } from "./api-clients.ts";
 

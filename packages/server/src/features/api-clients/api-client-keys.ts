@@ -7,14 +7,17 @@ import { AttestryError, encodeBase64Url, keyThumbprint, type Signer } from "@att
 import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { imitatesName } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { AccessRow } from "../../access/access-schema.ts";
-import { startPrincipal } from "../../access/action-event.ts";
-import { createLocalPrincipal, type Principal } from "../../access/roles.ts";
-import { generateSecret } from "../../access/secrets.ts";
-import { agencyNameError, type Issuers } from "../../log/issuers/issuers.ts";
-import { createDerivedStore } from "../../log/state/derived-collection.ts";
-import { createEd25519SignerFromSeed } from "../../platform/keys/derived-keys.ts";
+import {
+  type AccessRow,
+  createLocalPrincipal,
+  generateSecret,
+  type Principal,
+  startPrincipal,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { createDerivedStore } from "@attestry/notary/internal/collections";
+import { agencyNameError, type Issuers } from "@attestry/notary/internal/log";
+import { createEd25519SignerFromSeed } from "@attestry/platform/internal/keys";
 import { apiClientRows } from "./api-client-collections.ts";
 
 export interface ApiClient {

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { encodeHex, parseProofFile } from "@attestry/core";
+import { actionContentType } from "../../../../notary/src/access/action-event.ts";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
 import { openBareFeatures } from "../../../test-kit/bare-features.ts";
 import { createIssuer, now, randomDigest } from "../../../test-kit/notary.ts";
 import { type Anchor, withAnchors } from "../../../test-kit/webhook-fixture.ts";
-import { actionContentType } from "../../access/action-event.ts";
-import { localPrincipal } from "../../access/roles.ts";
 import { type ApiClientRequest, createApiClientSigning, type NotarizeResult } from "./api-client-signing.ts";
 import { createEventFeeds, readApiClientEntries } from "./event-feeds.ts";
 

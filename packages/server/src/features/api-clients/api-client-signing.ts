@@ -16,9 +16,7 @@ import {
 import { reservedSignerOf } from "@attestry/core/internal/owners";
 import { type EndingScope, findExistingEnding, planEnding, recordNumberOf } from "@attestry/core/internal/versions";
 import { createLock } from "@attestry/core/lock";
-import { createEntrySource } from "../../notary/entry-summaries.ts";
-import { createGroupedRegistration } from "../../notary/group-statements.ts";
-import type { Notary } from "../../notary/notary.ts";
+import { createEntrySource, createGroupedRegistration, type Notary } from "@attestry/notary/internal/notary";
 import type { ApiClient } from "./api-client-keys.ts";
 
 /** A program's request. Without an idempotency key, it differs from every other one. */

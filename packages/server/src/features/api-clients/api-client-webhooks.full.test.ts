@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
+import { createSealedStore } from "../../../../notary/src/log/state/sealed-collection.ts";
+import { serve } from "../../../../notary/test-kit/tsa.ts";
+import { toIsoTime } from "../../../../platform/src/system/iso-time.ts";
 import { eventually, openBareFeatures, override, recordLog, withPeers } from "../../../test-kit/bare-features.ts";
-import { serve } from "../../../test-kit/tsa.ts";
 import { openWebhookFixture, type Subscriber, type WebhookFixture } from "../../../test-kit/webhook-fixture.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { createSealedStore } from "../../log/state/sealed-collection.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { webhookProgressRows } from "./api-client-collections.ts";
 
 const anchored = ["entry.anchored"] as const;

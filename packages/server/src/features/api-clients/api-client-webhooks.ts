@@ -5,19 +5,24 @@
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { startOutbox } from "@attestry/core/internal/outbox";
+import {
+  type AccessRow,
+  createAbsentPrincipal,
+  generateSecret,
+  type Principal,
+} from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { createDerivedStore, createSealedStore } from "@attestry/notary/internal/collections";
+import { isClosedToGrants, type Notary } from "@attestry/notary/internal/notary";
+import { leaderDuty } from "@attestry/notary/internal/peers";
+import {
+  encodeWebhookSecret,
+  type PrivateNetworks,
+  postWebhook,
+  retryDelaySecondsAfter,
+} from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { AccessRow } from "../../access/access-schema.ts";
-import { createAbsentPrincipal, type Principal } from "../../access/roles.ts";
-import { generateSecret } from "../../access/secrets.ts";
-import { createDerivedStore } from "../../log/state/derived-collection.ts";
-import { createSealedStore } from "../../log/state/sealed-collection.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { leaderDuty } from "../../notary/peers/peers.ts";
-import { isClosedToGrants } from "../../notary/restricted-mode/restricted-mode.ts";
-import type { PrivateNetworks } from "../../platform/http/public-address.ts";
-import { encodeWebhookSecret, postWebhook, retryDelaySecondsAfter } from "../../platform/http/webhook.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { webhookProgressRows, webhookRows } from "./api-client-collections.ts";
 import { createEventFeeds, type EventFeed, type EventType, readApiClientEntries } from "./event-feeds.ts";
 

@@ -1,5 +1,5 @@
 /** The routes and the stored state for programs that send JSON. */
-import type { Feature } from "../feature.ts";
+import type { Feature } from "@attestry/notary/internal/feature";
 import { apiClientRows, webhookProgressRows, webhookRows } from "./api-client-collections.ts";
 import { notarizeRoutes } from "./routes/notarize-routes.ts";
 import { type StoreRouteContext, storeRoutes } from "./routes/store-routes.ts";

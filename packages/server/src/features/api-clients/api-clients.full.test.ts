@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parseProofFile } from "@attestry/core";
 import { Webhook } from "standardwebhooks";
+import { timeStampAuthority } from "../../../../notary/src/notary/anchoring/time-stamps.ts";
+import { serveAnswers, testAuthority } from "../../../../notary/test-kit/tsa.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { addApiClient, type Json, randomHash, receive, send } from "../../../test-kit/http/programs.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
 import { applyJoinFile, writeJoinFile } from "../../app/join-file.ts";
 import { retireCustodyKey } from "../../app/keys/retire-keys.ts";
-import { timeStampAuthority } from "../../notary/anchoring/time-stamps.ts";
 
 const alertNetworks = ["127.0.0.1"];
 const postgres = postgresForTests();

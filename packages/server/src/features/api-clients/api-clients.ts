@@ -1,6 +1,9 @@
 /** Programs that use the notary with JSON and a token: the notary keeps their keys, signs for them, and calls them. */
-import type { AccessControl } from "../../access/access-control.ts";
-import { createRequestKeyGuard, type RequestKeyGuard } from "../../access/request-keys.ts";
+import {
+  type AccessControl,
+  createRequestKeyGuard,
+  type RequestKeyGuard,
+} from "@attestry/notary/internal/access-store";
 import { type ApiClientKeys, createApiClientKeys } from "./api-client-keys.ts";
 import { type ApiClientSigning, createApiClientSigning } from "./api-client-signing.ts";
 import { type ApiClientWebhooks, createApiClientWebhooks, type WebhooksDeps } from "./api-client-webhooks.ts";

@@ -1,9 +1,9 @@
 /** The events of a program's entries. They follow from the log, so no queue is stored, and none can be lost. */
 import { encodeHex, equalBytes } from "@attestry/core";
 import { parseIfStatement } from "@attestry/core/map";
-import { type FoundEntry, findAllEntries } from "../../log/find-entries.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { type FoundEntry, findAllEntries } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { toIsoTime } from "@attestry/platform/internal/system";
 
 export const eventTypes = ["entry.anchored", "entry.revoked", "entry.superseded"] as const;
 export type EventType = (typeof eventTypes)[number];

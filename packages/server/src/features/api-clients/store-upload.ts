@@ -8,9 +8,8 @@ import { encodeFileSubject, hideFileName } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { isSidecar } from "@attestry/core/internal/sidecars";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { isPhoto } from "../vault/sidecar-rules.ts";
-import type { Actor, Upload, Vault, VaultObject } from "../vault/vault.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { type Actor, isPhoto, type Upload, type Vault, type VaultObject } from "@attestry/vault/internal/vault";
 import type { ApiClients } from "./api-clients.ts";
 
 interface StoreUploadDeps {

@@ -3,10 +3,10 @@
 import { encodeBase64, encodeHex } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import type { Notary } from "../../notary/notary.ts";
-import type { ArchivedRecord, Attachment, RegisterDescription } from "../registers/register-archive.ts";
-import type { Requester } from "../vault/papers/paper-owner.ts";
-import type { Vault } from "../vault/vault.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { ArchivedRecord, Attachment, RegisterDescription } from "@attestry/registers/internal/registers";
+import type { Requester } from "@attestry/vault/internal/papers";
+import type { Vault } from "@attestry/vault/internal/vault";
 import { type ExportPage, type Row, type TableName, toSafeName } from "./export-page.ts";
 import { isDamage, locateStoredFile } from "./export-stored-files.ts";
 

@@ -1,18 +1,15 @@
 /** The route behind `attestry export`, which hands out all records and stored files page by page. */
 
 import { AttestryError } from "@attestry/core";
+import { ownerKeyOf, principalOf } from "@attestry/notary/internal/access";
+import type { Feature } from "@attestry/notary/internal/feature";
+import { forbidCaching, noExtraProperties } from "@attestry/platform/internal/http";
+import type { Viewer } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
+import { type RegisterRouteContext, viewerOf } from "@attestry/registers/internal/routes";
+import { requesterOf } from "@attestry/vault/internal/routes";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import { ownerKeyOf } from "../../access/principal.ts";
-import { noExtraProperties } from "../../platform/http/common-schemas.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import type { Feature } from "../feature.ts";
-import type { Viewer } from "../registers/records/audience/viewer.ts";
-import type { Registers } from "../registers/registers.ts";
-import type { RegisterRouteContext } from "../registers/routes/register-route-context.ts";
-import { viewerOf } from "../registers/routes/request-viewer.ts";
-import { requesterOf } from "../vault/routes/case-scope.ts";
 import { encodeCursor, parseCursor } from "./export-cursor.ts";
 import { beginExport, continueExport, countErasures, type ExportDeps } from "./read-export.ts";
 

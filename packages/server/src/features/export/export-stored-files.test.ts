@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { localPrincipal } from "../../access/roles.ts";
-import type { VaultObject } from "../vault/vault.ts";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
+import type { VaultObject } from "../../../../vault/src/vault.ts";
 import { createExportPage } from "./export-page.ts";
 import { addStoredObject, type StoredFileDeps } from "./export-stored-files.ts";
 

@@ -2,12 +2,11 @@
 
 import { encodeBase64, encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { Notary } from "../../notary/notary.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import type { CustodyRecord } from "../vault/custody-record.ts";
-import type { Requester } from "../vault/papers/paper-owner.ts";
-import { toCustodyJson, toObjectJson } from "../vault/routes/vault-schemas.ts";
-import type { Vault, VaultCase, VaultObject } from "../vault/vault.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import type { Requester } from "@attestry/vault/internal/papers";
+import { toCustodyJson, toObjectJson } from "@attestry/vault/internal/routes";
+import type { CustodyRecord, Vault, VaultCase, VaultObject } from "@attestry/vault/internal/vault";
 import type { ExportPage, StoredFileEntry } from "./export-page.ts";
 
 export interface StoredFileDeps {

@@ -4,13 +4,13 @@
  */
 
 import { encodeUtf8 } from "@attestry/core";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { Notary } from "../../notary/notary.ts";
-import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
-import type { Viewer } from "../registers/records/audience/viewer.ts";
-import type { Registers } from "../registers/registers.ts";
-import type { Requester } from "../vault/papers/paper-owner.ts";
-import type { Vault } from "../vault/vault.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { Notary } from "@attestry/notary/internal/notary";
+import { yieldToRequests } from "@attestry/platform/internal/system";
+import type { Viewer } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
+import type { Requester } from "@attestry/vault/internal/papers";
+import type { Vault } from "@attestry/vault/internal/vault";
 import type { ExportCursor } from "./export-cursor.ts";
 import { createExportPage, type ExportPage, type ExportPart } from "./export-page.ts";
 import { addRecord, addRegister } from "./export-registers.ts";

@@ -1,3 +1,4 @@
+import type { Offer } from "../../../../notary/src/notary/witness/pairing/pairing-protocol.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import {
   active,
@@ -11,7 +12,6 @@ import {
   serve,
   stateOf,
 } from "../../../test-kit/pairing-stubs.ts";
-import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { findSuccession } from "./find-succession.ts";
 import type { FormerPartnerRecord } from "./former-partner-records.ts";
 import type { Pairing } from "./pairing-store.ts";

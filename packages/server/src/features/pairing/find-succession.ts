@@ -1,8 +1,6 @@
 /** A log of another name must be no way around what this office has cosigned (docs/format/pairing.md). */
 import { AttestryError, createVerifierKey, parseVerifierKey } from "@attestry/core";
-import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { type VisitResult, visitPartner } from "../../notary/witness/pairing/visit-partner.ts";
-import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
+import { type Offer, type VisitResult, visitPartner, type WitnessFetch } from "@attestry/notary/internal/witness";
 import { findLastCosigned, listVouchedFor } from "./last-cosigned.ts";
 import type { PairingsState, PairingWithPartner } from "./pairing-store.ts";
 import type { WitnessMemory } from "./witness-memory.ts";

@@ -1,7 +1,7 @@
 /** What the log's actions say of each former partner (docs/format/pairing.md). */
 import { v } from "@attestry/core/internal/schema";
-import type { RecordedAction } from "../../access/action-event.ts";
-import { differenceConditions, type LogDifference } from "../../notary/witness/pairing/visit-former-partner.ts";
+import type { RecordedAction } from "@attestry/notary/internal/access";
+import { differenceConditions, type LogDifference } from "@attestry/notary/internal/witness";
 
 export interface FormerPartnerRecord {
   /** The last checkpoint that this office cosigned. Versions up to 0.5.0 did not record it at the end. */

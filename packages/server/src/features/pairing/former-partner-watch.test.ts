@@ -1,3 +1,5 @@
+import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
+import type { Offer } from "../../../../notary/src/notary/witness/pairing/pairing-protocol.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import {
   active,
@@ -11,8 +13,6 @@ import {
   signHead,
   stateOf,
 } from "../../../test-kit/pairing-stubs.ts";
-import type { RecordedAction } from "../../access/action-event.ts";
-import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { deriveFormerRecords } from "./former-partner-records.ts";
 import { createFormerPartnerWatch } from "./former-partner-watch.ts";
 import type { Pairing } from "./pairing-store.ts";

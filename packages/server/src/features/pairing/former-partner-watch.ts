@@ -1,13 +1,13 @@
 /** Goes on reading the logs of former partners, so that ending a pairing hides no rewrite. */
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import type { Notary } from "../../notary/notary.ts";
+import type { Notary } from "@attestry/notary/internal/notary";
 import {
   differenceConditions,
   type LogDifference,
   visitFormerPartner,
-} from "../../notary/witness/pairing/visit-former-partner.ts";
-import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
+  type WitnessFetch,
+} from "@attestry/notary/internal/witness";
 import { takesPlaceOf } from "./find-succession.ts";
 import type { FormerPartnerRecord } from "./former-partner-records.ts";
 import { findLastCosigned, listKnownKeys, listVouchedFor } from "./last-cosigned.ts";

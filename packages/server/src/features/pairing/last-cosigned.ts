@@ -1,6 +1,6 @@
 /** The checkpoint with which a partner's log is compared. It outlasts this office's keys (docs/format/pairing.md). */
 import { parseVerifierKey, type VerifierKey } from "@attestry/core";
-import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
+import type { Offer } from "@attestry/notary/internal/witness";
 import { hasPartner, type PairingsState, type PairingWithPartner } from "./pairing-store.ts";
 import { type CosignedLog, parseHead, type WitnessMemory } from "./witness-memory.ts";
 

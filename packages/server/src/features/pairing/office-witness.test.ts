@@ -1,9 +1,9 @@
 import { AttestryError, emptyRoot, encodeUtf8, signKeyChange } from "@attestry/core";
 import { testSigner } from "../../../../core/test-kit/log.ts";
 import { ed25519Signer } from "../../../../core/test-kit/note.ts";
+import { hashText } from "../../../../notary/src/notary/witness/pairing/pairing-protocol.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import { active, birch, cedar, ended, lostMemory, signHead, stateOf } from "../../../test-kit/pairing-stubs.ts";
-import { hashText } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { createOfficeWitness } from "./office-witness.ts";
 import type { Pairing, WitnessKeys } from "./pairing-store.ts";
 import type { WitnessMemory } from "./witness-memory.ts";

@@ -7,10 +7,8 @@ import {
   parseVerifierKey,
   readKeyHistory,
 } from "@attestry/core";
-import type { RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
-import { hashText } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { createWitness, type Witness } from "../../notary/witness/witness.ts";
-import type { WitnessService } from "../../notary/witness/witness-routes.ts";
+import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
+import { createWitness, hashText, type Witness, type WitnessService } from "@attestry/notary/internal/witness";
 import { isInForce, type PairingStore } from "./pairing-store.ts";
 import { createOutdatedMemoryError, type LogMemory, type WitnessMemory } from "./witness-memory.ts";
 

@@ -1,17 +1,27 @@
 /** The routes by which administrators pair their offices, and those that the other office's notary calls. */
 
 import type { PairingList } from "@attestry/core/client";
+import { type Principal, principalOf } from "@attestry/notary/internal/access";
+import {
+  hashText,
+  type Offer,
+  parseOffer,
+  sendWitnessPage,
+  witnessLimits,
+  witnessPageQuery,
+  witnessPrefix,
+  witnessRoutes,
+} from "@attestry/notary/internal/witness";
+import {
+  commonLimits,
+  defineResource,
+  forbidCaching,
+  KiB,
+  type LimitTable,
+  rate,
+} from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import type { Principal } from "../../access/roles.ts";
-import type { Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { hashText, parseOffer, witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { sendWitnessPage, witnessPageQuery } from "../../notary/witness/witness-page.ts";
-import { witnessLimits, witnessRoutes } from "../../notary/witness/witness-routes.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { defineResource } from "../../platform/http/resource.ts";
-import { commonLimits, KiB, type LimitTable, rate } from "../../platform/http/route-limit.ts";
 import { comparisons } from "./former-partner-watch.ts";
 import type { PairingSteps } from "./pairing-steps.ts";
 import { pairingStates } from "./pairing-store.ts";

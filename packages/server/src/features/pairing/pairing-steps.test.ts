@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
+import {
+  encodeInvitation,
+  hashOffer,
+  type Offer,
+} from "../../../../notary/src/notary/witness/pairing/pairing-protocol.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import {
   active,
@@ -13,7 +18,6 @@ import {
   signHead,
   stateOf,
 } from "../../../test-kit/pairing-stubs.ts";
-import { encodeInvitation, hashOffer, type Offer } from "../../notary/witness/pairing/pairing-protocol.ts";
 import type { FormerPartnerRecord } from "./former-partner-records.ts";
 import {
   pairingPrincipal as actor,

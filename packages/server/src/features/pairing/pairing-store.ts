@@ -1,13 +1,16 @@
 /** The pairings, and the witness's keys, as they follow from the log's administrative actions. */
 import { AttestryError, createVerifierKey, encodeHex, sha256, signatureType } from "@attestry/core";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { AccessRow } from "../../access/access-schema.ts";
-import type { ActionFacts, ActionName } from "../../access/action-event.ts";
-import type { Principal } from "../../access/roles.ts";
-import { createDerivedStore, writesOf } from "../../log/state/derived-collection.ts";
-import { hashText, type Offer, parseOffer, witnessNameOf } from "../../notary/witness/pairing/pairing-protocol.ts";
-import type { WitnessOptions } from "../../notary/witness/witness.ts";
-import { createEd25519SignerFromSeed, createMlDsaSignerFromSeed } from "../../platform/keys/derived-keys.ts";
+import type { AccessRow, ActionFacts, ActionName, Principal } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { createDerivedStore, writesOf } from "@attestry/notary/internal/collections";
+import {
+  hashText,
+  type Offer,
+  parseOffer,
+  type WitnessOptions,
+  witnessNameOf,
+} from "@attestry/notary/internal/witness";
+import { createEd25519SignerFromSeed, createMlDsaSignerFromSeed } from "@attestry/platform/internal/keys";
 import { deriveFormerRecords, type FormerPartnerRecord } from "./former-partner-records.ts";
 import { pairingRows } from "./pairing-collections.ts";
 

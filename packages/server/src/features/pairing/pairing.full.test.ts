@@ -16,15 +16,15 @@ import {
   signNote,
 } from "@attestry/core";
 import { loadTileTree } from "@attestry/core/internal/tile-tree";
+import { saveUnconfirmedRestores } from "../../../../platform/src/folder/unconfirmed-restores.ts";
+import { createFileSigner } from "../../../../platform/src/keys/file-signer.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { confirmRestore, findingsOf } from "../../../test-kit/backup.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { replaceLogKeys } from "../../app/keys/replace-log-keys.ts";
-import { saveUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
-import { createFileSigner } from "../../platform/keys/file-signer.ts";
 
 const postgres = postgresForTests();
 const register = async (office: Office): Promise<unknown> => office.batch([await office.issuer.statement()]);

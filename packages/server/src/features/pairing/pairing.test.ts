@@ -3,10 +3,10 @@ import { cpSync } from "node:fs";
 import { test } from "node:test";
 import { encodeHex, encodeUtf8, parseTrustFile, sha256, verify } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
+import { encodeInvitation, parseInvitation } from "../../../../notary/src/notary/witness/pairing/pairing-protocol.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { postJson, randomDigest, temporaryFolder } from "../../../test-kit/notary.ts";
 import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
-import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { encodeInvitation, parseInvitation } from "../../notary/witness/pairing/pairing-protocol.ts";
 
 const readTrust = async ({ url, token }: Office) =>
   parseTrustFile((await createAccessClient({ url, token }).checklist()).trustFile);

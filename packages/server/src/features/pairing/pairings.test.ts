@@ -1,8 +1,8 @@
 import type { TestContext } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
+import type { AccessRow } from "../../../../notary/src/access/access-schema.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import { birch, serve } from "../../../test-kit/pairing-stubs.ts";
-import type { AccessRow } from "../../access/access-schema.ts";
 import { createPairingStore } from "./pairing-store.ts";
 import { loadPairings, type PairingsDeps } from "./pairings.ts";
 

@@ -2,10 +2,10 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
-import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
-import { createUntrustedFetch, type PrivateNetworks } from "../../platform/http/public-address.ts";
-import { fetchThroughProxy } from "../../platform/proxy/fetch-through-proxy.ts";
-import { getProxyRouter } from "../../platform/proxy/process-proxy.ts";
+import type { WitnessFetch } from "@attestry/notary/internal/witness";
+import { createUntrustedFetch, type PrivateNetworks } from "@attestry/platform/internal/http";
+import { getProxyRouter } from "@attestry/platform/internal/process-proxy";
+import { fetchThroughProxy } from "@attestry/platform/internal/proxy";
 
 /** A checkpoint with 16 post-quantum signatures is the largest answer. */
 const maxResponseBytes = 128 * 1024;

@@ -1,12 +1,14 @@
 /** Keeps in touch with the partners: waits for their first cosignature, reads their logs, and tells them of an end. */
 import { emptyRoot, isAttestryError, parseVerifierKey } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import type { Notary, WitnessOption } from "../../notary/notary.ts";
-import { resolveCurrentLogKeys } from "../../notary/witness/log-keys.ts";
-import { witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { visitFormerPartner } from "../../notary/witness/pairing/visit-former-partner.ts";
-import { visitPartner } from "../../notary/witness/pairing/visit-partner.ts";
-import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
+import type { Notary, WitnessOption } from "@attestry/notary/internal/notary";
+import {
+  resolveCurrentLogKeys,
+  visitFormerPartner,
+  visitPartner,
+  type WitnessFetch,
+  witnessPrefix,
+} from "@attestry/notary/internal/witness";
 import { findLastCosigned, listKnownKeys } from "./last-cosigned.ts";
 import { type PairingMessages, pairingPrincipal } from "./pairing-steps.ts";
 import {

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { testSigner } from "../../../../core/test-kit/log.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { accessSchema } from "../../../../notary/src/access/access-schema.ts";
+import { filesIn } from "../../../../notary/test-kit/storage.ts";
+import { openTables } from "../../../../platform/src/db/open-tables.ts";
 import { stub } from "../../../test-kit/cases.ts";
 import { signHead } from "../../../test-kit/pairing-stubs.ts";
-import { filesIn } from "../../../test-kit/storage.ts";
-import { accessSchema } from "../../access/access-schema.ts";
-import { openTables } from "../../platform/db/open-tables.ts";
 import type { WitnessKeys } from "./pairing-store.ts";
 import { createWitnessMemory, type WitnessMemoryDeps } from "./witness-memory.ts";
 

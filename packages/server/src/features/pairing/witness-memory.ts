@@ -4,14 +4,18 @@
  */
 import { AttestryError, type KeyHistory, parseCheckpoint, parseNote } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
+import { type AccessRow, accessSchema } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { createSealedStore } from "@attestry/notary/internal/collections";
+import {
+  hashText,
+  type MemoryWatermark,
+  openMemoryWatermark,
+  parseKeyHistory,
+  type WitnessedHead,
+} from "@attestry/notary/internal/witness";
+import { updateRows } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
-import type { AccessControl } from "../../access/access-control.ts";
-import { type AccessRow, accessSchema } from "../../access/access-schema.ts";
-import { createSealedStore } from "../../log/state/sealed-collection.ts";
-import { type MemoryWatermark, openMemoryWatermark } from "../../notary/witness/pairing/memory-watermark.ts";
-import { hashText } from "../../notary/witness/pairing/pairing-protocol.ts";
-import { parseKeyHistory, type WitnessedHead } from "../../notary/witness/witness-state.ts";
-import { updateRows } from "../../platform/db/sql/simple-queries.ts";
 import { witnessedLogRows } from "./pairing-collections.ts";
 import type { WitnessKeys } from "./pairing-store.ts";
 

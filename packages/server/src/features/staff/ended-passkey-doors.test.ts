@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import type { Member } from "../../../../notary/test-kit/access/staff.ts";
+import { startMailServer } from "../../../../notary/test-kit/mail.ts";
+import { countyAt } from "../../../../registers/test-kit/county.ts";
+import { clientOf, createPerson } from "../../../../registers/test-kit/register.ts";
+import { createWallet } from "../../../../registers/test-kit/wallet.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import type { Member } from "../../../test-kit/access/staff.ts";
 import { eventually } from "../../../test-kit/bare-features.ts";
-import { startMailServer } from "../../../test-kit/mail.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { clientOf, createPerson } from "../../../test-kit/register.ts";
-import { countyAt } from "../../../test-kit/registers/county.ts";
-import { createWallet } from "../../../test-kit/wallet.ts";
 
 test("two members of staff own a title, and one loses the passkey", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];

@@ -4,8 +4,8 @@ import { type TestContext, test } from "node:test";
 import { createAccessClient, createRegisterClient } from "@attestry/core/client";
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import { parseRules } from "@attestry/core/register";
+import { acceptLink, type Member } from "../../../../notary/test-kit/access/staff.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import { acceptLink, type Member } from "../../../test-kit/access/staff.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 
 const joins = (office: string, { party }: Member): OfficeChange => ({ office, party, how: "joins" });

@@ -1,16 +1,25 @@
 /** What a member of staff has given out and still works: tokens, disclosure links, invitations and enrollment codes. */
-import type { AccessControl } from "../../access/access-control.ts";
-import type { RecordedAction } from "../../access/action-event.ts";
-import { enrollmentCodeTtlSeconds } from "../../access/invitations.ts";
-import { findPersonTokens, isPersonOrTheirToken } from "../../access/people/find-person-tokens.ts";
-import type { Person } from "../../access/people/person.ts";
-import type { PrincipalRef } from "../../access/principal.ts";
-import { isInvitationAction } from "../../access/principal-status.ts";
-import { can, type Principal } from "../../access/roles.ts";
-import { actorOf } from "../../access/state/action-actor.ts";
-import { isCredential, listOwnerChain, readTokenGrants } from "../../access/state/token-grants.ts";
-import { describeOwnership } from "../../access/token-ownership.ts";
-import type { Disclosures } from "../evidence/disclosure/disclosures.ts";
+
+import type { Disclosures } from "@attestry/evidence/internal/disclosure";
+import {
+  actorOf,
+  can,
+  describeOwnership,
+  findPersonTokens,
+  isCredential,
+  isPersonOrTheirToken,
+  listOwnerChain,
+  type Person,
+  type Principal,
+  type PrincipalRef,
+  type RecordedAction,
+  readTokenGrants,
+} from "@attestry/notary/internal/access";
+import {
+  type AccessControl,
+  enrollmentCodeTtlSeconds,
+  isInvitationAction,
+} from "@attestry/notary/internal/access-store";
 
 export interface Grant extends PrincipalRef {
   readonly kind: "token" | "certificate" | "disclosure-link" | "invitation" | "enrollment-code";

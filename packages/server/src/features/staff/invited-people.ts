@@ -1,10 +1,7 @@
 /** Whom a person has let in. Such an account is its holder's own, so it is shown for review, and does not end. */
-import type { AccessControl } from "../../access/access-control.ts";
-import { findPersonTokens, isPersonOrTheirToken } from "../../access/people/find-person-tokens.ts";
-import { listLoggedPeople } from "../../access/people/logged-people.ts";
-import type { Person } from "../../access/people/person.ts";
-import { isInvitationAction } from "../../access/principal-status.ts";
-import { actorOf } from "../../access/state/action-actor.ts";
+
+import { actorOf, findPersonTokens, isPersonOrTheirToken, type Person } from "@attestry/notary/internal/access";
+import { type AccessControl, isInvitationAction, listLoggedPeople } from "@attestry/notary/internal/access-store";
 
 /** Returns a function that names those whose present passkey was made with a link from the person, or from their tokens. */
 export async function loadInvitedLookup(sources: AccessControl["sources"]): Promise<(person: Person) => string[]> {

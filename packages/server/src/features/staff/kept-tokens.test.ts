@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type AccessClient, createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
+import { generateSecret, hashSecret } from "../../../../notary/src/access/secrets.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import { generateSecret, hashSecret } from "../../access/secrets.ts";
 
 test("a kept token", async (t) => {
   const clock = { ms: Date.now() };

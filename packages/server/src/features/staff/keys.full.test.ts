@@ -5,9 +5,9 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { signStatement } from "@attestry/core";
 import { createAccessClient, createNotaryClient } from "@attestry/core/client";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
 import { claimsOf, createIssuer } from "../../../test-kit/notary.ts";
-import { dataFolder } from "../../platform/folder/data-folder.ts";
 
 test("leaving withdraws the keys that bear a person's name or were enrolled for them, and no others", async (t) => {
   const { server, staff, hire } = await openOffice(t);

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createAccessClient, createRegisterClient } from "@attestry/core/client";
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
+import type { Member } from "../../../../notary/test-kit/access/staff.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import type { Member } from "../../../test-kit/access/staff.ts";
 
 const joins = (office: string, { party }: Member): OfficeChange => ({ office, party, how: "joins" });
 const refusal = { code: "POLICY_LOCK_OUT", data: { status: 409, fault: "successor-needed" } };

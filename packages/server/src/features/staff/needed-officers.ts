@@ -1,7 +1,7 @@
 /** Whether a register's offices can change without a passkey, and what it takes to replace one that is needed. */
 import type { StaffOffice } from "@attestry/core/client";
 import { missingForAmendment, type RegisterParty, type Rules } from "@attestry/core/register";
-import { approversOf } from "../registers/records/recovery/recovery-history.ts";
+import { approversOf } from "@attestry/registers/internal/records";
 
 export interface OfficeSituation {
   readonly rules: Rules;

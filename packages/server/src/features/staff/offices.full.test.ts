@@ -6,11 +6,11 @@ import { type TestContext, test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import { parseRules } from "@attestry/core/register";
+import { acceptLink, type Member } from "../../../../notary/test-kit/access/staff.ts";
+import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import { acceptLink, type Member } from "../../../test-kit/access/staff.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 
 const joins = (office: string, { party }: Member): OfficeChange => ({ office, party, how: "joins" });

@@ -4,10 +4,10 @@ import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import { appoint, type RegisterParty, shippedRules } from "@attestry/core/register";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { Person } from "../../access/people/person.ts";
-import { localPrincipal } from "../../access/roles.ts";
-import type { Registers } from "../registers/registers.ts";
+import type { AccessControl } from "../../../../notary/src/access/access-control.ts";
+import type { Person } from "../../../../notary/src/access/people/person.ts";
+import { localPrincipal } from "../../../../notary/src/access/roles.ts";
+import type { Registers } from "../../../../registers/src/registers.ts";
 import { createStaffOfficeService } from "./offices.ts";
 
 type Officials = Readonly<Record<string, readonly RegisterParty[]>>;

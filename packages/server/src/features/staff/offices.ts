@@ -5,12 +5,11 @@ import type { RulesChange, StaffOffice } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { describeNeed, listOfficesNeedingSuccessor, type OfficeChange } from "@attestry/core/internal/staff-client";
 import { locksItself, parseRules, type RegisterParty, type Rules } from "@attestry/core/register";
-import type { AccessControl } from "../../access/access-control.ts";
-import type { Person } from "../../access/people/person.ts";
-import type { Principal } from "../../access/roles.ts";
-import { anonymousViewer } from "../registers/records/audience/viewer.ts";
-import type { Registers } from "../registers/registers.ts";
-import type { RecoveryRecorder } from "../registers/rules/recovery/office-recovery.ts";
+import type { Person, Principal } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { RecoveryRecorder } from "@attestry/registers/internal/applications";
+import { anonymousViewer } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
 import { judgeNeed, type OfficeSituation } from "./needed-officers.ts";
 
 export interface StaffOfficeService {

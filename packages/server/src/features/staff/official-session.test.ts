@@ -5,14 +5,14 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createAccessClient, createRegisterClient, type RegisterClient } from "@attestry/core/client";
 import { sealKind } from "@attestry/core/internal/register";
-import { createBrowser } from "../../../test-kit/access/browser.ts";
+import { hashSecret } from "../../../../notary/src/access/secrets.ts";
+import { createBrowser } from "../../../../notary/test-kit/access/browser.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
+import { countyAt, opening } from "../../../../registers/test-kit/county.ts";
+import { caption, openCourt, register } from "../../../../registers/test-kit/court.ts";
+import { createPerson, hashOf, passOf } from "../../../../registers/test-kit/register.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import { acceptLink } from "../../../test-kit/access/staff.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { createPerson, hashOf, passOf } from "../../../test-kit/register.ts";
-import { countyAt, opening } from "../../../test-kit/registers/county.ts";
-import { caption, openCourt, register } from "../../../test-kit/registers/court.ts";
-import { hashSecret } from "../../access/secrets.ts";
 
 test("a judge's session and a sealed order", async (t) => {
   const data = temporaryFolder(t);

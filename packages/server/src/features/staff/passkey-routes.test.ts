@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { type SignWithPasskey, signInHash } from "@attestry/core/internal/staff-client";
 import { writeApproval } from "@attestry/core/register";
 import { pino } from "pino";
+import { acceptLink, type Member, newMember } from "../../../../notary/test-kit/access/staff.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import { acceptLink, type Member, newMember } from "../../../test-kit/access/staff.ts";
 
 const notValid = { code: "POLICY_SIGN_IN" };
 const secretOf = (link: string): string => new URL(link).hash.slice(1);

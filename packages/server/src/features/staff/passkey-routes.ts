@@ -3,18 +3,25 @@
 import { AttestryError } from "@attestry/core";
 import type { ChallengeReply, StaffClient } from "@attestry/core/internal/staff-client";
 import type { RegisterParty } from "@attestry/core/register";
+import {
+  createCookieJar,
+  deriveSecret,
+  generateSecret,
+  isCrossSite,
+  type Person,
+  passkeyOriginOf,
+  principalOfPerson,
+} from "@attestry/notary/internal/access";
+import {
+  type AccessControl,
+  type ChallengeResponse,
+  challengeResponseProperties,
+} from "@attestry/notary/internal/access-store";
+import { beginSession, signInLimits } from "@attestry/notary/internal/routes";
+import { strict } from "@attestry/registers/internal/routes";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { TProperties } from "typebox";
 import { Type } from "typebox";
-import type { AccessControl } from "../../access/access-control.ts";
-import { createCookieJar, isCrossSite } from "../../access/browser-requests.ts";
-import { passkeyOriginOf } from "../../access/people/passkey-address.ts";
-import { type ChallengeResponse, challengeResponseProperties } from "../../access/people/passkey-challenge.ts";
-import { type Person, principalOfPerson } from "../../access/people/person.ts";
-import { beginSession } from "../../access/routes/session-routes.ts";
-import { signInLimits } from "../../access/routes/sign-in-limits.ts";
-import { deriveSecret, generateSecret } from "../../access/secrets.ts";
-import { strict } from "../registers/routes/value-schemas.ts";
 import type { StaffOfficeService } from "./offices.ts";
 
 const textSchema = (maxLength: number) => Type.String({ maxLength });

@@ -1,12 +1,12 @@
 /** Logs the steps of a recovery of offices, and tells the former holders and the people on duty. */
 import { AttestryError } from "@attestry/core";
+import { principalOf } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import type { Notices } from "@attestry/notary/internal/notices";
+import { logSecurityEvent } from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import type { RecoveryRecorder } from "@attestry/registers/internal/applications";
 import type { FastifyRequest } from "fastify";
-import type { AccessControl } from "../../access/access-control.ts";
-import { principalOf } from "../../access/access-hook.ts";
-import type { Notices } from "../../access/notices/notices.ts";
-import { logSecurityEvent } from "../../platform/http/security-hook.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import type { RecoveryRecorder } from "../registers/rules/recovery/office-recovery.ts";
 
 export interface RecoveryRecorderDeps {
   readonly access: AccessControl;

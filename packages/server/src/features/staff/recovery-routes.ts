@@ -2,19 +2,21 @@
 
 import { AttestryError } from "@attestry/core";
 import { recoveryStatementKinds } from "@attestry/core/internal/recovery";
+import { createLocalPrincipal } from "@attestry/notary/internal/access";
+import type { AccessControl } from "@attestry/notary/internal/access-store";
+import { commonLimits, defineResource, logSecurityEvent, oneOf } from "@attestry/platform/internal/http";
+import { actionByStatementKind } from "@attestry/registers/internal/records";
+import type { Registers } from "@attestry/registers/internal/registers";
+import {
+  approvalBody,
+  hashSchema,
+  nameSchema,
+  registerLimits,
+  strict,
+  timeSchema,
+} from "@attestry/registers/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import type { AccessControl } from "../../access/access-control.ts";
-import { createLocalPrincipal } from "../../access/roles.ts";
-import { oneOf } from "../../platform/http/common-schemas.ts";
-import { defineResource } from "../../platform/http/resource.ts";
-import { commonLimits } from "../../platform/http/route-limit.ts";
-import { logSecurityEvent } from "../../platform/http/security-hook.ts";
-import { actionByStatementKind } from "../registers/records/recovery/recovery-history.ts";
-import type { Registers } from "../registers/registers.ts";
-import { approvalBody } from "../registers/routes/application-schemas.ts";
-import { registerLimits } from "../registers/routes/register-limits.ts";
-import { hashSchema, nameSchema, strict, timeSchema } from "../registers/routes/value-schemas.ts";
 
 const keySchema = Type.Object({ party: hashSchema, signedBy: Type.Array(Type.String()), signedAt: timeSchema });
 const announcementSchema = Type.Object({

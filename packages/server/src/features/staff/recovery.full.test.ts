@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createRecoveryClient } from "@attestry/core/internal/recovery";
+import { localLedger } from "../../../../notary/src/notary/anchoring/evm/local-ledger.ts";
+import { newMember } from "../../../../notary/test-kit/access/staff.ts";
+import { awaitLedger } from "../../../../registers/test-kit/register-sale.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
 import { dayMs, setRecoveryScene } from "../../../test-kit/access/recovery.ts";
-import { newMember } from "../../../test-kit/access/staff.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { awaitLedger } from "../../../test-kit/register-sale.ts";
-import { localLedger } from "../../notary/anchoring/evm/local-ledger.ts";
 
 async function setScene(t: TestContext) {
   const clock = { ms: Date.now() - 100 * dayMs };

@@ -6,9 +6,9 @@ import { type TestContext, test } from "node:test";
 import { createAccessClient, createRegisterClient } from "@attestry/core/client";
 import { createRecoveryCode, recoverySignerOf } from "@attestry/core/internal/recovery-key";
 import { partyOf } from "@attestry/core/register";
+import { newMember } from "../../../../notary/test-kit/access/staff.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
 import { dayMs, setRecoveryScene, signWithCode } from "../../../test-kit/access/recovery.ts";
-import { newMember } from "../../../test-kit/access/staff.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 
 const forbidden = { code: "POLICY_FORBIDDEN" };

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../test-kit/access/staff.ts";
-import { startDiscloser } from "../../../test-kit/disclosure.ts";
+import { startDiscloser } from "../../../../evidence/test-kit/disclosure.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
 import { randomContent } from "../../../test-kit/http/vault.ts";
 
 test("a token with a person's name neither reads as that person, nor gets their packages and uploads", async (t) => {

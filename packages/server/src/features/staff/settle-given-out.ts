@@ -1,13 +1,18 @@
 /** What a change of staff does to the person's tokens and disclosure links: each ends, or is kept and goes on working. */
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { AccessControl } from "../../access/access-control.ts";
-import { type Person, personIdOf } from "../../access/people/person.ts";
-import type { PrincipalRef } from "../../access/principal.ts";
-import type { Principal } from "../../access/roles.ts";
-import type { ActionHistory } from "../../access/state/action-history.ts";
-import { isCredential, listOwnerChain, type NamedPrincipal, readTokenGrants } from "../../access/state/token-grants.ts";
-import type { Disclosures } from "../evidence/disclosure/disclosures.ts";
+import type { Disclosures } from "@attestry/evidence/internal/disclosure";
+import {
+  isCredential,
+  listOwnerChain,
+  type NamedPrincipal,
+  type Person,
+  type Principal,
+  type PrincipalRef,
+  personIdOf,
+  readTokenGrants,
+} from "@attestry/notary/internal/access";
+import type { AccessControl, ActionHistory } from "@attestry/notary/internal/access-store";
 import type { GivenOut, Grant } from "./given-out.ts";
 
 export interface StaffChange {

@@ -4,11 +4,11 @@ import { test } from "node:test";
 import { createAccessClient, createDeviceClient, createNotaryClient } from "@attestry/core/client";
 import { createStaffClient, type StaffClient } from "@attestry/core/internal/staff-client";
 import { pino } from "pino";
+import { passkeyAddressOf } from "../../../../notary/src/access/people/passkey-address.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
+import { tokenWith } from "../../../../registers/test-kit/register.ts";
 import { openOffice } from "../../../test-kit/access/office.ts";
-import { acceptLink } from "../../../test-kit/access/staff.ts";
 import { createIssuer } from "../../../test-kit/notary.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
-import { passkeyAddressOf } from "../../access/people/passkey-address.ts";
 
 const lockOut = { code: "POLICY_LOCK_OUT" };
 const malformed = { code: "MALFORMED_REQUEST" };

@@ -2,20 +2,25 @@
 
 import { AttestryError } from "@attestry/core";
 import type { StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import type { DisclosureService } from "@attestry/evidence/internal/disclosure";
+import {
+  createInvitationLink,
+  type Person,
+  parseRoles,
+  passkeyOriginOf,
+  principalOf,
+  providerOf,
+  type StaffDirectory,
+  type StaffInvite,
+} from "@attestry/notary/internal/access";
+import { requireComplete } from "@attestry/notary/internal/map";
+import type { Notices } from "@attestry/notary/internal/notices";
+import { forbidCaching } from "@attestry/platform/internal/http";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { type RegisterRouteContext, rulesChangeSchema } from "@attestry/registers/internal/routes";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { principalOf } from "../../access/access-hook.ts";
-import type { Notices } from "../../access/notices/notices.ts";
-import { createInvitationLink, passkeyOriginOf } from "../../access/people/passkey-address.ts";
-import { type Person, parseRoles, providerOf } from "../../access/people/person.ts";
-import type { StaffDirectory, StaffInvite } from "../../access/people/staff-directory.ts";
-import { requireComplete } from "../../log/map/incomplete.ts";
-import { forbidCaching } from "../../platform/http/no-store.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
-import type { DisclosureService } from "../evidence/disclosure/disclosure-service.ts";
-import type { RegisterRouteContext } from "../registers/routes/register-route-context.ts";
-import { rulesChangeSchema } from "../registers/routes/rule-routes.ts";
 import { createGivenOut, type Grant } from "./given-out.ts";
 import { loadInvitedLookup } from "./invited-people.ts";
 import { createStaffOfficeService } from "./offices.ts";

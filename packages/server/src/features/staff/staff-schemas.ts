@@ -1,8 +1,8 @@
 /** JSON schemas of the staff. */
+
+import { defineResource, oneOf } from "@attestry/platform/internal/http";
+import { hashSchema, nameSchema as registerName, strict, timeSchema } from "@attestry/registers/internal/routes";
 import { Type } from "typebox";
-import { oneOf } from "../../platform/http/common-schemas.ts";
-import { defineResource } from "../../platform/http/resource.ts";
-import { hashSchema, nameSchema as registerName, strict, timeSchema } from "../registers/routes/value-schemas.ts";
 
 const rolesSchema = Type.Array(Type.String({ maxLength: 80 }), {
   maxItems: 64,

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type AccessClient, createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../test-kit/access/staff.ts";
+import { generateSecret, hashSecret } from "../../../../notary/src/access/secrets.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { generateSecret, hashSecret } from "../../access/secrets.ts";
 
 test("tokens and their owners", async (t) => {
   const server = await startTestServer(t, { registers: [] });

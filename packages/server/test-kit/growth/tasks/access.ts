@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createAccessClient, createDeviceClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { createBrowser } from "../../access/browser.ts";
-import { acceptLink } from "../../access/staff.ts";
+import { createBrowser } from "../../../../notary/test-kit/access/browser.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { createIssuer } from "../../notary.ts";
-import { waitUntil } from "../../postgres/until.ts";
 import { uncounted } from "../count-reads.ts";
 import { type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { text } from "node:stream/consumers";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { serve } from "../../tsa.ts";
+import { serve } from "../../../../notary/test-kit/tsa.ts";
 import { uncounted } from "../count-reads.ts";
 import type { GrowingOffice, Work } from "../growing-office.ts";
 import { importTitle } from "./applications.ts";

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
 import { createRegisterDataClient } from "@attestry/core/client";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
+import { answer, clientOf, createPerson, hashOf, type Person } from "../../../../registers/test-kit/register.ts";
 import { randomHash } from "../../http/programs.ts";
-import { answer, clientOf, createPerson, hashOf, type Person } from "../../register.ts";
 import { uncounted } from "../count-reads.ts";
 import type { GrowingOffice, Work } from "../growing-office.ts";
 

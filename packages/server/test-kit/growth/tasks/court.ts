@@ -1,9 +1,9 @@
 /** Courts' orders on titles, and the register of a court's own orders. */
 import assert from "node:assert/strict";
 import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
+import { openCourt } from "../../../../registers/test-kit/court.ts";
+import { answer, clientOf } from "../../../../registers/test-kit/register.ts";
 import { randomHash } from "../../http/programs.ts";
-import { answer, clientOf } from "../../register.ts";
-import { openCourt } from "../../registers/court.ts";
 import { uncounted } from "../count-reads.ts";
 import type { GrowingOffice, Work } from "../growing-office.ts";
 import { importTitle } from "./applications.ts";

@@ -1,7 +1,7 @@
 /** Packages for courts, disclosures, and their recipients. */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { holderOf, linkMailedTo, wishFor } from "../../disclosure.ts";
+import { holderOf, linkMailedTo, wishFor } from "../../../../evidence/test-kit/disclosure.ts";
 import { uncounted } from "../count-reads.ts";
 import { type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
 

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createPairingClient, type PairingList } from "@attestry/core/client";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { startOffice } from "../../pairing.ts";
-import { waitUntil } from "../../postgres/until.ts";
 import { uncounted } from "../count-reads.ts";
 import type { GrowingOffice, Work } from "../growing-office.ts";
 

@@ -4,8 +4,8 @@ import { createCounterClient, createRegisterClient, type RulesChange } from "@at
 import { createRecoveryClient } from "@attestry/core/internal/recovery";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { writeApproval } from "@attestry/core/register";
-import { acceptLink } from "../../access/staff.ts";
-import { createPerson } from "../../register.ts";
+import { acceptLink } from "../../../../notary/test-kit/access/staff.ts";
+import { createPerson } from "../../../../registers/test-kit/register.ts";
 import { uncounted } from "../count-reads.ts";
 import type { GrowingOffice, Work } from "../growing-office.ts";
 

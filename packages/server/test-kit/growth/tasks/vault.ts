@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
+import { secretArea } from "../../../../registers/test-kit/counter.ts";
 import { randomContent, tus } from "../../http/vault.ts";
-import { secretArea } from "../../registers/counter.ts";
 import { uncounted } from "../count-reads.ts";
 import { type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
 

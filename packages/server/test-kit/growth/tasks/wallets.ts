@@ -1,12 +1,12 @@
 /** Licenses whose holders put them into their wallets. */
 import assert from "node:assert/strict";
 import { sign } from "node:crypto";
-import { preAuthorizedGrant } from "../../../src/features/registers/wallets/wallet-metadata.ts";
+import { preAuthorizedGrant } from "../../../../registers/src/wallets/wallet-metadata.ts";
+import { exchange } from "../../../../registers/test-kit/probes.ts";
+import { clientOf, createPerson } from "../../../../registers/test-kit/register.ts";
+import { createWallet } from "../../../../registers/test-kit/wallet.ts";
 import type { Json } from "../../http/programs.ts";
 import { now } from "../../notary.ts";
-import { clientOf, createPerson } from "../../register.ts";
-import { exchange } from "../../registers/probes.ts";
-import { createWallet } from "../../wallet.ts";
 import { uncounted } from "../count-reads.ts";
 import type { GrowingOffice, Work } from "../growing-office.ts";
 

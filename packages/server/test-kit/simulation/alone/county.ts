@@ -4,9 +4,9 @@ import type { TestContext } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { RouteOptions } from "fastify";
+import type { Member } from "../../../../notary/test-kit/access/staff.ts";
 import type { ServerOptions } from "../../../src/app/server.ts";
 import { openOffice, type StaffedOffice } from "../../access/office.ts";
-import type { Member } from "../../access/staff.ts";
 import { withRoutes } from "../../http/routes.ts";
 
 /** The number of each register's record. */

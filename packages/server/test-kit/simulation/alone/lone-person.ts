@@ -5,8 +5,8 @@ import { fallbackIf } from "@attestry/core/internal/fallback";
 import { createRecoveryClient, type RecoveryStatement } from "@attestry/core/internal/recovery";
 import { createStaffClient, type OfficeChange } from "@attestry/core/internal/staff-client";
 import { type Change, encodeStep, parseRules } from "@attestry/core/register";
-import { acceptLink, type Member, newMember } from "../../access/staff.ts";
-import { hashOf } from "../../register.ts";
+import { acceptLink, type Member, newMember } from "../../../../notary/test-kit/access/staff.ts";
+import { hashOf } from "../../../../registers/test-kit/register.ts";
 import { approvingOffices, type County, type CountyRegister, countyRegisters, recordNumbers } from "./county.ts";
 import type { Credentials } from "./operator.ts";
 

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
+import { newMember } from "../../../../notary/test-kit/access/staff.ts";
 import { type BackupLocation, backUp, type RestoreOptions, restore } from "../../../src/app/backup/index.ts";
 import { changePassphrase } from "../../../src/app/keys/replacing.ts";
 import type { ServerOptions } from "../../../src/app/server.ts";
-import { newMember } from "../../access/staff.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../notary.ts";
 import { countySettings } from "./county.ts";
 

@@ -1,5 +1,6 @@
 /** The commands that work on a data folder, played through the functions behind them. */
 import assert from "node:assert/strict";
+import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
 import { markAsCopied } from "../../../src/app/backup/index.ts";
 import {
   replaceAdminToken,
@@ -9,7 +10,6 @@ import {
 } from "../../../src/app/keys/replacing.ts";
 import { repair } from "../../../src/app/repair/repair.ts";
 import type { ServerOptions } from "../../../src/app/server.ts";
-import { dataFolder } from "../../../src/platform/folder/data-folder.ts";
 import { edit } from "../../tampering.ts";
 import type { Dice } from "../dice.ts";
 import { type LonePerson, tryEverything } from "./lone-person.ts";

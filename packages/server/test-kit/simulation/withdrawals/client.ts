@@ -1,5 +1,5 @@
 /** A caller's connection to the agency. Every answer that it gets is searched for what the caller may not be shown. */
-import { type Answer, exchange } from "../../registers/probes.ts";
+import { type Answer, exchange } from "../../../../registers/test-kit/probes.ts";
 import { publicUrl } from "./agency.ts";
 import { findWords } from "./planted-words.ts";
 import {

@@ -2,8 +2,8 @@
 import { createCounterClient, createRegisterClient } from "@attestry/core/client";
 import PDFDocument from "pdfkit";
 import { encode } from "uqr";
-import { finishDocument } from "../../../src/pdf/pdf-document.ts";
-import { waitUntil } from "../../postgres/until.ts";
+import { finishDocument } from "../../../../notary/src/pdf/pdf-document.ts";
+import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { isSuccess } from "./client.ts";
 import { checkSecret } from "./law.ts";
 import { createWord } from "./planted-words.ts";

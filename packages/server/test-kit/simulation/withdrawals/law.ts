@@ -3,7 +3,7 @@
  * still works. The clients search each answer; this module makes sure that everything is asked.
  */
 import { isAttestryError } from "@attestry/core";
-import { createPerson, passOf } from "../../register.ts";
+import { createPerson, passOf } from "../../../../registers/test-kit/register.ts";
 import { isSuccess } from "./client.ts";
 import { listRequests } from "./routes.ts";
 import {

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { createStaffClient, type OfficeChange } from "@attestry/core/internal/staff-client";
 import { encodeStep } from "@attestry/core/register";
-import { createPerson, hashOf, type Person as Key, passOf } from "../../register.ts";
+import { createPerson, hashOf, type Person as Key, passOf } from "../../../../registers/test-kit/register.ts";
 import { addCredential } from "./client.ts";
 import { createWord } from "./planted-words.ts";
 import { hire } from "./staff.ts";

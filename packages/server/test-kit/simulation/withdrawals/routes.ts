@@ -1,6 +1,7 @@
 /** Every route of the notary, from its OpenAPI description and its router, and requests that aim at one thing. */
+
+import { type OpenApi, resolve, type Schema, sample } from "../../../../registers/test-kit/probes.ts";
 import type { HiddenRoute } from "../../http/routes.ts";
-import { type OpenApi, resolve, type Schema, sample } from "../../registers/probes.ts";
 import type { Parameters, Request, Route } from "./world.ts";
 
 const placeholder = /\{([^}]+)\}/g;

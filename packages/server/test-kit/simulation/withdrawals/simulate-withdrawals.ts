@@ -1,11 +1,11 @@
 /** One run of the simulation of withdrawals. Its steps follow one another, so a seed always gives the same ones. */
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
-import { roles } from "../../../src/access/roles.ts";
+import { roles } from "../../../../notary/src/access/roles.ts";
+import { createPerson } from "../../../../registers/test-kit/register.ts";
 import { findingsOf } from "../../backup.ts";
 import { withHiddenRoutes } from "../../http/routes.ts";
 import { shuffled } from "../../insider/edits.ts";
-import { createPerson } from "../../register.ts";
 import { controlClock } from "../clock.ts";
 import { createDice } from "../dice.ts";
 import { type CreateDatabase, startAgency } from "./agency.ts";

@@ -3,7 +3,7 @@ import { createStaffClient, type SignWithPasskey } from "@attestry/core/internal
 import { writeApproval } from "@attestry/core/register";
 import { createSend } from "../../../../core/src/client/http.ts";
 import { getJson } from "../../../../core/src/client/json-requests.ts";
-import { type Person as Key, phone } from "../../register.ts";
+import { type Person as Key, phone } from "../../../../registers/test-kit/register.ts";
 import { publicUrl } from "./agency.ts";
 import { addCredential, createClient } from "./client.ts";
 import {

@@ -1,7 +1,7 @@
 /** The model: who holds which credential, what they may be shown, and the acts that change this. */
 import type { HiddenArea, NewInstrument } from "@attestry/core/client";
-import type { Person as KeyFile } from "../../register.ts";
-import type { Answer, Schema } from "../../registers/probes.ts";
+import type { Answer, Schema } from "../../../../registers/test-kit/probes.ts";
+import type { Person as KeyFile } from "../../../../registers/test-kit/register.ts";
 import type { Dice } from "../dice.ts";
 import type { Agency } from "./agency.ts";
 

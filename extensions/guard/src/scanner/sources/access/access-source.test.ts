@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { temporaryFolder } from "../../../../../../packages/files/test-kit/folder.ts";
 import { type Drivers, openSnapshot } from "../open-snapshot.ts";
 
 const header = "\0\x01\0\0Standard ACE DB\0\x02";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { refusal } from "../../../../test-kit/notary.ts";
+import { refusal } from "../../../../../server/test-kit/notary.ts";
 import { createMailLimiter, type MailAudience } from "./mail-limiter.ts";
 
 const limits = { perMinute: 30, perDay: 100 };

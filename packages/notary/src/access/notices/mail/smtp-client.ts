@@ -1,8 +1,8 @@
 /** Sends mail over SMTP, one connection for each mail. Error messages never contain a secret or a citizen's address. */
 import { readFile } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core";
+import { readSecretFile } from "@attestry/platform/internal/system";
 import type { Transporter } from "nodemailer";
-import { readSecretFile } from "../../../platform/system/private-file.ts";
 import type { MailConfig } from "./mail-config.ts";
 import type { FramedMail } from "./mail-frame.ts";
 import { createTokenCache } from "./oauth-tokens.ts";

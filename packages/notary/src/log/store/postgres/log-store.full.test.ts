@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex } from "@attestry/core";
+import { openDatabase } from "../../../../../platform/src/db/postgres/postgres-database.ts";
+import { createDelayingProxy } from "../../../../../platform/test-kit/postgres/delaying-proxy.ts";
+import { postgresForTests, type TestPostgres } from "../../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../../platform/test-kit/postgres/until.ts";
+import { createProxy } from "../../../../../vault/test-kit/proxy.ts";
 import { checkWholeLog } from "../../../../test-kit/log/check-whole-log.ts";
 import { appendEntries, nextBatch, testLogStore } from "../../../../test-kit/log/log-store.contract.ts";
 import {
@@ -10,12 +15,7 @@ import {
   sampleEntries,
   temporaryFolder,
 } from "../../../../test-kit/log/sample-log.ts";
-import { createDelayingProxy } from "../../../../test-kit/postgres/delaying-proxy.ts";
-import { postgresForTests, type TestPostgres } from "../../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
 import { openLogAt } from "../../../../test-kit/storage.ts";
-import { createProxy } from "../../../../test-kit/vault/proxy.ts";
-import { openDatabase } from "../../../platform/db/postgres/postgres-database.ts";
 import type { SequencedEntry, Sequencer } from "../../sequencer.ts";
 import type { AdmittedEntry, LogStore } from "../log-store.ts";
 import type { SharedLogOptions } from "../shared/shared-log-store.ts";

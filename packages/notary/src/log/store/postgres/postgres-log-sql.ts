@@ -3,8 +3,7 @@
  * the single row of `log`.
  */
 import type { AttestryError } from "@attestry/core";
-import { encodeBigintArray, encodeByteaArray } from "../../../platform/db/postgres/binary-arrays.ts";
-import { mayHaveExecuted } from "../../../platform/db/postgres/postgres-errors.ts";
+import { encodeBigintArray, encodeByteaArray, mayHaveExecuted } from "@attestry/platform/internal/postgres";
 import { headColumns } from "../log-rows.ts";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import type { LogSql } from "../shared/log-sql-dialect.ts";

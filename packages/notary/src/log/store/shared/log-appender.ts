@@ -3,7 +3,7 @@
  * compare-and-swap under that row's lock; every other row depends on that.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
+import type { Database } from "@attestry/platform/internal/db";
 import { toInteger } from "../log-rows.ts";
 import type { Batch } from "../log-store.ts";
 import { checkNoLoss, describeLoss } from "./log-loss.ts";

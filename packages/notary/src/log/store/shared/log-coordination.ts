@@ -5,8 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import type { Database, Querier } from "../../../platform/db/shared/shared-database.ts";
-import { type LockName, tryLock } from "../../../platform/db/shared/transaction-lock.ts";
+import { type Database, type LockName, type Querier, tryLock } from "@attestry/platform/internal/db";
 import { toInteger } from "../log-rows.ts";
 import type { SharedLog } from "../log-store.ts";
 import { checkNoLoss } from "./log-loss.ts";

@@ -4,7 +4,7 @@
  * matches a negative size, so nobody extends the log until an operator has decided.
  */
 import { AttestryError } from "@attestry/core";
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
+import type { Database } from "@attestry/platform/internal/db";
 import type { Head } from "../log-store.ts";
 import type { LogSql } from "./log-sql-dialect.ts";
 

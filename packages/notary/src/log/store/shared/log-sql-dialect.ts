@@ -7,7 +7,7 @@
  * conditions.
  */
 import type { AttestryError } from "@attestry/core";
-import type { SqlStatement } from "../../../platform/db/shared/shared-database.ts";
+import type { SqlStatement } from "@attestry/platform/internal/db";
 import type { KeyValue, ScannedTable } from "../log-rows.ts";
 import type { AdmittedEntry, Batch } from "../log-store.ts";
 

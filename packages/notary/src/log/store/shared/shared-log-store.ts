@@ -1,6 +1,6 @@
 /** The `LogStore` driver for databases where several processes share one log. */
 import { AttestryError } from "@attestry/core";
-import type { Database, PositionalRow } from "../../../platform/db/shared/shared-database.ts";
+import type { Database, PositionalRow } from "@attestry/platform/internal/db";
 import { findRegression, type HighWaterMark, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
 import {
   mapOptionalRow,

@@ -4,8 +4,8 @@
  */
 
 import { DatabaseSync } from "node:sqlite";
-import { openReadOnly } from "../../../platform/db/sqlite/read-only.ts";
-import { logDatabasePath } from "../../../platform/folder/log-database-path.ts";
+import { logDatabasePath } from "@attestry/platform/internal/log-database-path";
+import { openReadOnly } from "@attestry/platform/internal/sqlite";
 
 /**
  * With `synchronous = FULL`, a commit returns only after its fsync. The cache is 8 MiB: that uses 18 MiB less memory

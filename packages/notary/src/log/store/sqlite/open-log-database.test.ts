@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import type { DatabaseSchema } from "../../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema } from "../../../../../platform/src/db/sql/schema-types.ts";
+import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
 import { logSchema } from "../log-schema.ts";
 import { migrateSqliteLog, openDatabase } from "./open-log-database.ts";
 

@@ -6,10 +6,9 @@ import { existsSync, statSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
-import type { DatabaseSchema } from "../../../platform/db/sql/schema-types.ts";
-import { withStorageErrors } from "../../../platform/db/sqlite/folder-lock-and-errors.ts";
-import { openSqliteTables } from "../../../platform/db/sqlite/sqlite-tables.ts";
-import { logDatabasePath } from "../../../platform/folder/log-database-path.ts";
+import { type DatabaseSchema, withStorageErrors } from "@attestry/platform/internal/db";
+import { logDatabasePath } from "@attestry/platform/internal/log-database-path";
+import { openSqliteTables } from "@attestry/platform/internal/sql";
 import { applicationId, logSchema, sqliteStatements } from "../log-schema.ts";
 import { connect, transaction } from "./connection.ts";
 

@@ -5,8 +5,7 @@
 
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { checkPages } from "../../../platform/db/sqlite/check-pages.ts";
-import { lockFolder, withStorageErrors } from "../../../platform/db/sqlite/folder-lock-and-errors.ts";
+import { checkPages, lockFolder, withStorageErrors } from "@attestry/platform/internal/db";
 import { findRegression, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
 import {
   type ColumnValues,

@@ -4,7 +4,7 @@
  */
 import { Worker } from "node:worker_threads";
 import { AttestryError } from "@attestry/core";
-import { toStorageError } from "../../../platform/db/sqlite/folder-lock-and-errors.ts";
+import { toStorageError } from "@attestry/platform/internal/db";
 import type { LogStore } from "../log-store.ts";
 import { packBatch, type WriterCommand, type WriterResponse } from "./writer-messages.ts";
 

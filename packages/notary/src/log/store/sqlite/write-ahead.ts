@@ -3,8 +3,8 @@
  * uses an old snapshot. One long reader, or overlapping ones without a gap, would let it grow until the disk is full.
  */
 import type { DatabaseSync } from "node:sqlite";
-import { fileSizeOf } from "../../../platform/db/sqlite/wal-files.ts";
-import { logDatabasePath } from "../../../platform/folder/log-database-path.ts";
+import { logDatabasePath } from "@attestry/platform/internal/log-database-path";
+import { fileSizeOf } from "@attestry/platform/internal/sqlite";
 
 /** The file's maximum size, as a multiple of `journal_size_limit` (64 MiB): 1 GiB. */
 const maxSizeFactor = 16;

@@ -5,8 +5,8 @@
  */
 
 import { encodeHex } from "@attestry/core";
-import type { SqlValue, TableParameter } from "../../../platform/db/sqlserver/sqlserver-driver.ts";
-import { mayHaveExecuted } from "../../../platform/db/sqlserver/sqlserver-errors.ts";
+import { mayHaveExecuted } from "@attestry/platform/internal/sqlserver";
+import type { SqlValue, TableParameter } from "@attestry/platform/internal/sqlserver-driver";
 import { headColumns, type KeyValue } from "../log-rows.ts";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import type { LogSql } from "../shared/log-sql-dialect.ts";

@@ -11,7 +11,7 @@ import { isAttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { type Anvil, anvilAccountKey, anvilChainId, anvilEvmVersion, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
-import { writePrivateFile } from "../../../platform/system/private-file.ts";
+import { writePrivateFile } from "@attestry/platform/internal/system";
 import type { AnchoredLog, LedgerConfig, OpenLedger, RegisterHost } from "../ledger-config.ts";
 import { defaultSchedule } from "../ledger-settings.ts";
 import { createRegisterHost, type Evm, loadEvm } from "./evm-ledger.ts";

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { deleted, ofFile, pageOverwritten, testTamperings } from "../../../../test-kit/tampering.ts";
-import { replaceLogKeys } from "../../../app/keys/replace-log-keys.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+import { dataFolder } from "../../../../../platform/src/folder/data-folder.ts";
+import { replaceLogKeys } from "../../../../../server/src/app/keys/replace-log-keys.ts";
+import { startTestServer, temporaryFolder } from "../../../../../server/test-kit/notary.ts";
+import { deleted, ofFile, pageOverwritten, testTamperings } from "../../../../../server/test-kit/tampering.ts";
 import { startWitness } from "../start-witness.ts";
 import { auditWitness } from "./audit-witness.ts";
 

@@ -15,12 +15,11 @@ import {
   parseNote,
   signatureType,
 } from "@attestry/core";
+import { type DataFolder, witnessKeyFiles } from "@attestry/platform/internal/data-folder";
+import { type LegacyMarkerReader, readPublicKey } from "@attestry/platform/internal/keys";
 import { checkDatabaseFile } from "../../../log/audit/check-database-files.ts";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
-import { type DataFolder, witnessKeyFiles } from "../../../platform/folder/data-folder.ts";
-import { readPublicKey } from "../../../platform/keys/file-signer.ts";
-import type { LegacyMarkerReader } from "../../../platform/keys/marker-file.ts";
 import { openWitnessState, type WitnessedHead, type WitnessState } from "../witness-state.ts";
 import {
   describeRollback,

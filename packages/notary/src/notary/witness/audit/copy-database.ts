@@ -1,7 +1,7 @@
 /** Copies a witness's database for the audit, because a running witness locks the file even against readers. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
-import { describeSystemError } from "../../../platform/system/system-reason.ts";
+import { describeSystemError } from "@attestry/platform/internal/system";
 
 /**
  * Bytes of the write-ahead file's header, which SQLite rewrites whenever it resets that file

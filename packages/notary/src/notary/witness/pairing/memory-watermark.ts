@@ -8,10 +8,9 @@ import type { Signer } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { v } from "@attestry/core/internal/schema";
+import { createMarkerWriter, createSeal, readMarker } from "@attestry/platform/internal/keys";
+import { parseStoredJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { createMarkerWriter, readMarker } from "../../../platform/keys/marker-file.ts";
-import { createSeal } from "../../../platform/keys/row-seal.ts";
-import { parseStoredJson } from "../../../platform/system/stored-json.ts";
 
 export interface MemoryWatermark {
   /** 0 for an unknown log. If the file is damaged, no version is new enough. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import { createVerifierKey, signatureType } from "@attestry/core";
-import { createEd25519SignerFromSeed } from "../../../platform/keys/derived-keys.ts";
+import { createEd25519SignerFromSeed } from "../../../../../platform/src/keys/derived-keys.ts";
 import {
   computeCode,
   encodeInvitation,

@@ -6,11 +6,11 @@ import { type TestContext, test } from "node:test";
 import { encodeUtf8, sha256 } from "@attestry/core";
 import type { Page } from "playwright-core";
 import { run } from "../../../../../cli/test-kit/program.ts";
-import { startMailServer } from "../../../../../server/test-kit/mail.ts";
+import { startMailServer } from "../../../../../notary/test-kit/mail.ts";
+import { startStandInAuthority } from "../../../../../notary/test-kit/tsa.ts";
+import { waitUntil } from "../../../../../platform/test-kit/postgres/until.ts";
 import { now, temporaryFolder } from "../../../../../server/test-kit/notary.ts";
 import { type Office, startOffice } from "../../../../../server/test-kit/pairing.ts";
-import { waitUntil } from "../../../../../server/test-kit/postgres/until.ts";
-import { startStandInAuthority } from "../../../../../server/test-kit/tsa.ts";
 import { builtPortal, look, openBrowser, openPage } from "../../../../test-kit/browser.ts";
 import { openTask } from "../../../../test-kit/checklist.ts";
 

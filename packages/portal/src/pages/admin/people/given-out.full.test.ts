@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
-import { acceptLink } from "../../../../../server/test-kit/access/staff.ts";
+import { acceptLink } from "../../../../../notary/test-kit/access/staff.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 
 test("the dialogs end no token, and no needed officer's access, unless the administrator says so", async (t) => {

@@ -6,9 +6,9 @@ import { stepOf } from "@attestry/core/internal/signing";
 import { encodeStep } from "@attestry/core/register";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { createMemoryRegisterLedger } from "../../../../../ledger/test-kit/memory-register-ledger.ts";
-import type { LedgerConfig } from "../../../../../server/src/notary/anchoring/ledger-config.ts";
-import { createPerson, fillOffices } from "../../../../../server/test-kit/register.ts";
-import { awaitLedger } from "../../../../../server/test-kit/register-sale.ts";
+import type { LedgerConfig } from "../../../../../notary/src/notary/anchoring/ledger-config.ts";
+import { createPerson, fillOffices } from "../../../../../registers/test-kit/register.ts";
+import { awaitLedger } from "../../../../../registers/test-kit/register-sale.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 
 test("an application's page shows the step's effect on a ledger, and offers no approval of another", async (t) => {

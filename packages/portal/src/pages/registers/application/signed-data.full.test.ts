@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { createPerson, startRegister } from "../../../../../server/test-kit/register.ts";
+import { createPerson, startRegister } from "../../../../../registers/test-kit/register.ts";
 import {
   builtPortal,
   checkAccessibility,

@@ -3,17 +3,17 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../../../notary/test-kit/mail.ts";
+import { noPdfText, paper, startInstruments, textOf } from "../../../../../registers/test-kit/counter.ts";
 import { clockFrom } from "../../../../../server/test-kit/clock.ts";
-import { startMailServer } from "../../../../../server/test-kit/mail.ts";
 import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
-import { noPdfText, paper, startInstruments, textOf } from "../../../../../server/test-kit/registers/counter.ts";
 import { look, openBrowser, openPage, startPortal, tabTo } from "../../../../test-kit/browser.ts";
 import { testFile } from "../../../../test-kit/records.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
 import { words } from "../../../words/en/register-counter.ts";
 import { mappingWords } from "../../../words/en/register-mapping.ts";
 
-const tiff = readFileSync(new URL("../../../../../server/test-kit/tiff/group4.tif", import.meta.url));
+const tiff = readFileSync(new URL("../../../../../notary/test-kit/tiff/group4.tif", import.meta.url));
 const timeZone = "America/Los_Angeles";
 const [mortgage, deed, rejected, release] = ["2026-000001", "2026-000002", "2026-000003", "2026-000004"];
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterDataClient } from "@attestry/core/client";
-import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
+import { officeAt, paper, startInstruments } from "../../../../../registers/test-kit/counter.ts";
 import { openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
 import { words } from "../../../words/en/register-counter.ts";

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
+import { officeAt, paper, startInstruments } from "../../../../../registers/test-kit/counter.ts";
+import { recordDeed } from "../../../../../registers/test-kit/restored-office.ts";
 import { backUp } from "../../../../../server/src/app/backup/backup.ts";
 import { restore } from "../../../../../server/src/app/backup/restore.ts";
 import { startTestServer, temporaryFolder } from "../../../../../server/test-kit/notary.ts";
-import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
-import { recordDeed } from "../../../../../server/test-kit/registers/restored-office.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { testFile } from "../../../../test-kit/records.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
+import { officeAt, paper, startInstruments } from "../../../../../registers/test-kit/counter.ts";
+import { clerk, openCounter } from "../../../../../registers/test-kit/open-counter.ts";
 import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
-import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
-import { clerk, openCounter } from "../../../../../server/test-kit/registers/open-counter.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
 import { words } from "../../../words/en/register-counter.ts";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
+import { noScanner, scan } from "../../../../../notary/test-kit/scan.ts";
+import { officeAt, paper, startInstruments } from "../../../../../registers/test-kit/counter.ts";
 import { findingsOf } from "../../../../../server/test-kit/backup.ts";
-import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
-import { noScanner, scan } from "../../../../../server/test-kit/scan.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { testFile } from "../../../../test-kit/records.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";

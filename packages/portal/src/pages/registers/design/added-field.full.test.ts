@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
+import { officeAt, paper, startInstruments } from "../../../../../registers/test-kit/counter.ts";
+import { createPerson } from "../../../../../registers/test-kit/register.ts";
 import { startTestServer } from "../../../../../server/test-kit/notary.ts";
-import { createPerson } from "../../../../../server/test-kit/register.ts";
-import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
 import { addChoice, addField, checkDesign, createDesign, setPublic } from "./design.ts";
 
 test("once the recorder approves, a new kind is recorded, and a new field is corrected and shielded", async (t) => {

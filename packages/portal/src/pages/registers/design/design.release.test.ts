@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import type { Locator, Page } from "playwright-core";
-import { textOf } from "../../../../../server/test-kit/registers/counter.ts";
+import { textOf } from "../../../../../registers/test-kit/counter.ts";
 import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
 import { approve, follow, heading, press, save, sees } from "../../../../test-kit/office/day.ts";
 import { openPhone } from "../../../../test-kit/passkeys.ts";

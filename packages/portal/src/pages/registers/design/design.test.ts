@@ -6,7 +6,7 @@ import { counterFields, hasCounter, isTypedField, listProfileFields } from "@att
 import { parseRules, shippedRules } from "@attestry/core/register";
 import { addChoice, addField, checkDesign, createDesign, type Design, isCounterField, setRequired } from "./design.ts";
 
-const folder = new URL("../../../../../server/templates/", import.meta.url);
+const folder = new URL("../../../../../registers/templates/", import.meta.url);
 const read = (name: string, file: string): string => readFileSync(new URL(`${name}/${file}.json`, folder), "utf8");
 const rulesOf = (name: string): string => shippedRules.get(name) ?? read(name, "rules");
 const template = (name: string): Design => createDesign(rulesOf(name), read(name, "profile"));

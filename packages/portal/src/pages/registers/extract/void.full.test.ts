@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSealedPdf, parseProofFile } from "@attestry/core";
-import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
+import { officeAt, paper, startInstruments } from "../../../../../registers/test-kit/counter.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { words } from "../../../words/en/register-extract.ts";
 

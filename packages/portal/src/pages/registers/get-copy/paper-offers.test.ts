@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseProfile } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
-import { loadTemplates } from "../../../../../server/src/features/registers/store/state/templates.ts";
+import { loadTemplates } from "../../../../../registers/src/store/state/templates.ts";
 import { words } from "../../../words/en/paper-offers.ts";
 import { findAskedProfiles, paperOfferOf } from "./paper-offers.ts";
 import { listPaperFees, wayToPaperOf } from "./way-to-paper.ts";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { decodeBase64Url } from "@attestry/core";
 import { parseStep } from "@attestry/core/register";
 import type { Page } from "playwright-core";
-import { countyAt, createPeople, populate } from "../../../../../server/test-kit/registers/county.ts";
+import { countyAt, createPeople, populate } from "../../../../../registers/test-kit/county.ts";
 import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
 import { openOwnPhone, openPhone, passkeyHolder } from "../../../../test-kit/passkeys.ts";
 

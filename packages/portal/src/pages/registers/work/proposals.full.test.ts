@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createPerson, fillOffices } from "../../../../../server/test-kit/register.ts";
+import { createPerson, fillOffices } from "../../../../../registers/test-kit/register.ts";
 import { look, openPage, startPortal } from "../../../../test-kit/browser.ts";
 
 test("an officer reads a lost consent first, and cannot approve a text under another id", async (t) => {

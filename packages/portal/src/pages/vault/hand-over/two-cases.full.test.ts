@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
-import { startDiscloser, wishFor } from "../../../../../server/test-kit/disclosure.ts";
+import { startDiscloser, wishFor } from "../../../../../evidence/test-kit/disclosure.ts";
 import { builtPortal, look, openBrowser, openPage } from "../../../../test-kit/browser.ts";
 import { checkFolder, openFromDisk, unzip } from "../../../../test-kit/disclosure.ts";
 import { sessionAt } from "../../../../test-kit/staff.ts";

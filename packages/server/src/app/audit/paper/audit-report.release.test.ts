@@ -6,13 +6,13 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type AuditReport, createAccessClient, createRegisterDataClient } from "@attestry/core/client";
+import { checkTags, noTagReader } from "../../../../../notary/test-kit/pdf-tags.ts";
+import { noPdfText } from "../../../../../registers/test-kit/counter.ts";
+import { createPeople } from "../../../../../registers/test-kit/county.ts";
+import { judgeAsOfficer, openCourt } from "../../../../../registers/test-kit/court.ts";
+import { tokenWith } from "../../../../../registers/test-kit/register.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../../registers/test-kit/vital.ts";
 import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
-import { checkTags, noTagReader } from "../../../../test-kit/pdf-tags.ts";
-import { tokenWith } from "../../../../test-kit/register.ts";
-import { noPdfText } from "../../../../test-kit/registers/counter.ts";
-import { createPeople } from "../../../../test-kit/registers/county.ts";
-import { judgeAsOfficer, openCourt } from "../../../../test-kit/registers/court.ts";
-import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../../test-kit/registers/vital.ts";
 
 type Access = ReturnType<typeof createAccessClient>;
 

@@ -2,11 +2,9 @@
 import { describeFinding, describeLimits, toBoundedText } from "@attestry/core/internal/audit";
 import { formatNumber, formatTime } from "@attestry/core/internal/format";
 import type { Profile } from "@attestry/core/internal/register";
-import type { AuditFinding } from "../../../log/audit/finding.ts";
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
-import type { Paper } from "../../../pdf/paper.ts";
-import type { PaperNotice } from "../../../pdf/paper-heading.ts";
-import type { LabeledRow, PaperSection } from "../../../pdf/paper-sections.ts";
+import type { AuditFinding } from "@attestry/notary/internal/audit";
+import type { LabeledRow, Paper, PaperNotice, PaperSection } from "@attestry/notary/internal/pdf";
+import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 import type { AuditReport } from "../audit-report.ts";
 import { type ReportSeal, reportMessages } from "./report-messages.ts";
 

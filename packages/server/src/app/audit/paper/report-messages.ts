@@ -1,5 +1,5 @@
 /** The texts of an audit's report on paper, in each language. A missing translation does not compile. */
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
+import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 
 /** What protects the paper: an entry in the log, the notary's signature alone, or nothing. */
 export type ReportSeal = "logged" | "signed" | "none";

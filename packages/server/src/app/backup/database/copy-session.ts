@@ -1,8 +1,12 @@
 /** One connection to a shared database, for a transaction that reads or writes all its tables. */
 import { AttestryError } from "@attestry/core";
-import type { DatabaseErrors, PositionalRow, SqlStatement } from "../../../platform/db/shared/shared-database.ts";
-import { isTooWideError } from "../../../platform/db/sql/column-widths.ts";
-import { openSharedDatabase } from "../../../platform/db/storage.ts";
+import {
+  type DatabaseErrors,
+  openSharedDatabase,
+  type PositionalRow,
+  type SqlStatement,
+} from "@attestry/platform/internal/db";
+import { isTooWideError } from "@attestry/platform/internal/sql";
 import { type CopyDialect, postgresDialect, sqlServerDialect } from "./copy-statements.ts";
 
 /** Disposing of it rolls back uncommitted changes. Errors: UNAVAILABLE_STORAGE, USAGE, and as `isTooWideError`. */

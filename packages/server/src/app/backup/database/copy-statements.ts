@@ -2,7 +2,7 @@
  * The statements that copy whole tables, for PostgreSQL and SQL Server. Names are not escaped, so they must come from
  * this program's schema.
  */
-import type { PositionalRow, SqlStatement } from "../../../platform/db/shared/shared-database.ts";
+import type { PositionalRow, SqlStatement } from "@attestry/platform/internal/db";
 
 export interface CopyDialect {
   /** The statement that begins a snapshot transaction. The snapshot is taken at the transaction's first read. */

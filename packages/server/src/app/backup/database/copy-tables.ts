@@ -3,22 +3,25 @@ import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { hasLog } from "../../../log/store/open-log-store.ts";
-import { anchorsSchema } from "../../../notary/anchoring/anchors-schema.ts";
-import type { PositionalRow } from "../../../platform/db/shared/shared-database.ts";
-import { prepareTables } from "../../../platform/db/shared/shared-tables.ts";
+import { anchorsSchema } from "@attestry/notary/internal/anchoring";
+import { hasLog } from "@attestry/notary/internal/log-store";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
 import {
+  createStorage,
+  type DatabaseSchema,
+  openSharedDatabase,
+  type PositionalRow,
+} from "@attestry/platform/internal/db";
+import {
+  checkVersion,
   describeOversized,
   findOversized,
   isTooWideError,
+  openSqliteTables,
+  prepareTables,
   readWidths,
-} from "../../../platform/db/sql/column-widths.ts";
-import { versionsTable } from "../../../platform/db/sql/create-kysely.ts";
-import { checkVersion } from "../../../platform/db/sql/migrate.ts";
-import type { DatabaseSchema } from "../../../platform/db/sql/schema-types.ts";
-import { openSqliteTables } from "../../../platform/db/sqlite/sqlite-tables.ts";
-import { createStorage, openSharedDatabase } from "../../../platform/db/storage.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+  versionsTable,
+} from "@attestry/platform/internal/sql";
 import { sharedSchemas } from "../../all-schemas.ts";
 import { hasUnsealedAnchors } from "../../upgrade/anchors-upgrade.ts";
 import { type CopySession, openCopySession } from "./copy-session.ts";

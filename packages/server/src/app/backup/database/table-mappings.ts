@@ -1,7 +1,7 @@
 /** Maps the tables of a SQLite file to those of a shared database, as their schema declares it. */
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import type { DatabaseSchema, TableOptions } from "../../../platform/db/sql/schema-types.ts";
+import type { DatabaseSchema, TableOptions } from "@attestry/platform/internal/db";
 import { sharedSchemas } from "../../all-schemas.ts";
 import { legacyFiles } from "../../upgrade/legacy-files.ts";
 import type { CopiedTableShape } from "./copy-statements.ts";

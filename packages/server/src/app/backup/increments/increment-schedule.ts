@@ -1,8 +1,8 @@
 /** Has a running notary's changes backed up several times a minute, and knows how far behind the backup is. */
 import { type ChildProcess, fork } from "node:child_process";
 import { runEvery } from "@attestry/core/internal/every";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { withTimeout } from "../../../platform/system/with-timeout.ts";
 import type { BackupOptions } from "../backup-options.ts";
 import type { IncrementAnswer, IncrementTask } from "./process.ts";
 

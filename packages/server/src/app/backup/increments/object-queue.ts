@@ -2,7 +2,7 @@
  * Copies vault objects to the backup, and removes erased ones, while increments go on. Objects of very different sizes
  * wait in separate lanes, so that a scan does not wait behind a video.
  */
-import { withTimeout } from "../../../platform/system/with-timeout.ts";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { VaultObjectRow } from "../vault-objects.ts";
 import type { ObjectTransfer } from "./object-transfer.ts";
 

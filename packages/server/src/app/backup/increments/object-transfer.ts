@@ -1,7 +1,8 @@
 /** Copies one of a running notary's vault objects to the backup, or removes it there. Both can be resumed. */
-import { loadKeysToRead } from "../../../features/vault/load-vault-keys.ts";
-import { discardCiphertext } from "../../../features/vault/objects/object-store.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
+
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { discardCiphertext } from "@attestry/vault/internal/objects";
+import { loadKeysToRead } from "@attestry/vault/internal/vault";
 import type { BackupOptions } from "../backup-options.ts";
 import { segmentName } from "../repository/backup-writer.ts";
 import type { BackupRepository } from "../repository/repository.ts";

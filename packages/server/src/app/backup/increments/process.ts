@@ -1,6 +1,6 @@
 /** The process that writes a running notary's increments. It cannot be a thread (see `page-tracker.ts`). */
 
-import { routeRequests } from "../../../platform/proxy/process-proxy.ts";
+import { routeRequests } from "@attestry/platform/internal/process-proxy";
 import type { BackupOptions } from "../backup-options.ts";
 import { describeFailure } from "../describe-failure.ts";
 import { type IncrementResult, type IncrementWriter, openIncrementWriter } from "./increment-writer.ts";

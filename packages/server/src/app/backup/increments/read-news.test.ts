@@ -1,6 +1,6 @@
 import { DatabaseSync } from "node:sqlite";
+import { headColumns } from "../../../../../notary/src/log/store/log-rows.ts";
 import { testCases } from "../../../../test-kit/cases.ts";
-import { headColumns } from "../../../log/store/log-rows.ts";
 import { type KnownState, readNews } from "./read-news.ts";
 
 const all = { stored: ["old", "new", "committed"], erased: ["x", "y"], values: [1, 2] };

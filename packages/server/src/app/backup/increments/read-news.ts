@@ -1,7 +1,7 @@
 /** What an increment needs to know from the databases: the log's head, new stored files, and new erasures. */
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError, encodeBase64, encodeHex } from "@attestry/core";
-import { headColumns, toHead } from "../../../log/store/log-rows.ts";
+import { headColumns, toHead } from "@attestry/notary/internal/log";
 import type { Erasures, Snapshot } from "../repository/snapshot.ts";
 import { committedCondition, type VaultObjectRow } from "../vault-objects.ts";
 

@@ -8,7 +8,7 @@ import {
   keyLength,
   newKdfParams,
   parseKeyring,
-} from "../../../features/vault/keys/keyring-file.ts";
+} from "@attestry/vault/internal/keys";
 import type { BackupStore } from "./backup-store.ts";
 
 const keyringName = "keys/backup.keyring";

@@ -1,5 +1,5 @@
 /** The `BackupStore` port: files by name, in a folder, on S3 or in Blob Storage. The store need not be trusted. */
-import type { BucketOptions } from "../../../platform/s3/bucket.ts";
+import type { BucketOptions } from "@attestry/platform/internal/s3-bucket";
 
 /** Names have parts separated by "/". Errors of every call: UNAVAILABLE_STORAGE. */
 export interface BackupStore {

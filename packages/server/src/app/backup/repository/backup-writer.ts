@@ -1,5 +1,5 @@
 /** Adds missing files to a backup, and removes the files that no snapshot needs. */
-import { discardCiphertext } from "../../../features/vault/objects/object-store.ts";
+import { discardCiphertext } from "@attestry/vault/internal/objects";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { readLastIncrement } from "./increment.ts";
 import type { BackupRepository } from "./repository.ts";

@@ -3,7 +3,7 @@
  * a whole period, so a file costs two requests in each half period, and no lock is longer than the operator chose.
  */
 import { isAttestryError } from "@attestry/core";
-import type { LockState } from "../../../platform/folder/backup-locks.ts";
+import type { LockState } from "@attestry/platform/internal/folder";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import type { StoreLocks } from "./backup-store.ts";
 import { type BackupRepository, isInKeyStore } from "./repository.ts";

@@ -7,9 +7,8 @@ import { mkdir, readdir, readFile, rm, rmdir } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep, toNamespacedPath } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { isOnWindowsShare, protect, syncFolderSync, writeAtomically } from "@attestry/files";
-import { isS3Address } from "../../../platform/s3/s3-address.ts";
-import { toFileError } from "../../../platform/system/private-file.ts";
-import { describeSystemError } from "../../../platform/system/system-reason.ts";
+import { isS3Address } from "@attestry/platform/internal/s3";
+import { describeSystemError, toFileError } from "@attestry/platform/internal/system";
 import { passphraseName } from "./backup-key.ts";
 import type { BackupStore, BlobLocation, StoreCredentials } from "./backup-store.ts";
 

@@ -1,6 +1,7 @@
 /** The `BackupStore` in an S3 bucket. It reads the oldest version of each file (see `platform/s3/original-versions.ts`). */
-import { type BucketOptions, openBucket } from "../../../platform/s3/bucket.ts";
-import { createNotErasedError, createOriginalVersions } from "../../../platform/s3/original-versions.ts";
+
+import { createNotErasedError, createOriginalVersions } from "@attestry/platform/internal/s3";
+import { type BucketOptions, openBucket } from "@attestry/platform/internal/s3-bucket";
 import type { BackupStore } from "./backup-store.ts";
 
 /** A backup lists all its files anyway. With their versions at hand, extending a lock needs no further list. */

@@ -1,8 +1,8 @@
 /** Tries all that a backup does in a bucket, before the first backup depends on it. */
 import { randomUUID } from "node:crypto";
 import { AttestryError, encodeUtf8, equalBytes, isAttestryError } from "@attestry/core";
-import { discardCiphertext } from "../../../features/vault/objects/object-store.ts";
-import type { LockState } from "../../../platform/folder/backup-locks.ts";
+import type { LockState } from "@attestry/platform/internal/folder";
+import { discardCiphertext } from "@attestry/vault/internal/objects";
 import type { BackupStore, StoreCredentials } from "./backup-store.ts";
 import { openBackupStore } from "./open-backup-store.ts";
 

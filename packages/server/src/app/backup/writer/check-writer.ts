@@ -1,8 +1,8 @@
 /** Lets only one copy of a notary write to a backup: the one that has taken over last. */
 import { hostname } from "node:os";
 import { AttestryError, decodeHex } from "@attestry/core";
-import { firstOriginOf } from "../../../log/predecessor-archives.ts";
-import { describeIsolation, readWriterState } from "../../../platform/folder/writer-state.ts";
+import { firstOriginOf } from "@attestry/notary/internal/log";
+import { describeIsolation, readWriterState } from "@attestry/platform/internal/folder";
 import { checkLogExtendsBackup } from "../check-log.ts";
 import { findLongestState } from "../increments/read-backup.ts";
 import type { BackupRepository } from "../repository/repository.ts";

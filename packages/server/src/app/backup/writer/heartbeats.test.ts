@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
+import { startMockS3 } from "../../../../../platform/test-kit/s3/mock.ts";
 import { temporaryFolder } from "../../../../test-kit/notary.ts";
-import { startMockS3 } from "../../../../test-kit/s3/mock.ts";
 import { openBackupStore } from "../repository/open-backup-store.ts";
 import { createHeartbeatWriter, listHeartbeats, readActivity } from "./heartbeats.ts";
 

@@ -5,7 +5,7 @@
  */
 import { hash } from "node:crypto";
 import { encodeUtf8 } from "@attestry/core";
-import { discardCiphertext } from "../../../features/vault/objects/object-store.ts";
+import { discardCiphertext } from "@attestry/vault/internal/objects";
 import type { BackupStore } from "../repository/backup-store.ts";
 import { listIncrementNumbers } from "../repository/increment.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";

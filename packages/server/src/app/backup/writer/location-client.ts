@@ -1,6 +1,6 @@
 /** Asks the process of `process.ts` about one location. */
 import { type ChildProcess, fork } from "node:child_process";
-import { withTimeout } from "../../../platform/system/with-timeout.ts";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { LocationAnswer, LocationTask } from "./process.ts";
 
 export interface LocationClient {

@@ -1,5 +1,5 @@
 /** Measures for how long a location has shown no sign of life, although it could have. */
-import type { RestoreSource } from "../../../platform/folder/writer-state.ts";
+import type { RestoreSource } from "@attestry/platform/internal/folder";
 import type { Observation } from "./judge-old-notary.ts";
 import type { LocationClient } from "./location-client.ts";
 

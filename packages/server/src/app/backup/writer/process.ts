@@ -4,7 +4,7 @@
  */
 import { statfs } from "node:fs/promises";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
-import { routeRequests } from "../../../platform/proxy/process-proxy.ts";
+import { routeRequests } from "@attestry/platform/internal/process-proxy";
 import type { BackupStore } from "../repository/backup-store.ts";
 import { isRemoteLocation, openBackupStore } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";

@@ -1,5 +1,5 @@
 /** What a restore learns of its backup's writers before it reads any data. */
-import { nextTerm, type RestoreSource, type WriterState } from "../../../platform/folder/writer-state.ts";
+import { nextTerm, type RestoreSource, type WriterState } from "@attestry/platform/internal/folder";
 import { findLongestState } from "../increments/read-backup.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import { type BackupRepository, noBackupError } from "../repository/repository.ts";

@@ -9,13 +9,13 @@ import { createPairingClient, createRegisterClient } from "@attestry/core/client
 import { type Change, encodeStep, parseRules } from "@attestry/core/register";
 import { deployContract } from "@attestry/ledger/evm";
 import { eventually, fundedAccount, startChain } from "../../../../../ledger/test-kit/chain.ts";
+import { evmLedger } from "../../../../../notary/src/notary/anchoring/evm/evm-ledger.ts";
+import { serve } from "../../../../../notary/test-kit/tsa.ts";
+import { createPerson, fillOffices, hashOf } from "../../../../../registers/test-kit/register.ts";
 import { addApiClient, randomHash } from "../../../../test-kit/http/programs.ts";
 import { type TestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { pairOffices, startOffice } from "../../../../test-kit/pairing.ts";
-import { createPerson, fillOffices, hashOf } from "../../../../test-kit/register.ts";
 import { startRestored } from "../../../../test-kit/reopening.ts";
-import { serve } from "../../../../test-kit/tsa.ts";
-import { evmLedger } from "../../../notary/anchoring/evm/evm-ledger.ts";
 import { backUp } from "../backup.ts";
 
 async function startReceiver(t: TestContext): Promise<{ url: string; bodies: string[] }> {

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
+import { waitUntil } from "../../../../../platform/test-kit/postgres/until.ts";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
 import { handOutPaper } from "../../../../test-kit/reopening.ts";
 
 test("the notary's own process never touches its backup's location, which may hang", async (t) => {

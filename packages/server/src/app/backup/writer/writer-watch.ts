@@ -4,13 +4,11 @@
  */
 
 import { runEvery } from "@attestry/core/internal/every";
+import { firstOriginOf } from "@attestry/notary/internal/log";
+import { isClosedToGrants, type Notary } from "@attestry/notary/internal/notary";
+import { type IsolatedCopy, nextTerm, readLastBackupTime } from "@attestry/platform/internal/folder";
+import { withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { firstOriginOf } from "../../../log/predecessor-archives.ts";
-import type { Notary } from "../../../notary/notary.ts";
-import { isClosedToGrants } from "../../../notary/restricted-mode/restricted-mode.ts";
-import { readLastBackupTime } from "../../../platform/folder/last-backup.ts";
-import { type IsolatedCopy, nextTerm } from "../../../platform/folder/writer-state.ts";
-import { withTimeout } from "../../../platform/system/with-timeout.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";
 import { judgeOldNotary } from "./judge-old-notary.ts";

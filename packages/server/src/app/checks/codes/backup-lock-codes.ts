@@ -1,7 +1,7 @@
 /** The codes of a backup that Object Lock should protect, and does not. */
 
-import { type CodeDefinition, warn } from "../../../features/code-definition.ts";
-import type { LockState } from "../../../platform/folder/backup-locks.ts";
+import { type CodeDefinition, warn } from "@attestry/notary/internal/feature";
+import type { LockState } from "@attestry/platform/internal/folder";
 
 export type BackupLockCode = `backup-lock-${"refused" | "partial" | "behind" | "fixed"}`;
 

@@ -1,5 +1,5 @@
 /** The codes of certificates, secrets and tokens, which expire. */
-import { type CodeDefinition, defineExpiry, fail, pass, toDo, warn } from "../../../features/code-definition.ts";
+import { type CodeDefinition, defineExpiry, fail, pass, toDo, warn } from "@attestry/notary/internal/feature";
 
 export type ExpiringThing = "tls" | "client-ca" | "stamps" | "stamp-root" | "pdf" | "secret";
 

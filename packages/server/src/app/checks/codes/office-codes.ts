@@ -1,5 +1,5 @@
 /** The codes of the checks of the office: its name and address, its people, and its trust file. */
-import { type CodeDefinition, fail, pass, toDo, unknown, warn } from "../../../features/code-definition.ts";
+import { type CodeDefinition, fail, pass, toDo, unknown, warn } from "@attestry/notary/internal/feature";
 
 const administratorAdvice =
   "Invite two, so that one can let the other back in: /admin/people, or attestry staff invite.";

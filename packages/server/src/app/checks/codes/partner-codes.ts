@@ -1,6 +1,6 @@
 /** The codes of the check of paired offices. */
 
-import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "../../../features/code-definition.ts";
+import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "@attestry/notary/internal/feature";
 import type { PartnerHealth } from "../../../features/pairing/partner-watch.ts";
 
 export type PartnerCode = `partner-${PartnerHealth["condition"] | "ended"}`;

@@ -1,5 +1,5 @@
 /** The codes of the check of the proxy for outgoing requests. */
-import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "../../../features/code-definition.ts";
+import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "@attestry/notary/internal/feature";
 
 export type ProxyCode = `proxy-${"working" | "unused" | "invalid" | "missing" | "refuses" | "failing"}`;
 

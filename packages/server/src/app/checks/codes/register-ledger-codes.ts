@@ -1,7 +1,7 @@
 /** The codes of the check of registers' ledgers. */
 
-import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "../../../features/code-definition.ts";
-import type { LedgerCondition } from "../../../features/registers/ledger/ledger-health.ts";
+import { afterHalfAnHour, type CodeDefinition, fail, pass, unknown, warn } from "@attestry/notary/internal/feature";
+import type { LedgerCondition } from "@attestry/registers/internal/registers";
 
 export type RegisterLedgerCode = `register-ledger-${LedgerCondition["code"]}`;
 

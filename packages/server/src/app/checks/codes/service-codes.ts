@@ -8,8 +8,8 @@ import {
   toDo,
   unknown,
   warn,
-} from "../../../features/code-definition.ts";
-import { confirmClockHint } from "../../../log/unconfirmed-time.ts";
+} from "@attestry/notary/internal/feature";
+import { confirmClockHint } from "@attestry/notary/internal/log";
 
 export type ServiceCode =
   | "not-checked"

@@ -1,8 +1,8 @@
 /** The codes of the checks of what is stored: keys, settings, disks, backups and audits. */
 
-import { type CodeDefinition, type Facts, fail, pass, toDo, unknown, warn } from "../../../features/code-definition.ts";
-import { registersKeyMissingMessage, vaultKeyMissingMessage } from "../../../features/vault/keyring-status.ts";
-import { snapshotsOffProblem, snapshotsOffRemedy } from "../../../platform/db/sqlserver/snapshot-options.ts";
+import { type CodeDefinition, type Facts, fail, pass, toDo, unknown, warn } from "@attestry/notary/internal/feature";
+import { snapshotsOffProblem, snapshotsOffRemedy } from "@attestry/platform/internal/sqlserver";
+import { registersKeyMissingMessage, vaultKeyMissingMessage } from "@attestry/vault/internal/vault";
 
 export type StorageCode =
   | `permissions-${"private" | "open" | "foreign"}`

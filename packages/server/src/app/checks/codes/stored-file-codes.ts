@@ -1,5 +1,5 @@
 /** The codes of the checks of erasures, and of stored files' owners. */
-import { type CodeDefinition, fail, warn } from "../../../features/code-definition.ts";
+import { type CodeDefinition, fail, warn } from "@attestry/notary/internal/feature";
 
 export type StoredFileCode =
   | `erasure-${"held" | "in-case" | "copy-kept" | "part-kept" | "failed"}`

@@ -1,6 +1,6 @@
 /** The codes of the checks of devices. */
 
-import { type CodeDefinition, pass, stalled, unknown } from "../../../features/code-definition.ts";
+import { type CodeDefinition, pass, stalled, unknown } from "@attestry/notary/internal/feature";
 
 export type WatcherCode = `device-${"silent" | "failing" | "off"}` | "devices-working";
 

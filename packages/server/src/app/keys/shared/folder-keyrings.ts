@@ -1,9 +1,8 @@
 /** A folder's two keyrings, kept open so that the notary and the exchange of keys use the same objects. */
 import { existsSync } from "node:fs";
-import type { ExportedKey, Keyring } from "../../../features/vault/keys/local-keyring.ts";
-import type { KeyringName } from "../../../features/vault/keys/shared-keyrings.ts";
-import { openLocalKeyring, removeKeyring } from "../../../features/vault/load-vault-keys.ts";
-import type { DataFolder } from "../../../platform/folder/data-folder.ts";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import type { ExportedKey, Keyring, KeyringName } from "@attestry/vault/internal/keys";
+import { openLocalKeyring, removeKeyring } from "@attestry/vault/internal/vault";
 import { mergeKeyrings } from "./key-bundle.ts";
 
 export interface FolderKeyrings {

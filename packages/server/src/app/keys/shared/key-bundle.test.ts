@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ExportedKey } from "../../../features/vault/keys/local-keyring.ts";
+import type { ExportedKey } from "../../../../../vault/src/keys/local-keyring.ts";
 import { mergeKeyrings } from "./key-bundle.ts";
 
 /** Each key is a letter for its id, and a digit for its time. */

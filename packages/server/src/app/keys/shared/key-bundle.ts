@@ -1,8 +1,7 @@
 /** The keys that the notaries of a database share, in the clear, and the rules by which two copies are merged. */
 import { AttestryError } from "@attestry/core";
 import { parseJson, v } from "@attestry/core/internal/schema";
-import type { ExportedKey } from "../../../features/vault/keys/local-keyring.ts";
-import type { KeyringName } from "../../../features/vault/keys/shared-keyrings.ts";
+import type { ExportedKey, KeyringName } from "@attestry/vault/internal/keys";
 
 /** The texts of files in `keys/`, by their names. Private keys are not encrypted. */
 export type KeyFiles = Readonly<Record<string, string>>;

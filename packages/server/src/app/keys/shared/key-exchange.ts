@@ -8,16 +8,20 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
-import { createHeadVerifier, readLogPublicKeys } from "../../../log/head-signer.ts";
-import { finishKeyChange, keyChangesFileName, keyFileNames, preparedPathOf } from "../../../log/key-change-files.ts";
-import type { LogStore } from "../../../log/store/log-store.ts";
-import { openLogInDatabase } from "../../../log/store/open-log-store.ts";
-import type { SealedRow } from "../../../notary/peers/peers-schema.ts";
-import { isRowSealed } from "../../../notary/peers/sealed-notes.ts";
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
-import type { DataFolder } from "../../../platform/folder/data-folder.ts";
-import { createFileSigner } from "../../../platform/keys/file-signer.ts";
-import { createSealCheck } from "../../../platform/keys/row-seal.ts";
+import {
+  createHeadVerifier,
+  finishKeyChange,
+  keyChangesFileName,
+  keyFileNames,
+  type LogStore,
+  preparedPathOf,
+  readLogPublicKeys,
+} from "@attestry/notary/internal/log";
+import { openLogInDatabase } from "@attestry/notary/internal/log-store";
+import { isRowSealed, type SealedRow } from "@attestry/notary/internal/peers";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import type { Database } from "@attestry/platform/internal/db";
+import { createFileSigner, createSealCheck } from "@attestry/platform/internal/keys";
 import { createFolderKeyrings, type FolderKeyrings } from "./folder-keyrings.ts";
 import { emptyBundle, encodeBundle, type KeyBundle } from "./key-bundle.ts";
 import { createKeysRow, decryptRow, encryptRow, keyIdOf, type OpenedRow } from "./keys-row.ts";

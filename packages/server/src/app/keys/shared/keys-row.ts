@@ -5,13 +5,10 @@
 import { encodeBase64, encodeUtf8, type Signer } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
-import { peersSchema, type SealedRow } from "../../../notary/peers/peers-schema.ts";
-import { sealRow } from "../../../notary/peers/sealed-notes.ts";
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
-import { createSharedTables } from "../../../platform/db/shared/shared-tables.ts";
-import { readVersion } from "../../../platform/db/sql/migrate.ts";
-import type { AnyTables, DatabaseSchema } from "../../../platform/db/sql/schema-types.ts";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
+import { peersSchema, type SealedRow, sealRow } from "@attestry/notary/internal/peers";
+import type { AnyTables, Database, DatabaseSchema } from "@attestry/platform/internal/db";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
+import { createSharedTables, readVersion } from "@attestry/platform/internal/sql";
 import { encodeBundle, type KeyBundle, parseBundle } from "./key-bundle.ts";
 import { sharingKeyIdOf } from "./sharing-state.ts";
 

@@ -4,6 +4,10 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { encodeHex } from "@attestry/core";
+import { dataFolder } from "../../../../../platform/src/folder/data-folder.ts";
+import { readPublicKey } from "../../../../../platform/src/keys/file-signer.ts";
+import { postgresForTests } from "../../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../../platform/test-kit/postgres/until.ts";
 import { confirmRestore, findingsOf, type RunningCopy, startCopy } from "../../../../test-kit/backup.ts";
 import { eventually } from "../../../../test-kit/bare-features.ts";
 import { temporaryFolder } from "../../../../test-kit/notary.ts";
@@ -14,10 +18,6 @@ import {
   rotateVaultKey,
   startKeyOffice,
 } from "../../../../test-kit/postgres/key-office.ts";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
-import { readPublicKey } from "../../../platform/keys/file-signer.ts";
 import { backUp } from "../../backup/backup.ts";
 import { restore } from "../../backup/restore.ts";
 import { changePassphrase } from "../change-passphrase.ts";

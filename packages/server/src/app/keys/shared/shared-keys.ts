@@ -1,16 +1,19 @@
 /** The keys that the notaries of a database share (docs/reference/decisions.md), for a notary and for the commands that change keys. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { missingKey, parseWrapped } from "../../../features/vault/keys/key-wrapper.ts";
-import { createExportedKey, type Keyring } from "../../../features/vault/keys/local-keyring.ts";
-import type { KeyringName, SharedKeyrings } from "../../../features/vault/keys/shared-keyrings.ts";
-import { keyFileNames } from "../../../log/key-change-files.ts";
-import type { Notary } from "../../../notary/notary.ts";
-import type { Database } from "../../../platform/db/shared/shared-database.ts";
-import { lockFolder } from "../../../platform/db/sqlite/folder-lock-and-errors.ts";
-import { openSharedDatabase } from "../../../platform/db/storage.ts";
-import type { DataFolder } from "../../../platform/folder/data-folder.ts";
-import { openOrCreatePublicKey } from "../../../platform/keys/file-signer.ts";
+import { keyFileNames } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import { type Database, lockFolder, openSharedDatabase } from "@attestry/platform/internal/db";
+import { openOrCreatePublicKey } from "@attestry/platform/internal/keys";
+import {
+  createExportedKey,
+  type Keyring,
+  type KeyringName,
+  missingKey,
+  parseWrapped,
+  type SharedKeyrings,
+} from "@attestry/vault/internal/keys";
 import type { KeyBundle } from "./key-bundle.ts";
 import { createKeyExchange, type KeyExchange, keysUnavailableError } from "./key-exchange.ts";
 import { readSigningKeysId, readTimeStampDigest } from "./signing-keys.ts";

@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { encodeHex } from "@attestry/core";
 import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
+import { openLogKeys } from "../../../../../notary/src/log/head-signer.ts";
+import { dataFolder } from "../../../../../platform/src/folder/data-folder.ts";
 import { openKeysDatabase } from "../../../../test-kit/keys-database.ts";
-import { openLogKeys } from "../../../log/head-signer.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
 import { createKeyExchange } from "./key-exchange.ts";
 import { deriveSharingKey, listSharingKeys, loadSharingState, prepareNewPassphrase } from "./sharing-state.ts";
 

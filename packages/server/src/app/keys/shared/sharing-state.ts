@@ -11,15 +11,19 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import { parseJson, v } from "@attestry/core/internal/schema";
-import { readLogPublicKeys } from "../../../log/head-signer.ts";
-import { keyChangesFileName, keyFileNames, preparedPathOf } from "../../../log/key-change-files.ts";
-import type { DataFolder } from "../../../platform/folder/data-folder.ts";
-import { deriveSecret } from "../../../platform/keys/derived-keys.ts";
-import { createFileSigner, listKeyFiles } from "../../../platform/keys/file-signer.ts";
-import { decrypt, encrypt } from "../../../platform/keys/gcm.ts";
-import { deriveKey, pbkdf2Iterations } from "../../../platform/keys/key-derivation.ts";
-import { normalizePassphrase } from "../../../platform/keys/passphrase-forms.ts";
-import { readPrivateFile, replacePrivateFile } from "../../../platform/system/private-file.ts";
+import { keyChangesFileName, keyFileNames, preparedPathOf, readLogPublicKeys } from "@attestry/notary/internal/log";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import {
+  createFileSigner,
+  decrypt,
+  deriveKey,
+  deriveSecret,
+  encrypt,
+  listKeyFiles,
+  normalizePassphrase,
+  pbkdf2Iterations,
+} from "@attestry/platform/internal/keys";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
 
 export interface SharingState {
   /** 32 bytes, hexadecimal. */

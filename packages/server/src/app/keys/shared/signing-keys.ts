@@ -15,21 +15,26 @@ import {
   parseCoseKey,
   sha256,
 } from "@attestry/core";
-import { readLogPublicKeys } from "../../../log/head-signer.ts";
 import {
   finishKeyChange,
   hasKeyChange,
   keyChangesFileName,
   keyFileNames,
+  type LogStore,
   parseKeyChanges,
   preparedPathOf,
-} from "../../../log/key-change-files.ts";
-import type { LogStore } from "../../../log/store/log-store.ts";
-import type { DataFolder } from "../../../platform/folder/data-folder.ts";
-import { readPublicKey } from "../../../platform/keys/file-signer.ts";
-import { readNotaryKeys, saveOwnKeys } from "../../../platform/keys/own-keys.ts";
-import { encodeKeyPem, parseKeyPem, publicKeyOf } from "../../../platform/keys/pkcs8.ts";
-import { readPrivateFile, replacePrivateFile } from "../../../platform/system/private-file.ts";
+  readLogPublicKeys,
+} from "@attestry/notary/internal/log";
+import type { DataFolder } from "@attestry/platform/internal/data-folder";
+import {
+  encodeKeyPem,
+  parseKeyPem,
+  publicKeyOf,
+  readNotaryKeys,
+  readPublicKey,
+  saveOwnKeys,
+} from "@attestry/platform/internal/keys";
+import { readPrivateFile, replacePrivateFile } from "@attestry/platform/internal/system";
 import type { KeyBundle, KeyFiles, KeySet } from "./key-bundle.ts";
 import type { SharingState } from "./sharing-state.ts";
 

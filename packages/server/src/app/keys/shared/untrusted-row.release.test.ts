@@ -4,17 +4,17 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
+import { dataFolder } from "../../../../../platform/src/folder/data-folder.ts";
+import { postgresForTests } from "../../../../../platform/test-kit/postgres/server.ts";
+import { waitUntil } from "../../../../../platform/test-kit/postgres/until.ts";
+import { openCatalogue } from "../../../../../vault/src/catalogue/sql-catalogue.ts";
+import { openLocalKeyring } from "../../../../../vault/src/load-vault-keys.ts";
 import {
   listKeyringIds,
   readinessOf,
   rotateVaultKey,
   startKeyOffice,
 } from "../../../../test-kit/postgres/key-office.ts";
-import { postgresForTests } from "../../../../test-kit/postgres/server.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
-import { openCatalogue } from "../../../features/vault/catalogue/sql-catalogue.ts";
-import { openLocalKeyring } from "../../../features/vault/load-vault-keys.ts";
-import { dataFolder } from "../../../platform/folder/data-folder.ts";
 import { replaceLogKeys } from "../replace-log-keys.ts";
 
 const postgres = postgresForTests();

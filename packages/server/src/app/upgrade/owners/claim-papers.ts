@@ -1,11 +1,11 @@
 /** Notes the records of the papers that versions up to 0.5.0 stored. Only the records and applications named them. */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { hasCounterSteps, isInRange } from "@attestry/core/internal/register";
-import { documentsOf } from "../../../features/registers/applications/application-documents.ts";
-import { listScanSubjects } from "../../../features/registers/records/record-scans.ts";
-import type { ReadContext } from "../../../features/registers/store/state/register-context.ts";
-import type { NewClaim, VaultPapers } from "../../../features/vault/papers/vault-papers.ts";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { yieldToRequests } from "@attestry/platform/internal/system";
+import { documentsOf } from "@attestry/registers/internal/applications";
+import { listScanSubjects } from "@attestry/registers/internal/records";
+import type { ReadContext } from "@attestry/registers/internal/store";
+import type { NewClaim, VaultPapers } from "@attestry/vault/internal/papers";
 
 type Claims = readonly NewClaim[] | "damaged";
 

@@ -7,23 +7,22 @@ import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { disposalApprovalOf } from "@attestry/core/internal/orders";
 import { isExpunged } from "@attestry/core/internal/register";
-import type { Notices } from "../../../access/notices/notices.ts";
-import type { ReadContext } from "../../../features/registers/store/state/register-context.ts";
-import type { ObjectFacts } from "../../../features/vault/catalogue/catalogue.ts";
-import type { VaultComponents } from "../../../features/vault/create-vault.ts";
-import { createObjectListing } from "../../../features/vault/list-all-objects.ts";
-import type { Paper } from "../../../features/vault/papers/paper-owner.ts";
-import { isPhoto } from "../../../features/vault/sidecar-rules.ts";
-import { predatesOwners } from "../../../features/vault/state/custody-facts.ts";
+import type { Notices } from "@attestry/notary/internal/notices";
+import { withTimeout, yieldToRequests } from "@attestry/platform/internal/system";
+import type { ReadContext } from "@attestry/registers/internal/store";
+import type { Paper } from "@attestry/vault/internal/papers";
+import type { VaultComponents } from "@attestry/vault/internal/start";
+import type { ObjectFacts } from "@attestry/vault/internal/tables";
 import {
+  createObjectListing,
+  isPhoto,
   isStated,
   lostPaperFactOf,
   ownerlessFactOf,
   ownersNotedFact,
+  predatesOwners,
   stateOnce,
-} from "../../../features/vault/state/owner-facts.ts";
-import { withTimeout } from "../../../platform/system/with-timeout.ts";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+} from "@attestry/vault/internal/vault";
 import { claimPapers } from "./claim-papers.ts";
 import { separatePhoto } from "./separate-photo.ts";
 

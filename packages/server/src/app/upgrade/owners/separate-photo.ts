@@ -1,10 +1,15 @@
 /** Makes a photo an exhibit of its own, which versions up to 0.5.0 had joined to the recording of the same name. */
 import { caseFilingOrder, filedIdsOf, isDisclosureOrder, legalHoldsOf } from "@attestry/core/internal/orders";
-import type { ObjectFacts } from "../../../features/vault/catalogue/catalogue.ts";
-import type { VaultComponents } from "../../../features/vault/create-vault.ts";
-import { type ExhibitGroup, isUnerased, retainsLonger } from "../../../features/vault/exhibits.ts";
-import { separatedFactOf, stateOnce } from "../../../features/vault/state/owner-facts.ts";
-import type { Actor } from "../../../features/vault/vault.ts";
+import type { VaultComponents } from "@attestry/vault/internal/start";
+import type { ObjectFacts } from "@attestry/vault/internal/tables";
+import {
+  type Actor,
+  type ExhibitGroup,
+  isUnerased,
+  retainsLonger,
+  separatedFactOf,
+  stateOnce,
+} from "@attestry/vault/internal/vault";
 
 const actor: Actor = { who: "notary (upgrade)", purpose: "an earlier version joined a photo and a recording" };
 

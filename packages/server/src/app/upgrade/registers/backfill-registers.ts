@@ -6,29 +6,31 @@
 
 import { encodeUtf8 } from "@attestry/core";
 import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";
-import { type DerivedRegisters, deriveRegisters } from "../../../features/registers/audit/derive/derive-registers.ts";
-import type { DerivedRecord } from "../../../features/registers/audit/derive/replay-store.ts";
-import type { RegisterItemChange } from "../../../features/registers/store/register-store.ts";
-import { type BlindingSecret, blindingSubject } from "../../../features/registers/store/state/blinding.ts";
-import { createEndingEntry, replaced } from "../../../features/registers/store/state/paper-endings.ts";
-import { createStateEntry } from "../../../features/registers/store/state/register-entries.ts";
+import { digestOf, factNameOf } from "@attestry/notary/internal/collections";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import { type DerivedRecord, type DerivedRegisters, deriveRegisters } from "@attestry/registers/internal/registers";
 import {
+  type BlindingSecret,
+  blindingSubject,
+  createEndingEntry,
+  createStateEntry,
   encodeTally,
   encodeValueStatus,
   hashesWithValues,
+  hasOwnRows,
+  type LoggedRuleFile,
+  type RegisterItemChange,
+  type RegisterLogWriter,
+  type RegistersStartDeps,
+  type RuleFiles,
+  readSecrets,
   registersSubject,
+  replaced,
   stateContentType,
   tallyFactName,
   toStoredItem,
   valueFactName,
-} from "../../../features/registers/store/state/register-facts.ts";
-import type { RegisterLogWriter } from "../../../features/registers/store/state/register-log-writer.ts";
-import type { LoggedRuleFile, RuleFiles } from "../../../features/registers/store/state/rule-files.ts";
-import type { RegistersStartDeps } from "../../../features/registers/store/state/start-registers.ts";
-import { hasOwnRows } from "../../../features/registers/store/tables/item-kinds.ts";
-import { readSecrets } from "../../../features/registers/store/tables/secret-queries.ts";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import { digestOf, factNameOf } from "../../../log/state/item-facts.ts";
+} from "@attestry/registers/internal/store";
 import { readVerifiedApplicationItems } from "./read-verified-application-items.ts";
 import { underivedValue } from "./underived-records.ts";
 

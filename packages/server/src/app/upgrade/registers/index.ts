@@ -1,14 +1,14 @@
 /** Brings the registers of any released version into today's form, at each start. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { createProver } from "../../../features/registers/store/state/register-prover.ts";
-import type { RegisterState } from "../../../features/registers/store/state/register-state.ts";
-import type { LoggedRuleFile } from "../../../features/registers/store/state/rule-files.ts";
 import {
   checkRuleFiles,
+  createProver,
+  type LoggedRuleFile,
+  type RegisterState,
   type RegistersStartDeps,
   type RegistersUpgrade,
-} from "../../../features/registers/store/state/start-registers.ts";
+} from "@attestry/registers/internal/store";
 import { backfillRegisters, needsBackfill } from "./backfill-registers.ts";
 import { createLegacySealCheck, isOutdatedExtract, removeOutdatedExtracts, renewSeals } from "./legacy-rows.ts";
 import { legacySearchKeys, mayLackSearchKey, requiredValueIn } from "./legacy-search-keys.ts";

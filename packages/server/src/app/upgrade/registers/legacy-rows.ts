@@ -2,15 +2,16 @@
 import { concatBytes, encodeUtf8, equalBytes, type PublicKey, verifySignature } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { recordSubject } from "@attestry/core/register";
-import { unsignedSealContentOf } from "../../../features/registers/store/state/application-state.ts";
-import type { RegistersStartDeps } from "../../../features/registers/store/state/start-registers.ts";
-import { fromApplicationRow } from "../../../features/registers/store/tables/application-rows.ts";
-import { putUnsignedApplication } from "../../../features/registers/store/tables/pending-entries.ts";
-import type { RegisterTables } from "../../../features/registers/store/tables/register-schema.ts";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import type { AnyRow } from "../../../platform/db/sql/compare-tables.ts";
-import { deleteRows, selectRows } from "../../../platform/db/sql/simple-queries.ts";
-import type { SealCheck } from "../../../platform/keys/row-seal.ts";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import type { SealCheck } from "@attestry/platform/internal/keys";
+import { type AnyRow, deleteRows, selectRows } from "@attestry/platform/internal/sql";
+import {
+  fromApplicationRow,
+  putUnsignedApplication,
+  type RegistersStartDeps,
+  type RegisterTables,
+  unsignedSealContentOf,
+} from "@attestry/registers/internal/store";
 
 /** Version 0.2.0 sealed unsigned applications in a format of their own. It is in base64 with padding. */
 export function createLegacySealCheck(keys: readonly PublicKey[]): SealCheck {

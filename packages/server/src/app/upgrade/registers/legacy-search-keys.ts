@@ -1,8 +1,7 @@
 /** Search keys in earlier forms. They stay: only decrypting every value would show which rows have them. */
 import type { RecordState } from "@attestry/core/register";
-import { normalizeName } from "../../../features/registers/fields/normalize-name.ts";
-import { isOutlineField } from "../../../features/registers/fields/place-fields.ts";
-import type { LegacySearchKeys } from "../../../features/registers/store/secrets/value-cipher.ts";
+import { isOutlineField, normalizeName } from "@attestry/registers/internal/records";
+import type { LegacySearchKeys } from "@attestry/registers/internal/store";
 
 /** The first builds of 0.1.0 kept a name's spaces and punctuation. */
 export const legacySearchKeys: LegacySearchKeys = (name, { cellSearchKeyOf }) => [cellSearchKeyOf(normalizeName(name))];

@@ -5,23 +5,24 @@
  */
 import { encodeUtf8 } from "@attestry/core";
 import { alsoKind } from "@attestry/core/map";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { RegisterStore, Subscriber } from "../../../features/registers/store/register-store.ts";
-import { blindingSubject } from "../../../features/registers/store/state/blinding.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import { factNameOf } from "@attestry/notary/internal/collections";
+import type { NotaryState } from "@attestry/notary/internal/map";
+import { putRows } from "@attestry/platform/internal/db";
+import { createSealCheck, type SealedContent } from "@attestry/platform/internal/keys";
+import { selectRows } from "@attestry/platform/internal/sql";
 import {
+  blindingSubject,
+  type FollowRequest,
+  type RegisterProver,
+  type RegisterStore,
+  type RegisterTables,
+  type RegisterWriter,
+  type Subscriber,
   sealedSubscriptionsSubject,
   stateContentType,
-} from "../../../features/registers/store/state/register-facts.ts";
-import type { RegisterProver } from "../../../features/registers/store/state/register-prover.ts";
-import type { RegisterWriter } from "../../../features/registers/store/state/register-writer.ts";
-import type { FollowRequest } from "../../../features/registers/store/state/subscriptions.ts";
-import { writeItem } from "../../../features/registers/store/tables/item-kinds.ts";
-import type { RegisterTables } from "../../../features/registers/store/tables/register-schema.ts";
-import type { NotaryState } from "../../../log/map/notary-state.ts";
-import { factNameOf } from "../../../log/state/item-facts.ts";
-import { selectRows } from "../../../platform/db/sql/simple-queries.ts";
-import { putRows } from "../../../platform/db/sql/write-rows.ts";
-import { createSealCheck, type SealedContent } from "../../../platform/keys/row-seal.ts";
+  writeItem,
+} from "@attestry/registers/internal/store";
 
 type FollowedRow = RegisterTables["followed"];
 

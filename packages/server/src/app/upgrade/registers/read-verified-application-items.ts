@@ -15,29 +15,27 @@ import {
   recordsOf,
   type WrittenApproval,
 } from "@attestry/core/register";
-import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import type { ReplayStore } from "../../../features/registers/audit/derive/replay-store.ts";
-import {
-  parcelsOpenedBy,
-  type RegisterItemChange,
-  type RegisterStore,
-  type StoredApplication,
-} from "../../../features/registers/store/register-store.ts";
+import type { NotaryIssuer } from "@attestry/notary/internal/access";
+import type { ItemId } from "@attestry/notary/internal/collections";
+import { selectRows } from "@attestry/platform/internal/sql";
+import type { ReplayStore } from "@attestry/registers/internal/registers";
 import {
   encodeApplication,
   isDecided,
   isPending,
+  type LoggedRuleFile,
+  parcelsOpenedBy,
   parseApplication,
+  putUnsignedApplication,
   type RegisterApplication,
+  type RegisterItemChange,
+  type RegisterStore,
+  readItems,
+  type StoredApplication,
   stepHashOf,
+  toStoredItem,
   unsignedSealContentOf,
-} from "../../../features/registers/store/state/application-state.ts";
-import { toStoredItem } from "../../../features/registers/store/state/register-facts.ts";
-import type { LoggedRuleFile } from "../../../features/registers/store/state/rule-files.ts";
-import { readItems } from "../../../features/registers/store/tables/item-kinds.ts";
-import { putUnsignedApplication } from "../../../features/registers/store/tables/pending-entries.ts";
-import type { ItemId } from "../../../log/state/item-facts.ts";
-import { selectRows } from "../../../platform/db/sql/simple-queries.ts";
+} from "@attestry/registers/internal/store";
 
 export interface LegacyItemsDeps {
   readonly store: RegisterStore;

@@ -1,7 +1,7 @@
 /** Records that could not be derived when the log first got facts, because one of their steps was missing. */
 import { equalBytes } from "@attestry/core";
-import type { RegistersUpgrade } from "../../../features/registers/store/state/start-registers.ts";
-import type { Fact } from "../../../log/map/notary-state.ts";
+import type { Fact } from "@attestry/notary/internal/map";
+import type { RegistersUpgrade } from "@attestry/registers/internal/store";
 
 /** The value of such a record's fact. No row matches it. */
 export const underivedValue: Uint8Array = new Uint8Array(32).fill(255);

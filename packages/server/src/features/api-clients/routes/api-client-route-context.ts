@@ -1,5 +1,5 @@
 /** The context of the routes for programs. */
-import type { NotaryRouteContext } from "../../../notary/routes/notary-route-context.ts";
+import type { NotaryRouteContext } from "@attestry/notary/internal/routes";
 import type { ApiClients } from "../api-clients.ts";
 
 export interface ApiClientRouteContext extends NotaryRouteContext {

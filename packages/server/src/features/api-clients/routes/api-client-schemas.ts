@@ -2,11 +2,10 @@
 
 import { AttestryError } from "@attestry/core";
 import { endReasons } from "@attestry/core/internal/proofs";
+import { formatSize, noExtraProperties, oneOf, timeSchema, uintSchema } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest, HookHandlerDoneFunction } from "fastify";
 import type { TString } from "typebox";
 import { Type } from "typebox";
-import { noExtraProperties, oneOf, timeSchema, uintSchema } from "../../../platform/http/common-schemas.ts";
-import { formatSize } from "../../../platform/http/format-limits.ts";
 import { eventTypes } from "../event-feeds.ts";
 
 const MiB = 1024 * 1024;

@@ -10,13 +10,16 @@ import {
   sha256,
 } from "@attestry/core";
 import { parseScope } from "@attestry/core/internal/versions";
+import { principalOf } from "@attestry/notary/internal/access";
+import {
+  createTrafficLimiter,
+  formatByteRate,
+  formatCount,
+  type ReplyOf,
+  toRefusal,
+} from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
 import type { Static, TSchema } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import { formatByteRate, formatCount } from "../../../platform/http/format-limits.ts";
-import { toRefusal } from "../../../platform/http/problem.ts";
-import type { ReplyOf } from "../../../platform/http/route-types.ts";
-import { createTrafficLimiter } from "../../../platform/http/traffic-limiter.ts";
 import type { ApiClientRequest, FileDescription, NotarizeResult } from "../api-client-signing.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import {

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { AttestryError, encodeProofFile, parseProofFile } from "@attestry/core";
 import { withTreeEvidence } from "../../../../../core/src/statement/receipt.ts";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
+import { localPrincipal, type Principal, roles } from "../../../../../notary/src/access/roles.ts";
 import { openBareFeatures, override } from "../../../../test-kit/bare-features.ts";
 import { type Json, randomHash } from "../../../../test-kit/http/programs.ts";
-import { localPrincipal, type Principal, roles } from "../../../access/roles.ts";
 import { createApp } from "../../../app/app.ts";
 import { apiClientLimits, parseBase64, parsePdf } from "./api-client-schemas.ts";
 

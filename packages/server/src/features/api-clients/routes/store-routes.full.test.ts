@@ -8,9 +8,9 @@ import { judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { contentOf } from "../../../../../core/src/client/judge/read-content.ts";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
+import type { Role } from "../../../../../notary/src/access/roles.ts";
+import { isOnlyStored } from "../../../../../notary/src/log/only-stored.ts";
 import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
-import type { Role } from "../../../access/roles.ts";
-import { isOnlyStored } from "../../../log/only-stored.ts";
 
 async function startOffice(t: TestContext) {
   const server = await startVaultServer(t);

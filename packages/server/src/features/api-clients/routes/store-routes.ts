@@ -1,12 +1,18 @@
 /** Storing a file without a signing key of one's own. */
 import { AttestryError } from "@attestry/core";
+import { principalOf } from "@attestry/notary/internal/access";
+import {
+  actorOf,
+  hashSchema,
+  objectSchema,
+  readOwnUpload,
+  strict,
+  toStoredJson,
+  uploadParams,
+  type VaultRouteContext,
+} from "@attestry/vault/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import { actorOf } from "../../vault/routes/object-routes.ts";
-import { readOwnUpload, toStoredJson } from "../../vault/routes/upload-routes.ts";
-import type { VaultRouteContext } from "../../vault/routes/vault-route-context.ts";
-import { hashSchema, objectSchema, strict, uploadParams } from "../../vault/routes/vault-schemas.ts";
 import { storeUpload } from "../store-upload.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 

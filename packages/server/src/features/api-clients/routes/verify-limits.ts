@@ -1,5 +1,5 @@
 /** The limits of the routes that give verdicts. */
-import { type LimitTable, MiB, rate } from "../../../platform/http/route-limit.ts";
+import { type LimitTable, MiB, rate } from "@attestry/platform/internal/http";
 import { apiClientLimits } from "./api-client-schemas.ts";
 
 export const verifyLimits: LimitTable<"verify" | "verifyPdf"> = {

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import crypto, { KeyObject } from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
+import { localPrincipal, type Principal } from "../../../../../notary/src/access/roles.ts";
 import { openBareFeatures } from "../../../../test-kit/bare-features.ts";
 import { type Json, randomHash } from "../../../../test-kit/http/programs.ts";
-import { localPrincipal, type Principal } from "../../../access/roles.ts";
 import { createApp } from "../../../app/app.ts";
 
 const permits: Principal = { name: "Permits", kind: "token", id: "permits", roles: new Set(["issuer"]) };

@@ -4,11 +4,10 @@ import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { describeResult, reportToJson } from "@attestry/core/internal/report";
+import { judgeAsCaller, requestOriginOf } from "@attestry/notary/internal/routes";
+import type { ReplyOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
-import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
-import { judgeAsCaller } from "../../../notary/routes/judge-as-caller.ts";
-import type { ReplyOf } from "../../../platform/http/route-types.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import {
   acceptOnlyJson,

@@ -1,11 +1,9 @@
 /** A program's webhook. */
+
+import { type Principal, principalOf } from "@attestry/notary/internal/access";
+import { createRateLimiter, forbidCaching, formatRate } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { principalOf } from "../../../access/access-hook.ts";
-import type { Principal } from "../../../access/roles.ts";
-import { formatRate } from "../../../platform/http/format-limits.ts";
-import { forbidCaching } from "../../../platform/http/no-store.ts";
-import { createRateLimiter } from "../../../platform/http/rate-limit.ts";
 import { eventTypes } from "../event-feeds.ts";
 import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import { acceptOnlyJson, webhookBody, webhookSchema } from "./api-client-schemas.ts";

@@ -6,14 +6,8 @@ import { createRegisterClient } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import type { Fee, FeeSchedule, FeeTable } from "@attestry/core/internal/register";
 import { feeTables, type WorkedExample } from "../../../../../../core/test-kit/fee-tables.ts";
+import { noPdfText, officeAt, paper, startInstruments, textOf } from "../../../../../../registers/test-kit/counter.ts";
 import { clockFrom } from "../../../../../../server/test-kit/clock.ts";
-import {
-  noPdfText,
-  officeAt,
-  paper,
-  startInstruments,
-  textOf,
-} from "../../../../../../server/test-kit/registers/counter.ts";
 import { look, openBrowser, openPage, screenshot, startPortal } from "../../../../../test-kit/browser.ts";
 import { testFile } from "../../../../../test-kit/records.ts";
 import { sessionAt, sessionOf } from "../../../../../test-kit/staff.ts";

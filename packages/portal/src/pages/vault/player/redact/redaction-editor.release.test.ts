@@ -7,7 +7,7 @@ import { parseProofFile } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { ffmpeg, withoutFfmpeg } from "../../../../../../agent/test-kit/videos.ts";
 import { startVaultServer } from "../../../../../../server/test-kit/http/vault.ts";
-import { temporaryFolder } from "../../../../../../server/test-kit/vault/sample-vault.ts";
+import { temporaryFolder } from "../../../../../../vault/test-kit/sample-vault.ts";
 import { builtPortal, checkAccessibility, openBrowser, openPage, screenshot } from "../../../../../test-kit/browser.ts";
 import {
   coverMovingFace,

@@ -1,0 +1,21 @@
+/** Records, their fields, and who may see them. */
+
+export { isRespelling } from "../fields/names/respelling.ts";
+export { normalizeName } from "../fields/normalize-name.ts";
+export { isOutlineField } from "../fields/place-fields.ts";
+export { parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
+export { confidentialityOf } from "../records/audience/confidential.ts";
+export { findHiddenValues } from "../records/audience/former-values.ts";
+export { readAccess } from "../records/audience/restricted-kinds.ts";
+export { findSeals, parentFields } from "../records/audience/sealed-original.ts";
+export { accountViewerFor, anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
+export { hasMaskedValue, isPlaceholder } from "../records/audience/withdrawals.ts";
+export { decryptNames, type RecordNames } from "../records/describe-record.ts";
+export { readValueSetBy } from "../records/earlier-fields.ts";
+export { dayField, listMentions } from "../records/mentions.ts";
+export { findRecordedScan, listScanSubjects } from "../records/record-scans.ts";
+export { actionByStatementKind, approversOf } from "../records/recovery/recovery-history.ts";
+export { computeScanHashes, scanSubjectOf, setsScan } from "../records/scan-hashes.ts";
+export { readSearchedFields } from "../records/search-by-words.ts";
+export { showRecordDifferences } from "../views/record-differences.ts";
+export { createRegisterView } from "../views/register-view.ts";

@@ -1,0 +1,2 @@
+/** `@attestry/server/folder`, a released import path. */
+export * from "@attestry/platform/internal/data-folder";

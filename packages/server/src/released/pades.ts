@@ -1,0 +1,2 @@
+/** `@attestry/server/pades`, a released import path. */
+export * from "@attestry/notary/internal/pades";

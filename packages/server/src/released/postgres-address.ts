@@ -1,0 +1,2 @@
+/** `@attestry/server/postgres-address`, a released import path. */
+export * from "@attestry/platform/internal/postgres-address";

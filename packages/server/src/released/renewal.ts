@@ -1,0 +1,2 @@
+/** `@attestry/server/renewal`, a released import path. */
+export * from "@attestry/notary/internal/renewal";

@@ -1,0 +1,2 @@
+/** `@attestry/server/vault`, a released import path. */
+export * from "@attestry/vault/internal/ports";
