@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
+import { listServerSources } from "../../packages/server/test-kit/server-sources.ts";
 import { findLostMembers } from "./lost-members.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -44,10 +45,9 @@ const omittedMembers = {
 
 test("no member is lost between a route's schemas and its code", async (t) => {
   const sample = join(root, "packages/server/test-kit/http/mistyped-routes.ts");
-  const sources = globSync(join(root, "packages/server/src/**/*.ts")).filter(
-    (file) =>
-      !file.endsWith(".test.ts") && /from "(fastify|@attestry\/core\/client)"|ReplyOf/.test(readFileSync(file, "utf8")),
-  );
+  const sources = listServerSources()
+    .map((path) => join(root, path))
+    .filter((file) => /from "(fastify|@attestry\/core\/client)"|ReplyOf/.test(readFileSync(file, "utf8")));
   const lost = findLostMembers(join(root, "tsconfig.json"), [sample, ...sources]);
 
   await t.test("the sample's slips are found", () => {

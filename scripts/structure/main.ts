@@ -1,14 +1,14 @@
 /**
  * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (import-cycles.ts),
- * on an import from a higher layer of the server (layers.ts), on an error that is dropped unseen (swallowed-errors.ts), and
- * on code that evades the compiler or the formatter (unchecked-forms.ts).
+ * on an import against the order of packages (package-order.ts), on an error that is dropped unseen
+ * (swallowed-errors.ts), and on code that evades the compiler or the formatter (unchecked-forms.ts).
  */
 
-import { globSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { basename, dirname, join, posix, resolve } from "node:path";
 import { type CycleEdge, findCycles } from "./import-cycles.ts";
-import { findUpwardImports } from "./layers.ts";
-import { readImports } from "./read-imports.ts";
+import { extensionListFile, findOrderFault, isInOrder } from "./package-order.ts";
+import { type ImportEdge, listOwnImports, readSpecifiersByFile } from "./read-imports.ts";
 import { harmlessKinds, readSwallowedErrors } from "./swallowed-errors.ts";
 import { adviceByForm, readUncheckedForms } from "./unchecked-forms.ts";
 
@@ -24,10 +24,33 @@ function describeCycle(cycle: readonly CycleEdge[]): string {
 
 function findStructureFaults(folder: string): string[] {
   const name = basename(folder);
-  const imports = readImports(join(folder, "src"));
+  const workspace = `${basename(dirname(resolve(folder)))}/${name}`;
+  const specifiersByFile = readSpecifiersByFile(join(folder, "src"));
+  const imports = listOwnImports(specifiersByFile);
   if (imports.length === 0) return [`${folder} has no sources that import each other; name a package's folder`];
-  const faults = [...findCycles(imports).map(describeCycle), ...(name === "server" ? findUpwardImports(imports) : [])];
-  return faults.map((fault) => `${name}: ${fault}`);
+  if (!isInOrder(workspace)) return [`${name} is not in the order of packages; add it to package-order.ts`];
+
+  const cycles = findCycles([...imports, ...listImportsThroughExtensions(folder)]).map(describeCycle);
+
+  const orderFaults = [...specifiersByFile].flatMap(([file, specifiers]) =>
+    specifiers.flatMap((specifier) => {
+      const fault = findOrderFault({ workspace, file, specifier });
+      return fault === undefined ? [] : [`${file} imports ${specifier}, which ${fault}`];
+    }),
+  );
+
+  return [...cycles, ...orderFaults].map((fault) => `${name}: ${fault}`);
+}
+
+/**
+ * Extensions import the entry points of the command and the portal. So their lists of extensions count as importing all
+ * of those entry points. No extension imports the server.
+ */
+function listImportsThroughExtensions(folder: string): ImportEdge[] {
+  if (basename(folder) === "server" || !existsSync(join(folder, "src", extensionListFile))) return [];
+
+  const { exports } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  return Object.values<string>(exports).map((path) => ({ from: extensionListFile, to: posix.relative("src", path) }));
 }
 
 function findUnexplainedErrors(folder: string): string[] {
@@ -38,7 +61,9 @@ function findUnexplainedErrors(folder: string): string[] {
 
 const folderArgs = process.argv.slice(2);
 const folders =
-  folderArgs.length > 0 ? folderArgs : globSync(join(import.meta.dirname, "../../packages/*/src")).map(dirname);
+  folderArgs.length > 0
+    ? folderArgs
+    : globSync(join(import.meta.dirname, "../../{packages,extensions}/*/src")).map(dirname);
 const faults = folders.sort().flatMap(findStructureFaults);
 for (const fault of faults) console.error(fault);
 if (faults.length > 0) {

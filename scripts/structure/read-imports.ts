@@ -10,16 +10,21 @@ export interface ImportEdge {
 }
 
 /** Tests are left out: they may use whatever they need. So are test kits, which lie outside `src/`. */
-export function readImports(sourceFolder: string): ImportEdge[] {
-  return globSync("**/*.{ts,tsx}", { cwd: sourceFolder })
+export function readSpecifiersByFile(sourceFolder: string): Map<string, string[]> {
+  const files = globSync("**/*.{ts,tsx}", { cwd: sourceFolder })
     .filter((path) => !/\.test\.tsx?$/.test(path))
     .map((path) => path.replaceAll(sep, "/"))
-    .sort()
-    .flatMap((from) =>
-      readSpecifiers(join(sourceFolder, from))
-        .filter((specifier) => specifier.startsWith("."))
-        .map((specifier) => ({ from, to: posix.join(posix.dirname(from), specifier) })),
-    );
+    .sort();
+  return new Map(files.map((file) => [file, readSpecifiers(join(sourceFolder, file))]));
+}
+
+/** The imports among the package's own files. */
+export function listOwnImports(specifiersByFile: ReadonlyMap<string, readonly string[]>): ImportEdge[] {
+  return [...specifiersByFile].flatMap(([from, specifiers]) =>
+    specifiers
+      .filter((specifier) => specifier.startsWith("."))
+      .map((specifier) => ({ from, to: posix.join(posix.dirname(from), specifier) })),
+  );
 }
 
 function readSpecifiers(file: string): string[] {

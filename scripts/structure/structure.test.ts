@@ -5,19 +5,19 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { findCycles } from "./import-cycles.ts";
-import { findUpwardImports } from "./layers.ts";
-import { type ImportEdge, readImports } from "./read-imports.ts";
+import { findOrderFault } from "./package-order.ts";
+import { type ImportEdge, listOwnImports, readSpecifiersByFile } from "./read-imports.ts";
 
-/** Returns the folder of a package named `server` with these sources. */
-function writePackage(t: TestContext, sources: Record<string, string>): string {
+/** Returns the folder of a package with these sources. */
+function writePackage(t: TestContext, sources: Record<string, string>, packageName = "vault"): string {
   const root = mkdtempSync(join(tmpdir(), "attestry-structure-"));
   t.after(() => rmSync(root, { recursive: true }));
   for (const [name, text] of Object.entries(sources)) {
-    const path = join(root, "server/src", name);
+    const path = join(root, "packages", packageName, "src", name);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
   }
-  return join(root, "server");
+  return join(root, "packages", packageName);
 }
 
 /** Each pair is the importing file, a space and the imported one. */
@@ -43,7 +43,7 @@ test("every form of import is read, but no comment, other package or test", (t) 
     "a/one.test.ts": `import "../b/two.ts";`,
   });
   assert.deepEqual(
-    readImports(join(folder, "src")).map(({ to }) => to),
+    listOwnImports(readSpecifiersByFile(join(folder, "src"))).map(({ to }) => to),
     ["type.ts", "a/effect.ts", "a/all.ts", "a/named.ts", "a/later.ts", "a/inline.ts"],
   );
 });
@@ -60,26 +60,54 @@ test("a parent folder may list the drivers of an interface, but the interface ma
   assert.deepEqual(circlesOf("port evm/types", "evm/driver port"), ["evm/,port"]);
 });
 
-test("an import of a higher layer is found, and so is a folder that is no layer", () => {
-  const order = ["platform/1", "log/1", "pdf/1", "media/1", "notary/1", "access/1", "features/1", "app/1", "index"];
-  for (const [i, from] of order.entries()) {
-    for (const [j, to] of order.entries()) {
-      assert.equal(findUpwardImports([{ from, to }]).length, j > i ? 1 : 0, `${from} imports ${to}`);
-    }
-  }
-  assert.match(
-    findUpwardImports(importsOf("vault/1 log/1", "vault/1 log/2")).join("\n"),
-    /^vault\/1 is in no layer.*$/,
-  );
-});
+const orderCases: [file: string, specifier: string, fault: RegExp | undefined][] = [
+  ["packages/vault/src/a.ts", "@attestry/notary/internal/log", undefined],
+  ["packages/vault/src/a.ts", "@attestry/registers/internal/store", /too high/],
+  ["packages/vault/src/a.ts", "@attestry/server", /too high/],
+  ["packages/vault/src/a/b.ts", "../../package.json", undefined],
+  ["packages/vault/src/a/b.ts", "../../../notary/src/log/admission.ts", /reaches into another package/],
+  ["packages/server/src/extensions.ts", "@attestry/feeds/internal/server", undefined],
+  ["packages/server/src/app/app.ts", "@attestry/feeds/internal/server", /is an extension/],
+  ["packages/vault/src/extensions.ts", "@attestry/feeds/internal/server", /is an extension/],
+  ["packages/demo/src/a.ts", "@attestry/guard", undefined],
+  ["extensions/feeds/src/commands/a.ts", "@attestry/guard", /is an extension/],
+  ["extensions/feeds/src/commands/a.ts", "@attestry/cli/internal/commands", undefined],
+  ["extensions/feeds/src/pages/a.ts", "@attestry/cli/internal/commands", /too high/],
+  ["extensions/feeds/src/server/a.ts", "@attestry/evidence/internal/devices", undefined],
+  ["extensions/feeds/src/server/a.ts", "@attestry/server", /too high/],
+];
+
+for (const [path, specifier, fault] of orderCases)
+  test(`${path} ${fault ? "may not" : "may"} import ${specifier}`, () => {
+    const [workspace = "", file = ""] = path.split("/src/");
+    assert.match(findOrderFault({ workspace, file, specifier }) ?? "", fault ?? /^$/);
+  });
+
+function check(folder: string): { status: number | null; stderr: string } {
+  return spawnSync(process.execPath, [join(import.meta.dirname, "main.ts"), folder], { encoding: "utf8" });
+}
+
+const downward = { "features/store.ts": `import "../log/heads.ts";` };
 
 test("the command fails on a cycle and names its imports, and passes without one", (t) => {
-  const check = (sources: Record<string, string>) =>
-    spawnSync(process.execPath, [join(import.meta.dirname, "main.ts"), writePackage(t, sources)], { encoding: "utf8" });
-  const downward = { "features/store.ts": `import "../log/heads.ts";` };
-  assert.equal(check(downward).status, 0);
-  const { status, stderr } = check({ ...downward, "log/search.ts": `import type { A } from "../features/labels.ts";` });
+  assert.equal(check(writePackage(t, downward)).status, 0);
+
+  const upward = { "log/search.ts": `import type { A } from "../features/labels.ts";` };
+  const { status, stderr } = check(writePackage(t, { ...downward, ...upward }));
   assert.equal(status, 1);
-  assert.match(stderr, /server: circle: log\/ → features\/ → log\/[\s\S]*log\/search.ts imports features\/labels.ts/);
-  assert.match(stderr, /log\/search.ts imports features\/labels.ts, of a higher layer/);
+  assert.match(stderr, /vault: circle: log\/ → features\/ → log\/[\s\S]*log\/search.ts imports features\/labels.ts/);
+});
+
+test("the command fails on an import of a higher package, and on a package that has no place in the order", (t) => {
+  const { status, stderr } = check(writePackage(t, { ...downward, "a.ts": `import "@attestry/server";` }));
+  assert.equal(status, 1);
+  assert.match(stderr, /vault: a.ts imports @attestry\/server, which is too high/);
+
+  assert.match(check(writePackage(t, downward, "billing")).stderr, /billing is not in the order of packages/);
+});
+
+test("what extensions import from the portal may not import the list of extensions", (t) => {
+  const folder = writePackage(t, { "extensions.ts": "", "menu.ts": `import "./extensions.ts";` }, "portal");
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ exports: { "./internal/menu": "./src/menu.ts" } }));
+  assert.match(check(folder).stderr, /portal: circle: .*extensions.ts/);
 });
