@@ -14,6 +14,9 @@ function programsIn(folder: string): string[] {
 
 const tests = "src/**/*.test.ts";
 
+/** No package depends on an extension, so that deleting one needs no change of a manifest. npm links them all. */
+const extensions = /^@attestry\/(feeds|guard)$/;
+
 const config: KnipConfig = {
   // Programs of the operating system, such as openssl and ffmpeg, are not packages. Tests skip themselves without them.
   exclude: ["binaries"],
@@ -42,6 +45,7 @@ const config: KnipConfig = {
       ],
     },
     "packages/*": { entry: [tests] },
+    "extensions/*": { entry: [tests, "test-kit/**/doomed-*.ts"] },
     // Tests start the listed files of test-kit/ as processes.
     "packages/agent": { entry: [tests, "test-kit/kill-child.ts"] },
     "packages/azure": {
@@ -59,12 +63,17 @@ const config: KnipConfig = {
         "test-kit/command-host.ts",
         "test-kit/deployments/loopback-only.cjs",
       ],
+      ignoreDependencies: [extensions],
       ignoreUnresolved: ["./main.js", "./launch.mjs", "./choose-node.mjs"], // they are beside installed/start.js once it is packed
     },
     "packages/demo": {
       entry: [tests, "build.ts", "samples/make-*.ts", "src/page/main.tsx", "src/page/portal/main.tsx"],
       ignoreDependencies: ["@uswds/uswds"], // its fonts are copied
     },
+    "packages/evidence": { entry: [tests, "test-kit/{doomed-disclosure,measure-media-memory}.ts"] },
+    "packages/notary": { entry: [tests, "test-kit/**/*-child.ts", "test-kit/log/hold-log.ts"] },
+    "packages/platform": { entry: [tests, "test-kit/**/*-child.ts"] },
+    "packages/vault": { entry: [tests, "test-kit/*-child.ts", "test-kit/own-nonces.ts"] },
     "packages/ledger": {
       entry: [tests, "test-kit/{anvil-parent,doomed-notary}.ts"],
       ignoreDependencies: [
@@ -77,15 +86,16 @@ const config: KnipConfig = {
     },
     "packages/portal": {
       entry: [tests, ...programsIn("packages/portal/"), "src/service-worker.ts", "src/pages/package/offline.tsx"],
-      ignoreDependencies: ["@uswds/uswds"], // imported by Sass
+      ignoreDependencies: [extensions, "@uswds/uswds"], // the latter is imported by Sass
     },
     "packages/server": {
       entry: [
         tests,
         ...programsIn("packages/server/"),
         "test-kit/**/*-child.ts",
-        "test-kit/{doomed-disclosure,doomed-key,doomed-succession,http/mistyped-routes,log/hold-log,measure-media-memory,vault/own-nonces}.ts",
+        "test-kit/{doomed-key,doomed-succession,http/mistyped-routes}.ts",
       ],
+      ignoreDependencies: [extensions],
       ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
     },
   },

@@ -7,7 +7,11 @@ import { formatReport } from "./format-report.ts";
 
 process.chdir(join(import.meta.dirname, "../.."));
 const testFiles = process.argv.slice(2);
-const observations = runTests(testFiles.length > 0 ? testFiles : globSync("packages/portal/src/**/*.test.ts"));
+const observations = runTests(
+  testFiles.length > 0
+    ? testFiles
+    : globSync(["packages/portal/src/**/*.test.ts", "extensions/*/src/pages/**/*.test.ts"]),
+);
 const scope =
   testFiles.length > 0
     ? `these of the portal's tests: ${testFiles.map((file) => basename(file, ".test.ts")).join(", ")}`

@@ -1,12 +1,11 @@
 /** The client's types, from the server's schemas: a TypeScript interface for each `resource`. */
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { resourceSchemas } from "../../packages/server/src/platform/http/resource.ts";
+import { resourceSchemas } from "../../packages/platform/src/http/resource.ts";
+import { listServerSources, repositoryRoot } from "../../packages/server/test-kit/server-sources.ts";
 
-const packagesFolder = join(import.meta.dirname, "../../packages");
-
-export const apiTypesFile: string = join(packagesFolder, "core/src/client/api-types.ts");
+export const apiTypesFile: string = join(repositoryRoot, "packages/core/src/client/api-types.ts");
 
 /** The subset of JSON Schema that the server's schemas use. */
 export interface JsonSchema {
@@ -43,8 +42,8 @@ const header = `// biome-ignore-all format: generated
 `;
 
 export async function loadResourceSchemas(): Promise<ReadonlyMap<string, unknown>> {
-  for (const file of globSync(join(packagesFolder, "server/src/**/*.ts"), { exclude: ["**/*.test.ts"] }))
-    if (/^import .*\/resource\.ts";$/m.test(readFileSync(file, "utf8"))) await import(pathToFileURL(file).href);
+  for (const file of listServerSources().map((path) => join(repositoryRoot, path)))
+    if (readFileSync(file, "utf8").includes("defineResource(")) await import(pathToFileURL(file).href);
   return resourceSchemas;
 }
 

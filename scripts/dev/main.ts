@@ -29,7 +29,7 @@ async function restart(): Promise<void> {
 }
 
 let timer: NodeJS.Timeout | undefined;
-const watchers = globSync("packages/*/src", { cwd: root, exclude: ["packages/portal"] }).map((folder) =>
+const watchers = globSync("{packages,extensions}/*/src", { cwd: root, exclude: ["packages/portal"] }).map((folder) =>
   watch(join(root, folder), { recursive: true }, (_, file) => {
     if (!file?.endsWith(".ts") || file.endsWith(".test.ts")) return;
     clearTimeout(timer);

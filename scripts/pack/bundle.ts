@@ -102,10 +102,10 @@ function addToBundle(
   return fileName;
 }
 
-/** `packages/server/src/log/thread` is `server-log-thread`. */
+/** `packages/notary/src/log/thread` is `notary-log-thread`. */
 function outputNameOf(path: string, root: string): string {
   return relative(root, path)
     .split(/[\\/]/)
-    .filter((part) => !["", "packages", "src", "dist"].includes(part))
+    .filter((part) => !["", "packages", "extensions", "src", "dist"].includes(part))
     .join("-");
 }

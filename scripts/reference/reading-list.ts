@@ -11,14 +11,15 @@ const filesByRow: readonly (readonly string[])[] = [
   ["core/src/{statement,log-keys,trust,verify}/**/*.ts"],
   ["core/src/client/judge/**/*.ts"],
   [
-    "server/src/{platform/keys,log/issuers,log/signatures,log/status,log/store/sqlite}/**/*.ts",
-    "server/src/{log,log/store}/*.ts",
+    "platform/src/keys/**/*.ts",
+    "notary/src/log/{issuers,signatures,status,store/sqlite}/**/*.ts",
+    "notary/src/{log,log/store}/*.ts",
   ],
-  ["core/src/map/**/*.ts", "server/src/log/{map,state,audit,repair}/**/*.ts"],
-  ["server/src/{platform/http,notary/routes}/**/*.ts", "server/src/notary/*.ts"],
-  ["server/src/access/*.ts", "server/src/access/!(notices)/**/*.ts"],
+  ["core/src/map/**/*.ts", "notary/src/log/{map,state,audit,repair}/**/*.ts"],
+  ["platform/src/http/**/*.ts", "notary/src/notary/routes/**/*.ts", "notary/src/notary/*.ts"],
+  ["notary/src/access/*.ts", "notary/src/access/!(notices)/**/*.ts"],
 ];
-const registerFiles = ["core/src/register/**/*.ts", "server/src/features/registers/**/*.ts"];
+const registerFiles = ["core/src/register/**/*.ts", "registers/src/**/*.ts"];
 
 function countLines(patterns: readonly string[]): number {
   const cwd = join(root, "packages");

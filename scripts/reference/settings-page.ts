@@ -1,5 +1,5 @@
 /** Generates the reference page of the settings file from the schema of settings. */
-import { settingGroups } from "../../packages/server/src/platform/settings/settings-schema.ts";
+import { settingGroups } from "../../packages/platform/src/settings/settings-schema.ts";
 
 const tables = Object.values(settingGroups).map(({ title, settingsByName }) => {
   const lines = Object.entries(settingsByName).map(

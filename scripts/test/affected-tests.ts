@@ -10,14 +10,19 @@ import { listRepositoryFiles } from "./git-changes.ts";
 const affectsAllTestsPattern =
   /(^|\/)package(-lock)?\.json$|^scripts\/(run\.mjs$|test\/(?!.*\.(test\.ts|json)$))|^\.npmrc$/;
 
+const serverSourcePattern =
+  /^(packages\/(platform|notary|vault|registers|evidence|server)\/src|extensions\/\w+\/src\/server)\//;
+
 /** Dependencies that no literal shows, since a shell, a bundler or a search finds them. */
 const hiddenImports: Readonly<Record<string, RegExp>> = {
   "packages/cli/bin/attestry": /^packages\/cli\/(bin\/|src\/main\.ts$)/,
   "packages/demo/build.ts": /^packages\/demo\/(public|src\/page)\//,
-  "packages/portal/build.ts": /^packages\/portal\/(index\.html$|public\/|src\/)|^(docs|contributing)\//,
-  "packages/server/test-kit/cluster/find-stories.ts": /^packages\/server\/src\/.*\.test\.ts$/,
-  "scripts/api-types/generate-api-types.ts": /^packages\/server\/src\//,
-  "scripts/pack/main.ts": /^(packages\/\w+\/(?!test-kit)|docs\/|contributing\/|deploy\/|examples\/|[^/]+$)/,
+  "packages/portal/build.ts":
+    /^packages\/portal\/(index\.html$|public\/|src\/)|^(docs|contributing)\/|^extensions\/\w+\/src\/(portal\.ts$|pages\/|style\/|words\/)/,
+  "packages/server/test-kit/cluster/find-stories.ts": new RegExp(`${serverSourcePattern.source}.*\\.test\\.ts$`),
+  "scripts/api-types/generate-api-types.ts": serverSourcePattern,
+  "scripts/pack/main.ts":
+    /^((packages|extensions)\/\w+\/(?!test-kit)|docs\/|contributing\/|deploy\/|examples\/|[^/]+$)/,
 };
 
 const isCode = (file: string): boolean => /\.(tsx?|[cm]?js)$/.test(file);
@@ -60,7 +65,7 @@ export function findAffectedTests(root: string, tests: readonly string[], change
   /** Data that nothing names is found by a computed path, so any code of its package may read it. */
   function readersOf(file: string): string[] {
     const readers = [...(readersByFile.get(file) ?? []), ...(searchersByFile.get(file) ?? [])];
-    const folder = /^packages\/\w+\//.exec(file)?.[0];
+    const folder = /^(packages|extensions)\/\w+\//.exec(file)?.[0];
     if (folder === undefined || isCode(file) || runnersByFile.has(file) || readersByFile.has(file)) return readers;
     return [...readers, ...files.filter((candidate) => candidate.startsWith(folder))];
   }
@@ -116,7 +121,7 @@ function createDependencyReader(root: string, files: readonly string[]): (file: 
 /** The files behind each specifier that a package declares, such as `@attestry/core/lock` or `#provider`. */
 function readSpecifiers(root: string, files: readonly string[]): Map<string, string[]> {
   const specifiers = new Map<string, string[]>();
-  for (const path of files.filter((file) => /^packages\/\w+\/package\.json$/.test(file))) {
+  for (const path of files.filter((file) => /^(packages|extensions)\/\w+\/package\.json$/.test(file))) {
     const { name, exports, imports }: Manifest = JSON.parse(readFileSync(join(root, path), "utf8"));
     for (const [key, target] of Object.entries({ ...exports, ...imports })) {
       const targets = typeof target === "string" ? [target] : Object.values(target);

@@ -12,6 +12,7 @@ const options = [
   "--test",
   "--experimental-test-coverage",
   "--test-coverage-include=packages/*/src/**",
+  "--test-coverage-include=extensions/*/src/**",
   "--test-coverage-exclude=**/*.test.ts",
   ...["--test-reporter=spec", "--test-reporter-destination=stdout"],
   ...["--test-reporter=lcov", "--test-reporter-destination=.tmp/coverage.lcov"],

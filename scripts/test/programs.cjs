@@ -4,9 +4,9 @@ const { registerHooks } = require("node:module");
 const { join, relative } = require("node:path");
 const { fileURLToPath, pathToFileURL } = require("node:url");
 
-/** `packages/cli/src/main.ts` becomes `cli-src-main.ts.mjs`. */
+/** `packages/cli/src/main.ts` becomes `packages-cli-src-main.ts.mjs`. */
 function bundleNameOf(source) {
-  return `${relative(join(__dirname, "../../packages"), source).replace(/[\\/]/g, "-")}.mjs`;
+  return `${relative(join(__dirname, "../.."), source).replace(/[\\/]/g, "-")}.mjs`;
 }
 
 const folder = process.env.TEST_PROGRAMS;

@@ -29,7 +29,7 @@ export function isInTier(file: string, tier: Tier): boolean {
 }
 
 export function listTestFiles(tier: Tier): string[] {
-  const allTests = globSync(["packages/*/src/**/*.test.ts", "scripts/**/*.test.ts"]).sort();
+  const allTests = globSync(["{packages,extensions}/*/src/**/*.test.ts", "scripts/**/*.test.ts"]).sort();
   return allTests.filter((file) => isInTier(file, tier));
 }
 

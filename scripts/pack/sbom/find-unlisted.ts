@@ -64,7 +64,7 @@ export function findUnlisted(root: string, installFolder: string): string[] {
 
 /** The name and version of each library that the manifests say we need. */
 function findInManifests(root: string): Set<string> {
-  const workspaces = globSync("packages/*/package.json", { cwd: root }).map((path) => join(root, path));
+  const workspaces = globSync("{packages,extensions}/*/package.json", { cwd: root }).map((path) => join(root, path));
   const bytecodeLibraryManifest = join(root, "node_modules/@openzeppelin/contracts/package.json");
   const paths = new Set([...workspaces, bytecodeLibraryManifest]);
   for (const path of paths) {
