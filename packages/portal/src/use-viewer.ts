@@ -21,10 +21,9 @@ export function useViewer(): Remote<Viewer | undefined> {
     const ownRegisters = officeRegisters.filter((register) =>
       hasPermissionIn(session, register, "register:read", "register:configure"),
     );
-    const counters = ownRegisters.length === 0 ? [] : await (await import("./profiles.ts")).listCounters(ownRegisters);
-    const ownCounters = counters.filter((register) => hasPermissionIn(session, register, "register:decide"));
-    const followed =
-      ownCounters.length === 0 ? [] : await (await import("./counter-state.ts")).listFollowed(ownCounters);
-    return { session, registers: { ...publicRegisters, counters, followed } };
+    if (ownRegisters.length === 0) return { session, registers: publicRegisters };
+
+    const { fetchOwnCounters } = await import("./own-counters.ts");
+    return { session, registers: { ...publicRegisters, ...(await fetchOwnCounters(session, ownRegisters)) } };
   }, "viewer");
 }
