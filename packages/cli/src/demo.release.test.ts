@@ -261,7 +261,7 @@ async function takeShortTour(t: TestContext, { tour }: TestDemo): Promise<void> 
   for (const vehicle of ["drone", "bus"]) {
     await page
       .locator("#video")
-      .getByRole("button", { name: `The ${vehicle}` })
+      .getByRole("button", { name: `A ${vehicle}` })
       .click();
     await page.waitForURL(/\/vault\/\w+/);
     await page.getByRole("heading", { level: 1, name: vehicle }).waitFor();

@@ -45,7 +45,7 @@ async function beClerk(page: Page, width: string): Promise<void> {
 }
 
 async function beDeputy(page: Page, width: string): Promise<void> {
-  await enter(page, "deputy", "Nora Kessler", ["in annex", "in births", "in instruments", "in land"]);
+  await enter(page, "deputy clerk", "Nora Kessler", ["in annex", "in births", "in instruments", "in land"]);
   await page.getByRole("heading", { name: /Another image or file$/ }).waitFor();
   await page.getByText("Corrected (1)").waitFor();
   await page.waitForFunction(

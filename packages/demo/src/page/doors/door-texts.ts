@@ -23,7 +23,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     },
     deputy: {
       title: "Be the deputy clerk",
-      role: "deputy",
+      role: "deputy clerk",
       task: "Reject a swapped deed image from the county’s old system (preview).",
     },
     custodian: {

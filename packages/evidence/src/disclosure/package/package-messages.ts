@@ -73,7 +73,7 @@ const en: PackageMessages = {
   entry: (index) => `registration ${index}`,
   actions: {
     stored: "Stored",
-    read: "Looked at",
+    read: "Viewed",
     exported: "Exported",
     held: "Hold placed",
     released: "Hold lifted",
