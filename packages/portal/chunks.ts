@@ -14,8 +14,8 @@ export const chunkGroups: CodeSplittingGroup[] = [
   { name: "frame", tags: ["$initial"] },
   { name: "front-page", test: /pages[\\/]verify[\\/]index\.tsx$/ },
   { name: "parts", test: (id) => generalPart.test(id) || generalHelper.test(id), minShareCount: 4 },
-  // Every page but the front page loads this first. The empty state is too small for a request of its own.
-  { name: "inner-frame", test: /src[\\/]inner-frame\.ts$|parts[\\/]empty-state\.tsx$/ },
+  // Every page but the front page loads this first. The other two are too small for a request of their own.
+  { name: "inner-frame", test: /src[\\/](inner-frame|own-counters)\.ts$|parts[\\/]empty-state\.tsx$/ },
   { name: "metres", test: /track[\\/]metres\.ts$/ }, // shared by the registers' maps and the recordings' tracks
   { name: "register-parts", test: /pages[\\/]registers[\\/][^\\/]+$|src[\\/]passkeys\.ts$/, minShareCount: 3 },
 ];
