@@ -14,9 +14,6 @@ function programsIn(folder: string): string[] {
 
 const tests = "src/**/*.test.ts";
 
-/** No package depends on an extension, so that deleting one needs no change of a manifest. npm links them all. */
-const extensions = /^@attestry\/(feeds|guard)$/;
-
 const config: KnipConfig = {
   // Programs of the operating system, such as openssl and ffmpeg, are not packages. Tests skip themselves without them.
   exclude: ["binaries"],
@@ -63,7 +60,6 @@ const config: KnipConfig = {
         "test-kit/command-host.ts",
         "test-kit/deployments/loopback-only.cjs",
       ],
-      ignoreDependencies: [extensions],
       ignoreUnresolved: ["./main.js", "./launch.mjs", "./choose-node.mjs"], // they are beside installed/start.js once it is packed
     },
     "packages/demo": {
@@ -86,7 +82,7 @@ const config: KnipConfig = {
     },
     "packages/portal": {
       entry: [tests, ...programsIn("packages/portal/"), "src/service-worker.ts", "src/pages/package/offline.tsx"],
-      ignoreDependencies: [extensions, "@uswds/uswds"], // the latter is imported by Sass
+      ignoreDependencies: ["@uswds/uswds"], // imported by Sass
     },
     "packages/server": {
       entry: [
@@ -95,7 +91,6 @@ const config: KnipConfig = {
         "test-kit/**/*-child.ts",
         "test-kit/{doomed-key,doomed-succession,http/mistyped-routes}.ts",
       ],
-      ignoreDependencies: [extensions],
       ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
     },
   },

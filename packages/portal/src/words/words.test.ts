@@ -18,6 +18,7 @@ function textsOf(value: unknown, key: string): [key: string, text: string][] {
 const repository = new URL("../../../../", import.meta.url);
 
 /** The pattern for the dictionaries of the portal and of its extensions. */
+const featureFolders = "{packages/{vault,registers,evidence}/src,packages/server/src/features,extensions/*/src/server}";
 const dictionariesOf = (language: "en" | "es"): string => `{packages/portal,extensions/*}/src/words/${language}/*.ts`;
 
 async function read(language: "en" | "es"): Promise<Map<string, string>> {
@@ -126,7 +127,7 @@ test("pages, papers, mails and profiles use none of the retired English words", 
     "packages/demo/src/page/**/*.{ts,tsx}",
     "packages/notary/src/pdf/*.ts",
     "packages/notary/src/pdf/words/en.ts",
-    "packages/server/src/features/**/{*-messages,*-texts,*-mails,describe-*}.ts",
+    `${featureFolders}/**/{*-messages,*-texts,*-mails,describe-*}.ts`,
     "packages/registers/templates/*/{profile,changes,comparisons}.json",
     "packages/core/src/register/profile/profile-labels.ts",
   );
@@ -144,9 +145,9 @@ test("the portal, the emails and the server's checks use the glossary's vocabula
   const sources = readLines(
     dictionariesOf("en"),
     "packages/server/src/app/checks/codes/*.ts",
-    "extensions/guard/src/server/alarm-notices.ts",
+    "extensions/*/src/server/{*-codes,alarm-notices}.ts",
     "packages/server/src/features/staff/recovery-recorder.ts",
-    "packages/server/src/features/**/{*-messages,*-texts,*-mails}.ts",
+    `${featureFolders}/**/{*-messages,*-texts,*-mails}.ts`,
   );
   const retiredInPortal: RetiredWords = [
     [/(?<!signed |on )\bpapers?\b(?! copy)/i, 'document, or "paper copy"'],
@@ -202,7 +203,7 @@ test("the Spanish is that of the United States", () => {
     [spanishWord("sesión ha terminado|le hemos enviado"), "the simple past"],
   ];
   const sources = readLines(
-    "packages/{portal,server,demo}/src/**/*.{ts,tsx}",
+    "packages/{portal,platform,notary,vault,registers,evidence,server,demo}/src/**/*.{ts,tsx}",
     "extensions/*/src/{server,pages,words}/**/*.{ts,tsx}",
     "packages/core/src/{text,register}/**/*.ts",
     "packages/registers/templates/*/*.json",
