@@ -1,9 +1,9 @@
-/** Counts the lines of ARCHITECTURE.md's section "What an auditor must read". */
+/** Counts the lines of the code tour's section "What an auditor must read". */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const root = join(import.meta.dirname, "../..");
-export const architecturePath: string = join(root, "ARCHITECTURE.md");
+export const codeTourPath: string = join(root, "contributing/code-tour.md");
 
 /** The files of each row of the section's table, below `packages/`. */
 const filesByRow: readonly (readonly string[])[] = [

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import * as library from "../../packages/cli/src/library/index.ts";
 import { buildLibraryPage } from "./library-page.ts";
-import { architecturePath, updateLineCounts } from "./reading-list.ts";
+import { codeTourPath, updateLineCounts } from "./reading-list.ts";
 import { buildReferencePages } from "./reference-pages.ts";
 
 test("the generated pages of the manual are current", async () => {
@@ -11,8 +11,8 @@ test("the generated pages of the manual are current", async () => {
     assert.ok(readFileSync(path, "utf8") === text, `${path} is out of date: run npm run docs`);
 });
 
-test("the architecture's counts of lines are within a tenth of today's", () => {
-  const page = readFileSync(architecturePath, "utf8");
+test("the code tour's counts of lines are within a tenth of today's", () => {
+  const page = readFileSync(codeTourPath, "utf8");
   const countsIn = (text: string) => (text.match(/\d+,\d00/g) ?? []).map((count) => Number(count.replace(",", "")));
   const stated = countsIn(page);
   // Each stated count is set to a wrong one first, so that a count which the update misses fails too.
