@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { startRecorder } from "../../../../extensions/feeds/test-kit/server/publishing-office.ts";
-import { run, temporaryHome } from "../../test-kit/program.ts";
+import { run, temporaryHome } from "../../../../packages/cli/test-kit/program.ts";
+import { startRecorder } from "../../test-kit/server/publishing-office.ts";
 
 test("the copy of a record under review gets no check mark", async (t) => {
   const { server, visitor, send } = await startRecorder(t);
