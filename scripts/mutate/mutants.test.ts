@@ -33,7 +33,7 @@ test("each condition, operand, boundary and unused call gives its mutants", () =
 
 test("the project's sources still parse with all their mutants in them, and keep their lines", () => {
   const root = join(import.meta.dirname, "../..");
-  const files = ["guard", "server"]
+  const files = ["notary", "vault", "registers", "server"]
     .flatMap((name) => listFilesAt(join(root, "packages", name, "src")))
     .filter(isMutable);
   assert.ok(files.length > 100);

@@ -5,7 +5,6 @@ export { Alert } from "../parts/alert.tsx";
 export { Breadcrumb } from "../parts/breadcrumb.tsx";
 export { Button, SubmitButton } from "../parts/button.tsx";
 export { Checkbox } from "../parts/checkbox.tsx";
-export { pathOf } from "../parts/dropped-files.ts";
 export { FailureAlert } from "../parts/failure-alert.tsx";
 export { ChoiceField, Field, TextField } from "../parts/field.tsx";
 export { FileDrop } from "../parts/file-drop.tsx";

@@ -14,7 +14,7 @@ import {
   sortNaturally,
   type TableFaultCode,
 } from "@attestry/intake/feed";
-import { pathOf } from "@attestry/portal/internal/parts";
+import { pathOf } from "@attestry/portal/internal/dropped-files";
 
 export interface SampleFile {
   /** Below the export's folder. */

@@ -97,10 +97,10 @@ A test writes this page from what the routes declare, and fails if the page diff
 - **Permission.** Anybody may call a route without one. Such a route may still ask for a signature, a pass or a secret.
 - **Limits.** A request counts toward each limit in its row. [The last table](#limits) has their values. "statements" is
   the rate for all statements, which by default is that of notary.batch.
-- **While closed.** A [closed copy](../../notary/restricted-mode/restricted-mode.ts) refuses a route with an empty cell, except to those
+- **While closed.** A [closed copy](../../../../notary/src/notary/restricted-mode/restricted-mode.ts) refuses a route with an empty cell, except to those
   whom it still admits. The type \`WhileClosed\` there explains the other values.
 - **While behind.** A notary that may lack entries is closed, and says so in the answer to every read request. The column
-  shows [what it does beyond that](../../notary/routes/behind-hook.ts).
+  shows [what it does beyond that](../../../../notary/src/notary/routes/behind-hook.ts).
 - **While starting.** During [a long start](../startup-progress.ts), a route with an empty cell answers 503.
 
 A route for HEAD is left out if it has the policy of the route for GET.
