@@ -15,7 +15,8 @@ import type { words as en } from "../words/en/register-feeds.ts";
 import { feedsHref } from "./feed-hrefs.ts";
 import { loadTarget } from "./feed-target.ts";
 import "@attestry/portal/internal/registers.scss";
-import "@attestry/portal/internal/feeds.scss";
+import "@attestry/portal/internal/mapping.scss";
+import "../style/feeds.scss";
 
 export type FeedWords = typeof en;
 

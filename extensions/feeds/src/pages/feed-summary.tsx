@@ -13,7 +13,8 @@ import { KeyText, LabeledRows } from "@attestry/portal/internal/parts";
 import { type MappingTarget, nameColumn, nameFormat } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import type { FeedWords } from "./feed-frame.tsx";
-import "@attestry/portal/internal/feeds.scss";
+import "@attestry/portal/internal/mapping.scss";
+import "../style/feeds.scss";
 
 interface FeedSummaryProps {
   readonly words: FeedWords;

@@ -16,7 +16,7 @@ import { ChoiceField } from "../../../parts/field.tsx";
 import { AssignmentFields } from "./assignment-fields.tsx";
 import { nameColumn } from "./column-field.tsx";
 import type { MappingTarget, MappingWords } from "./mapping-target.ts";
-import "../../../style/feeds.scss";
+import "../../../style/mapping.scss";
 
 interface TableMeaningsProps {
   readonly words: MappingWords;
