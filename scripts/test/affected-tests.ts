@@ -19,8 +19,8 @@ const hiddenImports: Readonly<Record<string, RegExp>> = {
   "packages/demo/build.ts": /^packages\/demo\/(public|src\/page)\//,
   "packages/portal/build.ts":
     /^packages\/portal\/(index\.html$|public\/|src\/)|^(docs|contributing)\/|^extensions\/\w+\/src\/(portal\.ts$|pages\/|style\/|words\/)/,
-  "packages/server/test-kit/cluster/find-stories.ts": new RegExp(`${serverSourcePattern.source}.*\\.test\\.ts$`),
-  "scripts/api-types/generate-api-types.ts": serverSourcePattern,
+  "packages/portal/src/parts/paper-language.test.ts": /^extensions\/\w+\/src\/pages\//,
+  "packages/server/test-kit/server-sources.ts": serverSourcePattern,
   "scripts/pack/main.ts":
     /^((packages|extensions)\/\w+\/(?!test-kit)|docs\/|contributing\/|deploy\/|examples\/|[^/]+$)/,
 };
