@@ -6,9 +6,9 @@ import { DatabaseSync } from "node:sqlite";
 import { after, beforeEach, describe, test } from "node:test";
 import { unpackReleased } from "../../files/test-kit/released.ts";
 import { rootOf } from "../test-kit/chain.ts";
-import { createMemoryAnchorStore } from "../test-kit/memory-anchor-store.ts";
 import type { AnchorRecord, AnchorStore } from "./anchor-store.ts";
 import { openSqliteAnchorStore } from "./sqlite-anchor-store.ts";
+import { createMemoryAnchorStore } from "./testing/memory-anchor-store.ts";
 
 const root = mkdtempSync(join(tmpdir(), "anchors-"));
 after(() => rmSync(root, { recursive: true }));

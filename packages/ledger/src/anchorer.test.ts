@@ -3,12 +3,12 @@ import { after, before, test } from "node:test";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { rootOf } from "../test-kit/chain.ts";
 import { createSetting, type EvmSetting, origin } from "../test-kit/evm.ts";
-import { createMemoryAnchorStore } from "../test-kit/memory-anchor-store.ts";
 import { type Notary, startNotary } from "../test-kit/notary.ts";
 import type { AnchorRecord, AnchorStore } from "./anchor-store.ts";
 import type { AnchorerOptions } from "./anchorer.ts";
 import { deployContract } from "./evm/deploy-contract.ts";
 import type { Ledger } from "./ledger.ts";
+import { createMemoryAnchorStore } from "./testing/memory-anchor-store.ts";
 
 let setting: EvmSetting;
 before(async () => {

@@ -3,8 +3,6 @@
  * because their dependencies load slowly.
  */
 
-export { awaitFinality, type Waiting } from "../test-kit/await-finality.ts";
-export { createMemoryAnchorStore } from "../test-kit/memory-anchor-store.ts";
 export type {
   AnchorListOptions,
   AnchorListOptions as ListOptions,
@@ -46,3 +44,5 @@ export {
   type RegisterLedger,
 } from "./register-ledger.ts";
 export { anchorFile, openSqliteAnchorStore } from "./sqlite-anchor-store.ts";
+export { awaitFinality, type Waiting } from "./testing/await-finality.ts";
+export { createMemoryAnchorStore } from "./testing/memory-anchor-store.ts";

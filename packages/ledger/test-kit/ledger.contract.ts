@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { Signer } from "@attestry/core";
 import type { AnchorTarget, Ledger, Submission } from "../src/ledger.ts";
-import { awaitFinality } from "./await-finality.ts";
+import { awaitFinality } from "../src/testing/await-finality.ts";
 import { rootOf } from "./chain.ts";
 
 export interface LedgerFixture {

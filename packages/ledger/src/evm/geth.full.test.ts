@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { checkEvmAnchor, isAttestryError, parseEvmAnchor, type Signer, type TrustedLedger } from "@attestry/core";
-import { awaitFinality } from "../../test-kit/await-finality.ts";
 import { accountOf, createLogSigner, eventually } from "../../test-kit/chain.ts";
 import { origin, targetOf } from "../../test-kit/evm.ts";
 import { noGeth, noQuorum, startClique, startGeth, startQuorum } from "../../test-kit/geth.ts";
 import type { AnchorTarget, Ledger } from "../ledger.ts";
+import { awaitFinality } from "../testing/await-finality.ts";
 import { deployContract } from "./deploy-contract.ts";
 import { createEvmLedger } from "./evm-ledger.ts";
 import { createRpcClient } from "./rpc-client.ts";

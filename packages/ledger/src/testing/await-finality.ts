@@ -1,6 +1,6 @@
 /** Waits for an anchor, for tests that drive a ledger without an anchorer. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AnchorTarget, BlockPosition, Ledger } from "../src/ledger.ts";
+import type { AnchorTarget, BlockPosition, Ledger } from "../ledger.ts";
 
 export interface Waiting {
   readonly journal?: string | undefined;

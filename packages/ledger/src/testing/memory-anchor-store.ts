@@ -1,5 +1,5 @@
 /** An in-memory `AnchorStore`, for tests. */
-import type { AnchorListOptions, AnchorRecord, AnchorState, AnchorStore } from "../src/anchor-store.ts";
+import type { AnchorListOptions, AnchorRecord, AnchorState, AnchorStore } from "../anchor-store.ts";
 
 export function createMemoryAnchorStore(): AnchorStore {
   const records = new Map<string, AnchorRecord>();

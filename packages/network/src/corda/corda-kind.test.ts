@@ -12,7 +12,7 @@ import { checkAnchor, cordaContract, decodeBase64, type TrustedLedger } from "@a
 import type { AnchorTarget } from "@attestry/ledger";
 import { type Bridge, createCordaLedger, openBridge } from "@attestry/ledger/corda";
 import { formatLogKey, signAnchor } from "../../../ledger/src/corda/log-signature.ts";
-import { awaitFinality } from "../../../ledger/test-kit/await-finality.ts";
+import { awaitFinality } from "../../../ledger/src/testing/await-finality.ts";
 import { createLogSigner, eventually, rootOf } from "../../../ledger/test-kit/chain.ts";
 import { openDeadEnd } from "../../../ledger/test-kit/dead-end.ts";
 import { type LedgerFixture, testLedger } from "../../../ledger/test-kit/ledger.contract.ts";
