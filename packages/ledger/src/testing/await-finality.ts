@@ -22,6 +22,6 @@ export async function awaitFinality(
     const position = await ledger.readAnchor(target, journal);
     if (position.state === "final") return position.place;
     // The next iteration throws the abort's reason.
-    await sleep(pollMs, undefined, { ...(signal ? { signal } : {}) }).catch(() => {});
+    await sleep(pollMs, undefined, { ...(signal ? { signal } : {}) }).catch(() => {}); // harmless: tried again
   }
 }
