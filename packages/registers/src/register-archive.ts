@@ -9,6 +9,7 @@ import { parseWrongReferences } from "@attestry/core/internal/register";
 import { type Change, type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { documentsOf } from "./applications/application-documents.ts";
+import type { HistoryStep } from "./model/history-step.ts";
 import { isOriginalOpenTo } from "./records/audience/sealed-original.ts";
 import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";
 import { changesOn } from "./records/mentions.ts";
@@ -17,7 +18,7 @@ import { scanSubjectOf } from "./records/scan-hashes.ts";
 import type { ValueOpening } from "./store/secrets/secrets.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
 import { readProfile } from "./store/state/profile-store.ts";
-import type { HistoryStep, LoggedErasure } from "./store/state/prove-history.ts";
+import type { LoggedErasure } from "./store/state/prove-history.ts";
 import type { RegisterContext } from "./store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "./views/register-view.ts";
 

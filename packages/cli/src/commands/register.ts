@@ -2,7 +2,6 @@
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { hasCounterSteps } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -143,9 +142,10 @@ function addShow(command: Command): void {
     const links = await client
       .linkedFrom(record.register, record.number)
       .catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-    const standing = hasCounterSteps(parseRules((await client.rules(record.register)).text))
-      ? await client.standing(record.register, record.number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined))
-      : undefined;
+    const standing =
+      parseRules((await client.rules(record.register)).text).kind === "recorder"
+        ? await client.standing(record.register, record.number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined))
+        : undefined;
     output.printJson({
       ...record,
       ...(links?.linkedFrom.length && { linkedFrom: links.linkedFrom }),

@@ -1,5 +1,4 @@
 /** What a step noted when it ended or suspended a record. Papers print that, so it must not outlast a reinstatement. */
-import { keepsOrders } from "./order-rules.ts";
 import { legalForceOf } from "./record-validity.ts";
 import { allows, type Rules, type StepRule } from "./register-rules.ts";
 
@@ -29,6 +28,8 @@ export function findEndingNotes(rules: Rules, rule: StepRule, record: ShownRecor
   return noteFields.filter((field) => {
     if (!allows(rule, "set", field) || !allows(endingRule, "set", field)) return false;
     const setter = steps.findLast(({ changes }) => changes?.some(({ verb, role }) => verb === "set" && role === field));
-    return setter === undefined ? keepsOrders(rules) && fields.some(({ name }) => name === field) : setter === ending;
+    return setter === undefined
+      ? rules.kind === "court" && fields.some(({ name }) => name === field)
+      : setter === ending;
   });
 }

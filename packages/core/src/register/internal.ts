@@ -24,12 +24,8 @@ export { findEndingNotes } from "./ending-notes.ts";
 export { readHistory } from "./extract-history.ts";
 export {
   type FeedStepKind,
-  feedStepKindOf,
   feedStepNameOf,
-  isImportStepName,
-  isRewriteStep,
   otherImportedStates,
-  paperHashesOf,
   removedState,
   rewriteMark,
   stateOfWord,
@@ -53,10 +49,8 @@ export {
   impliedEntryOf,
   isEndedOrderState,
   isExtension,
-  keepsOrders,
   orderSteps,
   servedOnField,
-  serviceKind,
   statesTerms,
   withdrawsService,
 } from "./order-rules.ts";
@@ -94,9 +88,10 @@ export {
   withoutProofsOnly,
   withProofsOnly,
 } from "./proofs-only.ts";
-export { forceOf, hasCounterSteps } from "./record-force.ts";
+export { forceOf } from "./record-force.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
+export { serviceKind } from "./register-kind.ts";
 export { isBlockingKind } from "./register-rules.ts";
 export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
@@ -104,6 +99,7 @@ export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
 export { findSoleHolderWarning } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";
+export { namesFile, parseStepMeaning, parseStepName, type StepMeaning } from "./step-meaning.ts";
 export { canHideRecords, hasPublicCopies, seesSealed } from "./visibility.ts";
 export {
   clearOriginal,

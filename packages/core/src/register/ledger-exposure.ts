@@ -1,6 +1,5 @@
 /** Which registers a ledger would show more of than the office may want to: it shows every step, for good. */
 import { feedStepNameOf } from "./feed-steps.ts";
-import { hasCounterSteps } from "./record-force.ts";
 import type { Rules } from "./register-rules.ts";
 import { isPublicRegister } from "./visibility.ts";
 
@@ -9,7 +8,7 @@ import { isPublicRegister } from "./visibility.ts";
  * and restricts kinds of documents, and a feed leaves only the number of a removed record.
  */
 export function canWithholdRecords(rules: Rules): boolean {
-  return !isPublicRegister(rules) || hasCounterSteps(rules) || feedStepNameOf("entry") in rules.steps;
+  return !isPublicRegister(rules) || rules.kind === "recorder" || feedStepNameOf("entry") in rules.steps;
 }
 
 /** Whether the change brings a ledger and such rules together. @param before undefined for a new register */

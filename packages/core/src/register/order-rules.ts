@@ -1,11 +1,11 @@
 /** What the steps of a court's register of orders mean for an order's papers (docs/format/standing.md#court-orders). */
+
 import { refuseStep } from "./refusal-reasons.ts";
+import { serviceKind } from "./register-kind.ts";
 import { allows, type Rules, type StepRule } from "./register-rules.ts";
 import type { Step } from "./register-step.ts";
-import { hasSealing } from "./visibility.ts";
 
-/** The kind of entry, and the field with its day, that say that the order was served. */
-export const serviceKind = "service";
+/** The field with the day on which the order was served. */
 export const servedOnField = "served-on";
 
 /** The steps that end an order, and the one that brings it back. */
@@ -27,14 +27,9 @@ export const captionFields: readonly string[] = [
   "entered-on",
 ];
 
-/** Whether the register's records are orders that expire and can be sealed, and so answer to their papers' holders. */
-export function keepsOrders(rules: Rules): boolean {
-  return rules.expires !== undefined && serviceKind in rules.entries && hasSealing(rules);
-}
-
 /** Whether an order in this state has ended. That a judge may reinstate it does not make it merely suspended. */
 export function isEndedOrderState(rules: Rules, state: string): boolean {
-  return keepsOrders(rules) && state === rules.steps[orderSteps.vacate]?.to;
+  return rules.kind === "court" && state === rules.steps[orderSteps.vacate]?.to;
 }
 
 /** Whether the step takes back the service that is on record. A feed's step, which may set any field, does not. */
@@ -66,12 +61,12 @@ export function impliedEntryOf(
 ): { readonly verb: "add" | "end"; readonly kind: string } | undefined {
   const [only, second] = change.filter((allowed) => !allowed.startsWith("set ") && allowed !== "link");
   const [, verb, kind] = /^(add|end) (.+)$/.exec(only ?? "") ?? [];
-  if (second !== undefined || kind === undefined || !keepsOrders(rules)) return undefined;
+  if (second !== undefined || kind === undefined || rules.kind !== "court") return undefined;
   return { verb: verb === "add" ? "add" : "end", kind };
 }
 
 /** An extension without a day would leave the order to expire. @throws Refused */
 export function checkExtension(rules: Rules, rule: StepRule, { change }: Step): void {
-  if (change.length === 0 && isExtension(rules, rule) && keepsOrders(rules))
+  if (change.length === 0 && isExtension(rules, rule) && rules.kind === "court")
     refuseStep("CHANGE", `An extension must set the new last day, "${rules.expires}".`);
 }

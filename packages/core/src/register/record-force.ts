@@ -1,10 +1,11 @@
 /** Says with one word whether a record holds, or why it does not (docs/format/standing.md). */
+
 import type { Force, PaperRecord } from "../statement/standing-marks.ts";
-import { feedStepKindOf } from "./feed-steps.ts";
 import { isEndedOrderState } from "./order-rules.ts";
 import { expiredState, legalForceOf } from "./record-validity.ts";
 import type { Rules } from "./register-rules.ts";
 import { endReasonOfStep } from "./step-end-reasons.ts";
+import { parseStepName } from "./step-meaning.ts";
 
 /**
  * @param state as the record is shown, so possibly `expiredState`
@@ -26,19 +27,15 @@ export function forceOf(rules: Rules, state: string, stepName?: string): Force {
 
 /** What a paper that shows a record in this state says of its force. */
 export function describeRecordForce(rules: Rules, state: string, stepName?: string): PaperRecord {
-  return { force: forceOf(rules, state, stepName), ...(hasCounterSteps(rules) && { isInstrument: true }) };
+  return { force: forceOf(rules, state, stepName), ...(rules.kind === "recorder" && { isInstrument: true }) };
 }
-
-/**
- * Whether the register has a counter's steps. This is decided by the rules and not by the profile, because removing the
- * stamp from the profile must not make anything public.
- */
-export const hasCounterSteps = ({ steps }: Rules): boolean => "record" in steps && "shield" in steps;
 
 function leadsTo({ steps }: Rules, state: string, isGoal: (state: string) => boolean): boolean {
   const reached = new Set([state]);
   // A removed record returns only to where its former state leads, so a removal is no way out of that state.
-  const ways = Object.entries(steps).flatMap(([name, step]) => (feedStepKindOf(name) === "removal" ? [] : step));
+  const ways = Object.entries(steps).flatMap(([name, step]) =>
+    parseStepName(name).feedKind === "removal" ? [] : step,
+  );
   // The loop also visits the states that it adds.
   for (const current of reached)
     for (const { from, to } of ways) if (to !== undefined && from.includes(current)) reached.add(to);

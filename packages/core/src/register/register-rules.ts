@@ -18,6 +18,11 @@ export interface Rules {
   readonly terms: Hash;
   /** A hash like `terms` that also leaves out `page` and `ledger`, which the notary sets. */
   readonly ownRules: Hash;
+  /**
+   * Derived from the other members. `recorder`: a county recorder's index of scanned documents. `court`: orders that are
+   * served, expire and can be sealed. `general`: any other register, such as one of land or births.
+   */
+  readonly kind: "recorder" | "court" | "general";
   /** The register's name, as addresses have it. */
   readonly register: string;
   readonly version: number;

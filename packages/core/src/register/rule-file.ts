@@ -22,6 +22,7 @@ import type { LedgerAddress } from "./ledger-address.ts";
 import { defaultNumberPattern, parseNumberPattern } from "./record-numbers.ts";
 import type { Hash, RegisterParty } from "./record-state.ts";
 import { checkValidity } from "./record-validity.ts";
+import { deriveKind } from "./register-kind.ts";
 import { type Rules, stepCheckNames } from "./register-rules.ts";
 import {
   flagSchema,
@@ -164,7 +165,7 @@ function parseRuleFile(text: string): Rules {
   const { version: __, officials: ___, names: ____, ...terms } = draft;
   const { page: _page, ledger: _ledger, ...ownRules } = terms;
   for (const step of Object.values(file.steps)) step.days ??= file.days;
-  const parsed: Omit<Rules, "visibility" | "certificates"> = {
+  const parsed: Omit<Rules, "kind" | "visibility" | "certificates"> = {
     hash: encodeHex(sha256(encodeUtf8(text))),
     draft: hashOfJson(draft),
     terms: hashOfJson(terms),
@@ -176,7 +177,7 @@ function parseRuleFile(text: string): Rules {
   };
   const visibility = parseVisibility(rawVisibility ?? defaultVisibility(parsed));
   const certificates = parseCertificateRules(rawCertificates ?? defaultCertificates(parsed));
-  const rules: Rules = { ...parsed, visibility, certificates };
+  const rules: Rules = { ...parsed, kind: deriveKind({ ...parsed, visibility }), visibility, certificates };
   checkRules(rules);
   checkValidity(rules);
   // The defaults may name steps and offices that this file does not have.

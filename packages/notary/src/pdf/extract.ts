@@ -1,4 +1,5 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
+
 import type {
   ApplicationSummary,
   LaterInstrument,
@@ -12,10 +13,10 @@ import { readOutline } from "@attestry/core/internal/outline";
 import {
   choiceLabel,
   findVoidingOrder,
-  isImportStepName,
   type LegalForce,
   localize,
   type Profile,
+  parseStepName,
   profileLabelOf,
   type TermGroup,
 } from "@attestry/core/internal/register";
@@ -159,7 +160,7 @@ function buildNotices(
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
   const [firstStep] = record.steps;
-  if (firstStep !== undefined && isImportStepName(firstStep.name)) {
+  if (firstStep !== undefined && parseStepName(firstStep.name).isImported) {
     const { heading, text } = messages.notExamined;
     boxes.push({ tone: "warn", heading, text: text(formatDate(firstStep.registeredAt)) });
   }

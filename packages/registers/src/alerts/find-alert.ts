@@ -1,7 +1,7 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
 
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { certificateKindsOf, choiceLabel, feedStepKindOf, profileLabelOf } from "@attestry/core/internal/register";
+import { certificateKindsOf, choiceLabel, parseStepName, profileLabelOf } from "@attestry/core/internal/register";
 import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
@@ -54,7 +54,7 @@ export async function findAlert(
     return isAsked && (await view.showApplicationSummary(application)) ? alertWithPage("asked") : undefined;
   }
   const news = await view.showNews(item, "");
-  const feedStepKind = feedStepKindOf(step.name);
+  const feedStepKind = parseStepName(step.name).feedKind;
   // A feed's step is registered at once, so nobody could object to it.
   if (feedStepKind !== undefined && item.state !== "registered") return undefined;
   const isFeedChange = feedStepKind !== undefined && feedStepKind !== "entry";

@@ -3,15 +3,15 @@
  * name, which thousands of names share, so it does not show who watches which name. The full name is compared before
  * each mail.
  */
+
 import { createHash } from "node:crypto";
-import { kindFields } from "@attestry/core/internal/register";
+import { kindFields, parseStepMeaning } from "@attestry/core/internal/register";
 import { isGranted, partiesIn } from "@attestry/core/register";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { wordsOf } from "../fields/search-words.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { decryptMentions } from "../records/record-history.ts";
-import { setsScan } from "../records/scan-hashes.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
@@ -94,7 +94,8 @@ async function readRecordedNames(
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
   const concernsAll =
-    setsScan(step) || step.change.some((one) => one.verb === "set" && kindFields.includes(one.field ?? ""));
+    parseStepMeaning(step).setsScan ||
+    step.change.some((one) => one.verb === "set" && kindFields.includes(one.field ?? ""));
   const entries = visibleRecord?.entries.filter(({ party = "" }) => concernsAll || addedParties.has(party)) ?? [];
   const kind = visibleRecord?.fields.find((field) => field.name === "kind")?.value;
   const documents = entries.map((entry) => ({ name: entry.name ?? "", role: entry.kind, kind }));

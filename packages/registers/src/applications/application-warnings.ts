@@ -1,7 +1,7 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
 
 import type { ApplicationWarning } from "@attestry/core/client";
-import { deceasedKind, isImportStepName, isSealed } from "@attestry/core/internal/register";
+import { deceasedKind, isSealed } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
@@ -109,7 +109,7 @@ async function findLateWarnings({
     applicationRef,
   );
   const [firstStep] = record === undefined ? [] : await reader.readSteps(step.register, step.record);
-  if (isImportStepName(firstStep?.parsedStep.name ?? "")) return []; // an import does not say when something was reported
+  if (firstStep?.isImported) return []; // an import does not say when something was reported
   const reportedAt = Date.parse(formatLocalDay((firstStep?.parsedStep ?? step).at.time, timeZone));
   return [...new Map(dates.map(({ name, digest }) => [name, digest]))].flatMap(([name, digest]) => {
     const maxDays = rules.fields[name]?.late ?? 0;

@@ -5,9 +5,9 @@ import {
   type Comparison,
   isComparisonMet,
   isDateOperand,
-  isImportStepName,
   type LocalizedText,
   localize,
+  parseStepName,
   stateOfOperand,
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
@@ -118,7 +118,7 @@ async function readOperands(
   for (const { name, time } of [...entries, { name: step.name, time: context.now() }]) {
     const state = rules.steps[name]?.to;
     // An import does not say when the record entered its state.
-    if (state !== undefined && !isImportStepName(name)) values.set(`state ${state}`, time);
+    if (state !== undefined && !parseStepName(name).isImported) values.set(`state ${state}`, time);
   }
   return values;
 }

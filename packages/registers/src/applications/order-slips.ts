@@ -5,7 +5,6 @@
 import {
   isExpiredOn,
   isExtension,
-  keepsOrders,
   type LocalizedText,
   orderSteps,
   profileLabelOf,
@@ -129,7 +128,7 @@ export async function findOrderRefusals(
   suppliedValues?: ReadonlyMap<Hash, string>,
 ): Promise<{ readonly name: OrderSlip; readonly text: LocalizedText }[]> {
   const { register, name, change, at } = step;
-  const record = keepsOrders(rules) ? await context.reader.readRecord(register, step.record) : undefined;
+  const record = rules.kind === "court" ? await context.reader.readRecord(register, step.record) : undefined;
   // The rules themselves refuse a step in the wrong state, and say so.
   if (record === undefined || !rules.steps[name]?.from.includes(record.state)) return [];
   const isCompared = (field: { readonly name: string }): boolean =>

@@ -6,7 +6,6 @@ import type { Paper } from "@attestry/vault/internal/papers";
 import type { Actor } from "@attestry/vault/internal/vault";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
-import { setsScan } from "../records/scan-hashes.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
@@ -58,7 +57,7 @@ export function createStoredScans(
         const steps = await reader.readSteps(register, number);
         const isArranged =
           record?.fields.some(({ name }) => name === "counter-pages") ||
-          steps.slice(1).some(({ parsedStep }) => setsScan(parsedStep));
+          steps.slice(1).some(({ setsScan }) => setsScan);
         const title = kind === undefined ? number : `${choiceLabel(profile, "kind", kind, language)} ${number}`;
         return { register, number, title, ...(pages !== undefined && !isArranged && { pages: Number(pages) }) };
       }

@@ -121,7 +121,7 @@ async function eraseRecord(
   if (record === undefined || !isExpunged(ruleBook.current(register).rules, record)) return [];
   const steps = await reader.readSteps(register, number);
   // The expunging step is always a record's last, and names the court's order.
-  const order = steps.at(-1)?.parsedStep.instruments[0] ?? "0".repeat(64);
+  const order = steps.at(-1)?.documents[0] ?? "0".repeat(64);
   const failures: ErasureFailure[] = [];
   // No further action is logged: the expunging step, which is in the log, already allows this erasure.
   await eraseValues(context, register, number, { order, reason, logAction: async () => {} })

@@ -1,10 +1,11 @@
 /** Finds in the log which records have had a step, whichever notary of the database took it. */
+
 import { recordsOf } from "@attestry/core/register";
 import type { NotaryState } from "@attestry/notary/internal/map";
 import type { RecordName } from "@attestry/vault/internal/papers";
+import { parseHistoryStep } from "../model/history-step.ts";
 import { createLogPager, type LoggedEvent, readEventRows } from "../search/logged-events.ts";
 import type { RegisterStore } from "../store/register-store.ts";
-import { parseHistoryStep } from "../store/state/prove-history.ts";
 
 /**
  * Visits the records of the steps since the last call. Calls must not overlap.

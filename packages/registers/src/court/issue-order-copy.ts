@@ -3,9 +3,10 @@
  * record, and no later step supersedes it. So the log shows nothing of the order, and an extension does not make the
  * copy look void. Only the register says whether the order holds.
  */
+
 import { AttestryError, sealPdf, sha256 } from "@attestry/core";
 import { copySubjects } from "@attestry/core/internal/proofs";
-import { encodeOrderCode, isExpunged, keepsOrders, orderCodeSubject } from "@attestry/core/internal/register";
+import { encodeOrderCode, isExpunged, namesFile, orderCodeSubject } from "@attestry/core/internal/register";
 import { closedSubject, type Hash, type RecordState } from "@attestry/core/register";
 import { withTranslation } from "@attestry/notary/internal/pdf";
 import { type CertificateLanguage, officeLanguage } from "@attestry/notary/internal/pdf-text";
@@ -15,10 +16,10 @@ import { findCopySources } from "../counter/copy-sources.ts";
 import type { PdfWorker } from "../counter/pdf-worker.ts";
 import { drawPages } from "../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../counter/render-paper.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { computeOrderKey } from "../records/order-holder.ts";
 import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "../records/order-status.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
 
@@ -47,7 +48,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   const { context, notary, pdfWorker } = deps;
   const { register, number, baseUrl, clerk } = request;
   const { rules } = context.ruleBook.current(register);
-  if (!keepsOrders(rules)) {
+  if (rules.kind !== "court") {
     const message = `The rules of "${register}" have no certified copies of orders. If it is a court's register, its officers can approve the new rules.`;
     throw new AttestryError("POLICY_FORBIDDEN", message);
   }
@@ -104,10 +105,7 @@ async function readOrderDocument(
     if (document === undefined && isAncillary(ruleBook.current(register).rules, step)) continue;
     const application = await reader.readApplication(register, step.number);
     const note =
-      application &&
-      documentsOf(application).find(
-        ({ hash }) => step.parsedStep.instruments.includes(hash) && hash === (document ?? hash),
-      );
+      application && documentsOf(application).find(({ hash }) => namesFile(step, hash) && hash === (document ?? hash));
     if (application === undefined || note === undefined) continue;
     const { hash, size, object } = note;
     const content = await readDocument(vault, application, { sha256: hash, size, object }, clerk);

@@ -1,10 +1,11 @@
 /** Decides which proposals a death calls for in a register of births. It reads only, and follows from the records alone. */
+
 import { deceasedKind, legalForceOf } from "@attestry/core/internal/register";
 import { type Change, type RecordState, type Rules, recordsOf, type Step, valuesIn } from "@attestry/core/register";
 import { areAlike, type ComparedValue, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 export const dateOfDeathField = "date-of-death";

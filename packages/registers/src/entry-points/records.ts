@@ -15,7 +15,7 @@ export { readValueSetBy } from "../records/earlier-fields.ts";
 export { dayField, listMentions } from "../records/mentions.ts";
 export { findRecordedScan, listScanSubjects } from "../records/record-scans.ts";
 export { actionByStatementKind, approversOf } from "../records/recovery/recovery-history.ts";
-export { computeScanHashes, scanSubjectOf, setsScan } from "../records/scan-hashes.ts";
+export { computeScanHashes, scanSubjectOf } from "../records/scan-hashes.ts";
 export { readSearchedFields } from "../records/search-by-words.ts";
 export { showRecordDifferences } from "../views/record-differences.ts";
 export { createRegisterView } from "../views/register-view.ts";

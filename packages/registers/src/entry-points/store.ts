@@ -1,5 +1,6 @@
 /** The registers' tables and proved state. */
 
+export type { HistoryStep } from "../model/history-step.ts";
 export {
   type ApplicationNote,
   openRegisterStore,
@@ -23,7 +24,6 @@ export {
 export { type BlindingSecret, blindingSubject } from "../store/state/blinding.ts";
 export { importStepName } from "../store/state/imported-step.ts";
 export { createEndingEntry, replaced } from "../store/state/paper-endings.ts";
-export type { HistoryStep } from "../store/state/prove-history.ts";
 export type { FeedFacts, ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 export { createStateEntry } from "../store/state/register-entries.ts";
 export {

@@ -5,7 +5,6 @@
 
 import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
-import { hasCounterSteps } from "@attestry/core/internal/register";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { readComparisons } from "../applications/compare-dates.ts";
@@ -123,7 +122,7 @@ async function protectAll(
   records: readonly OldRecord[],
 ): Promise<readonly OldRecord[]> {
   const { rules } = ruleBook.current(register);
-  if (!hasCounterSteps(rules)) return records;
+  if (rules.kind !== "recorder") return records;
   const isProtected = await protectedNames.createMatcher(register);
   return Array.fromAsync(records, async (record) => {
     await yieldToRequests();

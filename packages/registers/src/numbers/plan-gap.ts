@@ -1,5 +1,5 @@
 /** Works out the gap that a register must leave after a restore, if nobody gives its last number. */
-import { hasCounterSteps, parseSeriesNumber } from "@attestry/core/internal/register";
+import { parseSeriesNumber } from "@attestry/core/internal/register";
 import { recordSubject } from "@attestry/core/register";
 import type { UnconfirmedRestore } from "@attestry/platform/internal/folder";
 import { findHighestCount, maxInstrumentCount, seriesOf, yearOf } from "../counter/instrument-numbers.ts";
@@ -38,7 +38,7 @@ export async function planGap(
   const size = estimateGapSize(until - since, await findBusiestHour(context, register, earlierGaps));
   const [firstYear, lastYear] = [yearOf(context, since), yearOf(context, until)];
   const years = Array.from({ length: lastYear - firstYear + 1 }, (_, offset) => firstYear + offset);
-  const hasCounter = hasCounterSteps(rules);
+  const hasCounter = rules.kind === "recorder";
   const allSeries = (rules.numbers.includes("{year}") ? years : [lastYear]).map((year) => seriesOf(rules, year));
 
   async function planInstruments(series: YearSeries): Promise<NumberGap["instruments"][number]> {

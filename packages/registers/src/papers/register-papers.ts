@@ -3,7 +3,6 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ErasureAnswer } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { hasCounterSteps } from "@attestry/core/internal/register";
 import { isPublicRegister } from "@attestry/core/register";
 import { labelOf, type Principal, withRegisterRoles } from "@attestry/notary/internal/access";
 import type { AccessControl } from "@attestry/notary/internal/access-store";
@@ -68,7 +67,7 @@ export function createRegisterPapers(
     const registers =
       records.length > 0
         ? records.map(({ register }) => register)
-        : ruleBook.registers.filter((register) => paper.kind === "document" || hasCounterSteps(rulesOf(register)));
+        : ruleBook.registers.filter((register) => paper.kind === "document" || rulesOf(register).kind === "recorder");
     return registers.length > 0 && registers.every(holds);
   }
 

@@ -1,7 +1,7 @@
 /** Describes a record for display, from the parts that the viewer is granted. Other values are not decrypted. */
 
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { expiredState, keepsOrders } from "@attestry/core/internal/register";
+import { expiredState } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -18,8 +18,8 @@ import {
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { parseOutline } from "../fields/map-cells.ts";
 import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { readShownSteps } from "./audience/sealed-original.ts";
 import { describeFreezes } from "./freezes.ts";
@@ -221,7 +221,8 @@ function describeStep(
   // All steps that the viewer may not see look alike.
   if (!isGranted(grants, "step", name)) return { ...commonFields, name: "change", instruments: [] };
   // The hash of an order's document stands for having the paper, even once the order is sealed.
-  const hidesHashes = !isGranted(grants, "entries") && keepsOrders(context.ruleBook.current(parsedStep.register).rules);
+  const hidesHashes =
+    !isGranted(grants, "entries") && context.ruleBook.current(parsedStep.register).rules.kind === "court";
   return {
     ...commonFields,
     name,

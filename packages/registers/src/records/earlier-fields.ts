@@ -1,6 +1,7 @@
 /** A record's fields as they were before a later step replaced them. */
+
 import { type RecordState, valuesIn } from "@attestry/core/register";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 type Fields = RecordState["fields"];

@@ -5,7 +5,7 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
-import { isImportStepName, isTypedField } from "@attestry/core/internal/register";
+import { isTypedField } from "@attestry/core/internal/register";
 import {
   encodeErasure,
   type Hash,
@@ -84,8 +84,8 @@ async function findDigestsToErase(
   const steps = await reader.readSteps(register, number);
   const changes = steps.flatMap(({ parsedStep }) => parsedStep.change);
   const allHashes = [...hashesIn(changes)];
-  const importedHashes = steps.flatMap(({ parsedStep }) =>
-    isImportStepName(parsedStep.name) ? importedHashesOf(parsedStep.change) : [],
+  const importedHashes = steps.flatMap(({ isImported, parsedStep }) =>
+    isImported ? importedHashesOf(parsedStep.change) : [],
   );
   const records = await reader.readRecords(register, [number]);
   const lostHashes = await secrets.findLostValues(allHashes, records, importedHashes);

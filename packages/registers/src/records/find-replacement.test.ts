@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rewriteMark } from "@attestry/core/internal/register";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import { stubStep } from "../../test-kit/history-step.ts";
 import { findReplacement } from "./find-replacement.ts";
 
-const swap = (hash: string) => ({ parsedStep: { name: "feed-change", instruments: ["row", hash] } });
-const rewrite = (hash: string) => ({ parsedStep: { name: "feed-change", instruments: ["row", hash, rewriteMark] } });
-const rescan = { parsedStep: { name: "rescan", instruments: ["b", rewriteMark] } };
+const swap = (hash: string) => stubStep("feed-change", { instruments: ["row", hash] });
+const rewrite = (hash: string) => stubStep("feed-change", { instruments: ["row", hash, rewriteMark] });
+const rescan = stubStep("rescan", { instruments: ["b", rewriteMark] });
 
 for (const [name, steps, position] of [
   ["a swap", [swap("b")], 0],
@@ -17,5 +17,5 @@ for (const [name, steps, position] of [
   ["a step with the mark that is not a feed's", [rescan], 0],
 ] as const)
   test(`after ${name}, a file is ${position < 0 ? "valid" : "replaced"}`, () => {
-    assert.equal(findReplacement(steps as unknown as HistoryStep[], "a"), steps[position as 0]);
+    assert.equal(findReplacement(steps, "a"), steps[position as 0]);
   });

@@ -1,7 +1,7 @@
 /** Finds the step by which another file took the place of a record's file. */
-import { isRewriteStep } from "@attestry/core/internal/register";
+import { namesFile } from "@attestry/core/internal/register";
 import type { Hash } from "@attestry/core/register";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 
 /**
  * Undefined if the file is the record's present one, or has only been written anew since.
@@ -9,6 +9,6 @@ import type { HistoryStep } from "../store/state/prove-history.ts";
  * @param hash as a step names the file
  */
 export function findReplacement(fileSteps: readonly HistoryStep[], hash: Hash): HistoryStep | undefined {
-  const lastNaming = fileSteps.findLastIndex(({ parsedStep }) => parsedStep.instruments.includes(hash));
-  return fileSteps.slice(lastNaming + 1).find(({ parsedStep }) => !isRewriteStep(parsedStep));
+  const lastNaming = fileSteps.findLastIndex((step) => namesFile(step, hash));
+  return fileSteps.slice(lastNaming + 1).find(({ isRewrite }) => !isRewrite);
 }

@@ -1,6 +1,6 @@
 /** Finds the later step that ended what a step brought about: a share, an entry, a value, or the record as a whole. */
 
-import { feedStepKindOf, legalForceOf } from "@attestry/core/internal/register";
+import { legalForceOf } from "@attestry/core/internal/register";
 import {
   type Change,
   type Hash,
@@ -9,7 +9,7 @@ import {
   type RegisterParty,
   type Rules,
 } from "@attestry/core/register";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import { findReplacement } from "./find-replacement.ts";
 import { changesOn } from "./mentions.ts";
 
@@ -41,11 +41,9 @@ export function findStepEnding(
   if (closingStep !== undefined && hasEnded && ruleOf(closingStep)?.opens === undefined)
     return { step: closingStep, isPartial: false };
 
-  if (feedStepKindOf(step.parsedStep.name) !== undefined) {
-    // A feed's step names its row, and then any files that it brings. A corrected row leaves the files in force.
-    const fileSteps = laterSteps.filter(
-      ({ parsedStep }) => feedStepKindOf(parsedStep.name) && parsedStep.instruments.length > 1,
-    );
+  if (step.origin === "feed") {
+    // A corrected row leaves the files in force.
+    const fileSteps = laterSteps.filter(({ origin, documents }) => origin === "feed" && documents.length > 0);
     const replacement = findReplacement(fileSteps, document);
     if (replacement !== undefined) return { step: replacement, isPartial: false };
   }
@@ -60,7 +58,7 @@ export function findStepEnding(
   );
   const fields = new Set(recipients.size + entries.size === 0 ? setFields : []);
   let lastEndingStep: HistoryStep | undefined;
-  for (const laterStep of laterSteps.filter(({ parsedStep }) => !isIndexCorrection(parsedStep.name))) {
+  for (const laterStep of laterSteps.filter((candidate) => !isIndexCorrection(candidate))) {
     const changes = changesOf(laterStep);
     const rule = ruleOf(laterStep);
     for (const [, operation] of changes) {
@@ -84,7 +82,8 @@ export function findStepEnding(
   return lastEndingStep && { step: lastEndingStep, isPartial };
 }
 
-const isIndexCorrection = (name: string): boolean => name === "correct-index" || feedStepKindOf(name) !== undefined;
+const isIndexCorrection = ({ origin, parsedStep }: HistoryStep): boolean =>
+  origin === "feed" || parsedStep.name === "correct-index";
 
 function recipientsOf(change: Change): RegisterParty[] {
   if (change.verb === "open") return change.holders.map(({ party }) => party);

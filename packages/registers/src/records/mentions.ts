@@ -1,4 +1,5 @@
 /** Every name and value that a record has or once had, by its hashes. It decrypts nothing, and knows no viewer. */
+
 import {
   type Change,
   type Hash,
@@ -9,7 +10,7 @@ import {
   type Step,
 } from "@attestry/core/register";
 import { isOutlineField } from "../fields/place-fields.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 
 /** A step that sets these fields has their values as its kind and its day, such as a deed from an old book. */
 export const kindField = "kind";

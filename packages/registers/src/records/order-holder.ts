@@ -1,10 +1,11 @@
 /** Decides whether a request shows that its sender has an order's paper. */
+
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { AttestryError, decodeHex, encodeUtf8 } from "@attestry/core";
 import { type Hash, isPublicRegister, type Rules } from "@attestry/core/register";
 import { findNewestEntry } from "@attestry/notary/internal/log";
+import type { HistoryStep } from "../model/history-step.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { isAncillary } from "./order-status.ts";
 

@@ -1,4 +1,5 @@
 /** What has become of a court's order, as the holder of one of its documents learns it (docs/format/standing.md#court-orders). */
+
 import type { OrderStatus } from "@attestry/core/client";
 import {
   captionFields,
@@ -6,10 +7,7 @@ import {
   isEndedOrderState,
   isExpiredOn,
   isExtension,
-  isImportStepName,
-  isRewriteStep,
   orderSteps,
-  paperHashesOf,
   removedState,
   sealKind,
   servedOnField,
@@ -20,7 +18,7 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { allows, type Change, type RecordState, type Rules, type StepRule, valuesIn } from "@attestry/core/register";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { describeService, type ServiceEvent } from "./order-service.ts";
 import { lastDayOf } from "./record-expiry.ts";
@@ -58,7 +56,7 @@ export async function readOrderOutcome(
   const zone = context.timeZone ?? "UTC";
   const ruleOf = ({ parsedStep }: HistoryStep) => rules.steps[parsedStep.name];
   const dayOf = (step: HistoryStep | undefined): string | undefined =>
-    step === undefined || isImportStepName(step.parsedStep.name)
+    step === undefined || step.isImported
       ? undefined // an import does not say when something happened
       : formatLocalDay(step.registeredStep.entered, zone);
   const serviceIds = listEntryIds(history, serviceKind);
@@ -67,11 +65,11 @@ export async function readOrderOutcome(
   const isReinstatement = ({ parsedStep }: HistoryStep): boolean => parsedStep.name === orderSteps.reinstate;
   const termsOf = ({ parsedStep }: HistoryStep) =>
     parsedStep.change.filter((one) => !isBesideTerms(rules, one, besideIds));
-  const hasPaper = ({ parsedStep }: HistoryStep): boolean => paperHashesOf(parsedStep).length > 0;
+  const hasPaper = ({ documents }: HistoryStep): boolean => documents.length > 0;
   const changesTerms = (step: HistoryStep): boolean => {
     const rule = ruleOf(step);
     if (rule === undefined || step === history[0] || !allows(rule, "set", rules.expires)) return false;
-    if (isRewriteStep(step.parsedStep)) return false;
+    if (step.isRewrite) return false;
     if (isReinstatement(step)) return step.parsedStep.change.some(setsLastDay);
     if (step.parsedStep.change.length > 0) return termsOf(step).length > 0;
     // The first file that an export brings for an imported order is the order itself.

@@ -1,12 +1,11 @@
 /** A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy. */
-import { isRewriteStep, voidLinkKind } from "@attestry/core/internal/register";
+import { parseStepMeaning, voidLinkKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
 import { findAllEntries } from "@attestry/notary/internal/log";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { NewStep } from "../store/state/draft-changes.ts";
 import { type LoggedPaper, replaced } from "../store/state/paper-endings.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
-import { setsScan } from "./scan-hashes.ts";
 import { isOrderPublic, readVoidingOrder } from "./voiding-order.ts";
 
 /** Anybody can ask for copies, so a record may have any number. */
@@ -22,7 +21,8 @@ export async function findOutdatedCopies(
   recordAfter: RecordState,
 ): Promise<NewStep["voiding"]> {
   const { register, number, links } = recordAfter;
-  const isRescan = application.step.version > 0 && setsScan(application.step) && !isRewriteStep(application.step);
+  const { setsScan, isRewrite } = parseStepMeaning(application.step);
+  const isRescan = application.step.version > 0 && setsScan && !isRewrite;
   if (
     !(isRescan || links.some(({ kind }) => kind === voidLinkKind)) ||
     !tx.ruleBook.history(register).some(({ rules }) => isPublicRegister(rules))

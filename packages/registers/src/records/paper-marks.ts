@@ -1,7 +1,7 @@
 /** What a paper's statement says of its force (docs/format/standing.md). The log is public, so that is only what is public. */
 import { sha256 } from "@attestry/core";
 import { type StandingMarks, standingSubjects } from "@attestry/core/internal/proofs";
-import { forceOf, hasCounterSteps } from "@attestry/core/internal/register";
+import { forceOf } from "@attestry/core/internal/register";
 import { endOfDay } from "@attestry/core/internal/time-zone";
 import { isGranted, type RecordState } from "@attestry/core/register";
 import { readProfile } from "../store/state/profile-store.ts";
@@ -27,11 +27,11 @@ export async function readPaperSubjects(
   const isLandWithoutParcels =
     isPublic &&
     record.parcels.length === 0 &&
-    !hasCounterSteps(rules) &&
+    rules.kind !== "recorder" &&
     (await readProfile(context, record.register)).parts["parcels"] !== undefined;
   const marks: StandingMarks = {
     ...(isPublic && { force: forceOf(rules, record.state) }),
-    ...(isPublic && hasCounterSteps(rules) && { isInstrument: true }),
+    ...(isPublic && rules.kind === "recorder" && { isInstrument: true }),
     ...(isLandWithoutParcels && { isLand: true }),
     ...(isPublic && isGranted(grants, "parcels") && listDigest && { list: listDigest }),
     ...(lastDay && Number.isInteger(endsAt) && { term: { lastDay, endsAt } }),

@@ -1,7 +1,7 @@
 /** The names and values of a record's history, as far as they are granted. */
 
 import type { StepChange } from "@attestry/core/client";
-import { counterDataFields, feedStepKindOf, isHidingStep, isImportStepName } from "@attestry/core/internal/register";
+import { counterDataFields, isHidingStep, parseStepName } from "@attestry/core/internal/register";
 import {
   type Change,
   type Grants,
@@ -19,9 +19,9 @@ import { isRespelling } from "../fields/names/respelling.ts";
 import { isFieldGranted, isOutlineField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";
 import { holdsName } from "../fields/search-words.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import type { ValueOpening } from "../store/secrets/secrets.ts";
 import { importedHashesOf } from "../store/state/imported-step.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { findHiddenValues } from "./audience/former-values.ts";
 import { changesOn, createNameHashLookup, holderRole, listMentions, type Mention, textField } from "./mentions.ts";
@@ -63,7 +63,7 @@ async function decryptHistoryValues(
   for (const { number, parsedStep } of absentHashes.size === 0 ? [] : history) {
     const suppliedHashes = importedHashesOf(parsedStep.change).filter((hash) => absentHashes.has(hash));
     if (suppliedHashes.length === 0) continue;
-    if (!isImportStepName(parsedStep.name))
+    if (!parseStepName(parsedStep.name).isImported)
       await secrets?.decryptAll(suppliedHashes, { register: record.register, number });
     else
       await secrets?.decryptAll(suppliedHashes, undefined, [
@@ -126,7 +126,7 @@ export async function decryptMentions(
     );
   });
   const respellings = mentions.flatMap(({ source, role, hashes }): MentionText[] => {
-    const hash = hashes.find((candidate) => feedStepKindOf(hidden.get(candidate) ?? "") === "correction");
+    const hash = hashes.find((candidate) => parseStepName(hidden.get(candidate) ?? "").feedKind === "correction");
     const text = source === "field" ? values.readField(hash) : values.readName([hash]);
     if (text === undefined) return [];
     const present = mentionTexts.find(

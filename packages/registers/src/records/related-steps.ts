@@ -1,7 +1,8 @@
 /** The steps that determine a record's state: its own and those of its predecessors. */
+
 import { AttestryError } from "@attestry/core";
 import { recordsOf } from "@attestry/core/register";
-import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 
 /**
  * In the order of the log.

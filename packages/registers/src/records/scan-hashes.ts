@@ -1,6 +1,6 @@
 /** How a step names a counter's scan, so that its hash confirms no guess at a hidden part (docs/format/register.md). */
 import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { fieldDigest, type Grants, type Hash, isGranted, type RecordState, type Step } from "@attestry/core/register";
+import { fieldDigest, type Grants, type Hash, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 export interface ScanHashes {
@@ -34,7 +34,3 @@ export async function maySeeScanHash(context: ReadContext, record: RecordState, 
     (await (await context.loadSecrets()).decryptAll([copyDigest], undefined, [record]))(copyDigest)?.value === "whole"
   );
 }
-
-/** Whether the step gives an instrument its scan, or another one. */
-export const setsScan = ({ change }: Pick<Step, "change">): boolean =>
-  change.some((operation) => operation.verb === "set" && operation.field === "counter-scan");

@@ -7,10 +7,10 @@ import { isGranted, partiesOf, type RecordState, type RegisterParty, recordsOf }
 import { isSameNumber } from "../fields/names/identifiers.ts";
 import { matchParcel, shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
 import { numberWordsOf, searchableFields } from "../fields/search-words.ts";
+import type { HistoryStep } from "../model/history-step.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
 import { readProfile } from "../store/state/profile-store.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { readShownSteps } from "./audience/sealed-original.ts";

@@ -3,7 +3,6 @@
  * a step, so a name counts only if it was given for this record or a predecessor: imported, sent with an application,
  * or that of a key which has signed one of the steps.
  */
-import { isImportStepName } from "@attestry/core/internal/register";
 import { partyOf, type RecordState, type RegisterParty } from "@attestry/core/register";
 import { importedHashesOf } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -22,8 +21,8 @@ export async function decryptSuppliedNames(
   const { reader } = context;
   const steps = await readRelatedSteps(reader, record);
   const hashes = await Promise.all(
-    steps.map(async ({ number, parsedStep, registeredStep }) => {
-      if (isImportStepName(parsedStep.name)) return importedHashesOf(parsedStep.change);
+    steps.map(async ({ number, isImported, parsedStep, registeredStep }) => {
+      if (isImported) return importedHashesOf(parsedStep.change);
       const { supplied = [] } = (await reader.readApplication(record.register, number)) ?? {};
       return [...supplied, ...registeredStep.approvals.map(({ key }) => partyOf(key))];
     }),

@@ -1,10 +1,11 @@
 /** Finds the court's order that has struck an instrument. */
+
 import { voidSubject } from "@attestry/core/internal/proofs";
 import { findVoidingOrder, voidLinkKind } from "@attestry/core/internal/register";
 import { isGranted, isPublicRegister, type RecordState, type Rules } from "@attestry/core/register";
+import type { HistoryStep } from "../model/history-step.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import { endingClaimsOf } from "../store/state/paper-endings.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /**

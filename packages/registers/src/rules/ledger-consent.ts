@@ -5,7 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { needsOfficers } from "@attestry/core/internal/proposal";
-import { beginsLedgerExposure, canWithholdRecords, hasCounterSteps } from "@attestry/core/internal/register";
+import { beginsLedgerExposure, canWithholdRecords } from "@attestry/core/internal/register";
 import { type Missing, missingForAmendment, type RegisterParty, type Rules } from "@attestry/core/register";
 
 /** Whether the register stays off a ledger until its officers approve. An empty one does too, since it will fill. */
@@ -19,7 +19,7 @@ export function missingWithLedgerConsent(current: Rules, next: Rules, signers: r
 }
 
 function describeExposure(rules: Rules): string {
-  const counter = hasCounterSteps(rules) ? " On a ledger, the counter cannot record, correct or shield." : "";
+  const counter = rules.kind === "recorder" ? " On a ledger, the counter cannot record, correct or shield." : "";
   return `The register "${rules.register}" hides records from the public, or can. A ledger shows the number, the steps and the parties' keys of each record that is changed or certified, for good, even if it is sealed, removed or expunged. It shows no names.${counter}`;
 }
 

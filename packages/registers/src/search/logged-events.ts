@@ -2,6 +2,7 @@
  * Finds the steps and erasures in the log, and their rows. The index follows the log and not the tables, so a row that
  * somebody added is not counted, and one that they deleted is noticed as lost.
  */
+
 import { hash } from "node:crypto";
 import { equalBytes, type Statement, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
@@ -10,7 +11,8 @@ import { erasureContentType, stepContentType } from "@attestry/core/register";
 import type { EntryRun, NotaryState } from "@attestry/notary/internal/map";
 import { selectRows } from "@attestry/platform/internal/sql";
 import { type IsAwaited, yieldToRequests } from "@attestry/platform/internal/system";
-import type { RegisterStore, StoredStep } from "../store/register-store.ts";
+import type { StoredStep } from "../model/history-step.ts";
+import type { RegisterStore } from "../store/register-store.ts";
 import { readStepsAt } from "../store/tables/step-queries.ts";
 
 /** One of the notary's steps or erasures. A damaged entry may have been a step, and counts as one without a statement. */

@@ -13,6 +13,8 @@ import type { NotaryState, StoredItem } from "@attestry/notary/internal/map";
 import { selectMax } from "@attestry/platform/internal/sql";
 import { definePageSize, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
+import type { HistoryStep, StoredStep } from "../model/history-step.ts";
+import { parseHistoryStep } from "../model/history-step.ts";
 import { exactRange, lostRowKey, valueKey } from "../store/index/index-keys.ts";
 import type { IndexItem } from "../store/index/segment.ts";
 import {
@@ -22,10 +24,9 @@ import {
   openSegments,
   type SegmentList,
 } from "../store/index/segment-list.ts";
-import type { RegisterStore, StoredStep } from "../store/register-store.ts";
+import type { RegisterStore } from "../store/register-store.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import { emptyIfThrows } from "../store/state/index-updater.ts";
-import { type HistoryStep, parseHistoryStep } from "../store/state/prove-history.ts";
 import type { SearchIndex } from "../store/state/search-index.ts";
 import { readNewestStep, readStepsAt, scanSteps } from "../store/tables/step-queries.ts";
 import { digestsOf, withoutErased } from "./erased-values.ts";

@@ -2,6 +2,7 @@
  * Finds the keys under which steps are indexed. A record's newest step gets the words of the record's whole history, so
  * one entry has all that a search may combine.
  */
+
 import { isByName, isDay, type RecordState, recordsOf } from "@attestry/core/register";
 import { type IsAwaited, yieldToRequests } from "@attestry/platform/internal/system";
 import { parseName } from "../fields/names/compare-names.ts";
@@ -10,13 +11,14 @@ import { shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
 import { isLocationField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";
 import { numberWordsOf, searchableWordsOf } from "../fields/search-words.ts";
+import type { HistoryStep } from "../model/history-step.ts";
+import { parseHistoryStep } from "../model/history-step.ts";
 import { dayField, findSetDigest, kindField, listMentions, type Mention } from "../records/mentions.ts";
 import { documentKey, indexKeyOf, linkKey, timeKey, valueKey } from "../store/index/index-keys.ts";
 import { encodeEntries, type IndexItem } from "../store/index/segment.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import { emptyIfThrows } from "../store/state/index-updater.ts";
-import { type HistoryStep, parseHistoryStep } from "../store/state/prove-history.ts";
 import { readItems } from "../store/tables/item-kinds.ts";
 import { readHistories } from "../store/tables/step-queries.ts";
 

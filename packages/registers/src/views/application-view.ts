@@ -2,7 +2,7 @@
 
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
-import { canHideRecords, findRequiredApprovers, hasCounterSteps } from "@attestry/core/internal/register";
+import { canHideRecords, findRequiredApprovers } from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -129,7 +129,7 @@ async function findUnsealedRelation(
 
 /** An application has the names and values of its record, so they are withheld with that. */
 async function readPublicGrantsOnStep(context: ReadContext, rules: Rules, step: Step): Promise<Grants> {
-  if (!hasCounterSteps(rules) && !wasEverFed(context, rules.register)) return rules.visibility.public;
+  if (rules.kind !== "recorder" && !wasEverFed(context, rules.register)) return rules.visibility.public;
   const readGrants = async (): Promise<Grants> => {
     const record = await context.reader.readRecord(rules.register, step.record);
     return record === undefined

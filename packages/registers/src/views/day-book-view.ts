@@ -5,10 +5,11 @@
 
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
-import { feeCorrectionStepName, hasCounterSteps, isImportStepName, parseBill } from "@attestry/core/internal/register";
+import { feeCorrectionStepName, parseBill, parseStepName } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { type Grants, isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import type { HistoryStep } from "../model/history-step.ts";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { isSealedFrom } from "../records/audience/viewer-grants.ts";
@@ -19,7 +20,6 @@ import { kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";
 import type { KeyRange } from "../store/index/segment-list.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
 import { checkDays } from "./search-register.ts";
@@ -45,7 +45,7 @@ function withoutImports({ searchIndex }: ReadContext, range: KeyRange): KeyRange
   const ranges: [string, string][] = [];
   let openRange: [string, string] | undefined;
   for (const key of [...searchIndex.count(range).keys()].sort()) {
-    if (isImportStepName(parseTimeKey(key).name)) openRange = undefined;
+    if (parseStepName(parseTimeKey(key).name).isImported) openRange = undefined;
     else if (openRange !== undefined) openRange[1] = key;
     else {
       openRange = [key, key];
@@ -57,7 +57,7 @@ function withoutImports({ searchIndex }: ReadContext, range: KeyRange): KeyRange
 
 /** At a counter, a correction that makes a document a deed is not one more deed. */
 function kindOfStep(rules: Rules, name: string, kind: string | undefined): string {
-  return kind && (name === "record" || !hasCounterSteps(rules)) ? kind : name;
+  return kind && (name === "record" || rules.kind !== "recorder") ? kind : name;
 }
 
 /** The bill of a step that charges fees. A correction also has what was charged before it. */
@@ -94,7 +94,7 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
     const { reader, searchIndex } = context;
     const { range, start, days } = resolveDays(context, view, query);
     const isCaughtUp = await searchIndex.catchUp();
-    const ranges = hasCounterSteps(view.rules) ? withoutImports(context, range) : [range];
+    const ranges = view.rules.kind === "recorder" ? withoutImports(context, range) : [range];
     const entries = searchIndex.find([ranges], { after: query.after, maxCount: pageSize + 1 });
     const page = entries.slice(0, pageSize);
     const storedSteps = await searchIndex.readStepsAt(page);
@@ -170,7 +170,7 @@ export function countSteps(
     let imported = 0;
     for (const [key, count] of context.searchIndex.count(range)) {
       const { time, name, kind: indexedKind } = parseTimeKey(key);
-      if (isImportStepName(name) && hasCounterSteps(view.rules)) {
+      if (parseStepName(name).isImported && view.rules.kind === "recorder") {
         imported += count;
         continue;
       }

@@ -1,6 +1,5 @@
 /** What a paper lists of other records. It is passed on, so it has only what the public may see. */
 import type { LaterInstrument, RegisterRecord } from "@attestry/core/client";
-import { hasCounterSteps } from "@attestry/core/internal/register";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { ExtractLists } from "../records/extracts/issue-extract.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -19,7 +18,7 @@ export async function listPublicLaterInstruments(
 
 export async function readExtractLists(context: ReadContext, record: RegisterRecord): Promise<ExtractLists> {
   const { register, number } = record;
-  if (!hasCounterSteps(context.ruleBook.current(register).rules))
+  if (context.ruleBook.current(register).rules.kind !== "recorder")
     return { parcelIndexes: await listParcelIndexes(context, record) };
   return { parcelIndexes: [], laterInstruments: await listPublicLaterInstruments(context, register, number) };
 }

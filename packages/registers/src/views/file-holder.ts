@@ -1,21 +1,20 @@
 /** What a register of proofs only tells whoever has one of its files: the step that names it, and what has ended it. */
-import { confirmsFiles, feedStepKindOf, publishableGrantsOf } from "@attestry/core/internal/register";
+
+import { confirmsFiles, publishableGrantsOf } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type Rules } from "@attestry/core/register";
+import type { HistoryStep } from "../model/history-step.ts";
 import { maySealOriginals, parentFields } from "../records/audience/sealed-original.ts";
 import { fieldsSetBy } from "../records/earlier-fields.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** What the proof of a step and its standing need. It has no value and no name. */
 const proofGrants: Grants = ["record", "state", "step", "holders", "entries", "parcels", "links", "field names"];
 
 /** Whether the step's files are confirmed: a feed has brought them, or the step would be public. */
-export function confirmsFilesOf(rules: Rules, step: string): boolean {
+export function confirmsFilesOf(rules: Rules, { origin, feedKind, parsedStep }: HistoryStep): boolean {
   // The step's name would tell of the adoption.
-  if (feedStepKindOf(step) === "adoption") return false;
-  return (
-    confirmsFiles(rules) && (feedStepKindOf(step) !== undefined || isGranted(publishableGrantsOf(rules), "step", step))
-  );
+  if (feedKind === "adoption") return false;
+  return confirmsFiles(rules) && (origin === "feed" || isGranted(publishableGrantsOf(rules), "step", parsedStep.name));
 }
 
 /**

@@ -2,14 +2,7 @@
 
 import { encodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import {
-  confirmsFiles,
-  endReasonOfStep,
-  forceOf,
-  hasCounterSteps,
-  keepsOrders,
-  paperHashesOf,
-} from "@attestry/core/internal/register";
+import { confirmsFiles, endReasonOfStep, forceOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Grants,
@@ -20,6 +13,7 @@ import {
   recordsOf,
 } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import type { HistoryStep } from "../model/history-step.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
@@ -29,9 +23,8 @@ import { findDispute } from "../records/find-dispute.ts";
 import { findReplacement } from "../records/find-replacement.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
 import { findOrdersOfKey } from "../records/order-holder.ts";
-import { computeScanHashes, maySeeScanHash, type ScanHashes, setsScan } from "../records/scan-hashes.ts";
+import { computeScanHashes, maySeeScanHash, type ScanHashes } from "../records/scan-hashes.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { asFileHolder, confirmsFilesOf, precedesNewParent } from "./file-holder.ts";
@@ -81,18 +74,15 @@ export async function findStepsByDocument(
     );
     const entries = searchIndex.find([keys], { maxCount: maxCandidates });
     const candidates = await searchIndex.readLoggedStepsAt(entries);
-    const orderSteps = keepsOrders(view.rules)
-      ? candidates.filter(({ parsedStep }) => paperHashesOf(parsedStep).includes(hash))
-      : [];
+    const orderSteps =
+      view.rules.kind === "court" ? candidates.filter(({ documents }) => documents.includes(hash)) : [];
     allOrderSteps.push(...orderSteps);
     const copiedOrders = key === undefined ? [] : await findOrdersOfKey(context, view.rules, orderSteps, hash, key);
     for (const candidate of candidates) {
       if (steps.length >= maxSteps) break;
       const hasCopy = copiedOrders.includes(candidate.parsedStep.record);
       if (copiedOrders.length > 0 && !hasCopy) continue;
-      const stepContext = confirmsFilesOf(view.rules, candidate.parsedStep.name)
-        ? asFileHolder(context, register)
-        : context;
+      const stepContext = confirmsFilesOf(view.rules, candidate) ? asFileHolder(context, register) : context;
       const stepView = createRegisterView(stepContext, register, view.viewer);
       const pendingStep = orderSteps.includes(candidate)
         ? showOrderPaper(stepContext, stepView, candidate, hash, hasCopy)
@@ -199,9 +189,8 @@ interface StepInRecord {
 
 /** The position of the first later step that gave the instrument another file, or -1 if it has this step's file now. */
 function findReplacingScan({ history, index }: StepInRecord, saltedHash: Hash): number {
-  const isOtherScan = ({ parsedStep }: HistoryStep): boolean =>
-    setsScan(parsedStep) && !parsedStep.instruments.includes(saltedHash);
-  const lastScan = history.findLast(({ parsedStep }) => setsScan(parsedStep));
+  const isOtherScan = ({ setsScan, documents }: HistoryStep): boolean => setsScan && !documents.includes(saltedHash);
+  const lastScan = history.findLast(({ setsScan }) => setsScan);
   if (lastScan === undefined || !isOtherScan(lastScan)) return -1;
   return history.findIndex((step, position) => position > index && isOtherScan(step));
 }
@@ -236,7 +225,7 @@ async function describeOutcome(
   document: Hash,
 ): Promise<StepOutcome> {
   const { rules } = view;
-  if (hasCounterSteps(rules)) {
+  if (rules.kind === "recorder") {
     if (!isGranted(grants, "links")) return { incomplete: true };
     const fate = await findInstrumentFate(context, view, record, history, grants);
     const { ending } = fate;
@@ -248,7 +237,7 @@ async function describeOutcome(
       isRemoved(context, record) &&
       history.findLast(({ parsedStep }) => rules.steps[parsedStep.name]?.to === record.state);
     if (removal) return { ending: { step: removal, details: { reason: "revoked" } } };
-    const scanSteps = history.slice(index + 1).filter(({ parsedStep }) => setsScan(parsedStep));
+    const scanSteps = history.slice(index + 1).filter(({ setsScan }) => setsScan);
     const replacingStep = scan === false ? undefined : findReplacement(scanSteps, scan.saltedHash);
     if (replacingStep !== undefined) return { ending: { step: replacingStep, details: { reason: "replaced" } } };
     const dispute = scan === false ? {} : await findDispute(context, scan.hash);

@@ -1,10 +1,11 @@
 /** What is on record about an instrument at a recorder's counter (docs/format/standing.md). */
+
 import type { LaterInstrument, RecordStanding } from "@attestry/core/client";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
+import type { HistoryStep } from "../model/history-step.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { decideEffect } from "../records/instrument-effect.ts";
 import { findVoidingStep, readVoidingOrder } from "../records/voiding-order.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { describeLaterInstruments, findLaterInstruments, hidesParcel } from "./later-instruments.ts";

@@ -1,5 +1,5 @@
 /** Finds the instruments of a recorder's index that name a parcel. The index only suggests, so finding none proves nothing. */
-import { hasCounterSteps, parcelRole } from "@attestry/core/internal/register";
+import { parcelRole } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import { matchParcel, parcelKeysOf } from "../fields/names/parcel-numbers.ts";
 import { numberWordsOf } from "../fields/search-words.ts";
@@ -43,12 +43,12 @@ const maxCandidates = 2000;
 export function listInstrumentRegisters({ ruleBook }: ReadContext): string[] {
   return ruleBook.registers.filter((register) => {
     const { rules } = ruleBook.current(register);
-    return hasCounterSteps(rules) && rules.entries[parcelRole] !== undefined;
+    return rules.kind === "recorder" && rules.entries[parcelRole] !== undefined;
   });
 }
 
 export async function isLandRegister(context: ReadContext, register: string): Promise<boolean> {
-  if (hasCounterSteps(context.ruleBook.current(register).rules)) return false;
+  if (context.ruleBook.current(register).rules.kind === "recorder") return false;
   return (await readProfile(context, register)).parts["parcels"] !== undefined;
 }
 

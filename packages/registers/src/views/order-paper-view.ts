@@ -2,6 +2,7 @@
  * What the holder of a court order's paper learns. A sealed protective order is still in force, so its paper answers as
  * any other does, and does not say that it is sealed. An expunged order answers nobody.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
@@ -9,12 +10,12 @@ import { isExpunged, isSealed } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import type { HistoryStep } from "../model/history-step.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
 import { isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { isHashPublished } from "../records/order-holder.ts";
 import { isAncillary, type OrderOutcome, readCaption, readOrderOutcome } from "../records/order-status.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
 
@@ -33,7 +34,7 @@ export async function showOrderPaper(
   const history = await context.reader.readSteps(register, record.number);
   const index = history.findIndex(({ entry }) => entry === candidate.entry);
   const step = history[index];
-  if (step === undefined || !step.parsedStep.instruments.includes(hash)) return undefined;
+  if (step === undefined || !step.documents.includes(hash)) return undefined;
   return view.describeRecords([record], async ([grants = []]) => {
     // An order that is only confidential was promised to tell nobody, and a published hash proves nothing.
     const isHidden = !hasCopy && !isGranted(grants, "state", record.state);

@@ -6,7 +6,6 @@ import type { ParcelIndex, ParcelInstrument } from "@attestry/core/client";
 import {
   confirmsFiles,
   feeCorrectionStepName,
-  feedStepKindOf,
   forceOf,
   localize,
   type Profile,
@@ -103,7 +102,7 @@ async function listFormerSpans({ reader }: ReadContext, { register, number }: Re
 
 async function listRemovalChanges({ reader }: ReadContext, { register, number }: RecordState): Promise<IndexChange[]> {
   return (await reader.readSteps(register, number))
-    .filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) === "removal")
+    .filter(({ feedKind }) => feedKind === "removal")
     .map(({ entry, registeredStep }) => ({ entryIndex: entry, at: toIsoTime(registeredStep.entered) }));
 }
 

@@ -3,7 +3,7 @@
  * only what the status of its extracts says to everybody.
  */
 import type { RecordStanding } from "@attestry/core/client";
-import { forceOf, hasCounterSteps } from "@attestry/core/internal/register";
+import { forceOf } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import { type Grants, type Hash, isGranted, type RecordState, recordSubject } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
@@ -83,7 +83,7 @@ async function describeVisible(
   }
   const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
   const doubt = !isConfirmed && ({ incomplete: true } as const);
-  if (!hasCounterSteps(rules)) {
+  if (rules.kind !== "recorder") {
     const lists = isGranted(grants, "parcels") ? await readParcelIndexes(context, record) : undefined;
     const instrumentsChanged = lists && (await findInstrumentsChanged(context, record, lists));
     const isIncomplete = lists?.isSettled === false;

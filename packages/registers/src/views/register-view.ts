@@ -18,7 +18,7 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
-import { canHideRecords, hasCounterSteps, isExpunged } from "@attestry/core/internal/register";
+import { canHideRecords, isExpunged } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -228,7 +228,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     record: RecordState,
     fields: RegisterRecord["fields"],
   ): Promise<RegisterRecord["fields"]> {
-    const copy = hasCounterSteps(rules) && fields.find(({ name, value }) => name === "copy" && value !== undefined);
+    const copy = rules.kind === "recorder" && fields.find(({ name, value }) => name === "copy" && value !== undefined);
     const isWithheld = isGranted(viewerGrants, "field") ? awaitsRelease : isImageWithdrawn;
     if (!copy || !(await isWithheld(context, record))) return fields;
     return fields.map((field) => (field === copy ? { ...field, value: "withheld" } : field));
@@ -299,11 +299,11 @@ export function createRegisterView(context: ReadContext, register: string, viewe
         ...(voidedBy !== undefined && { voidedBy }),
         ...(await markReview(record, recordGrants)),
       };
-      if (hasCounterSteps(rules) && isGranted(universalGrants, "names") && !isGranted(recordGrants, "names")) {
+      if (rules.kind === "recorder" && isGranted(universalGrants, "names") && !isGranted(recordGrants, "names")) {
         const { kind, day } = matchReason ?? {};
         return markAsShown({ ...summary, ...(kind && { kind }), ...(day && { day }), isRestricted: true });
       }
-      const lines = matchReason && hasCounterSteps(rules) && (await readIndexLines(context, record, recordGrants));
+      const lines = matchReason && rules.kind === "recorder" && (await readIndexLines(context, record, recordGrants));
       return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...(lines && { lines }), ...matchReason });
     },
     async describeRecords(records, describe) {

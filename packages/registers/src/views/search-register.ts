@@ -2,12 +2,7 @@
 
 import { AttestryError, tidyText } from "@attestry/core";
 import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/client";
-import {
-  canHideRecords,
-  confirmsFiles,
-  hasCounterSteps,
-  normalizeRecordNumber,
-} from "@attestry/core/internal/register";
+import { canHideRecords, confirmsFiles, normalizeRecordNumber } from "@attestry/core/internal/register";
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
 import { matchParcel } from "../fields/names/parcel-numbers.ts";
 import { isLocationField } from "../fields/place-fields.ts";
@@ -121,7 +116,8 @@ export async function searchRegister(
     await addHits(await searchByNumber(context, query, limit));
   const hits = await matchRecords(context, exactMatches, query, true);
   await addHits(hits);
-  if (usesIndex && hasCounterSteps(rules) && /\d/.test(text)) await addHits(await searchByLand(context, view, query));
+  if (usesIndex && rules.kind === "recorder" && /\d/.test(text))
+    await addHits(await searchByLand(context, view, query));
   const isNumberMatch =
     hits.some(({ record }) => results.has(record.number)) && exactMatches.length <= limit && /^\S*\d\S*$/.test(text);
   if (!usesIndex || isNumberMatch || results.size > limit) return buildResult();
@@ -191,7 +187,7 @@ export async function findLinkingRecords(
         );
         if (link === undefined || !isGranted(grants, "links")) return undefined;
         // The link would tie a restricted instrument to the people whom the other one names.
-        if (hasCounterSteps(view.rules) && isRestrictedFor(view, grants)) return undefined;
+        if (view.rules.kind === "recorder" && isRestrictedFor(view, grants)) return undefined;
         const mentions = await decryptMentions(context, record, [], grants, new Set([kindField]));
         const recordKind = mentions.find(({ source }) => source === "field")?.text;
         return { register: otherRegister, record: record.number, kind: link.kind, ...(recordKind && { recordKind }) };

@@ -1,7 +1,8 @@
 /** An adoption that was made in the office's own system. Its export shows only that a birth's parent has changed. */
+
 import type { FeedDifference, OldRecord } from "@attestry/core/client";
 import type { ChangeDraft } from "@attestry/core/internal/draft";
-import { clearOriginal, feedStepKindOf, feedStepNameOf, sealsOriginal } from "@attestry/core/internal/register";
+import { clearOriginal, feedStepNameOf, parseStepName, sealsOriginal } from "@attestry/core/internal/register";
 import { type Change, hidesLink, type Rules, valuesIn } from "@attestry/core/register";
 import { parentFields } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
@@ -19,7 +20,8 @@ export function createAdoptionStep(
   states: readonly string[],
   change: readonly string[],
 ): Record<string, object> {
-  const [, own] = Object.entries(steps).find(([name, rule]) => !feedStepKindOf(name) && sealsOriginal(rule)) ?? [];
+  const [, own] =
+    Object.entries(steps).find(([name, rule]) => parseStepName(name).origin !== "feed" && sealsOriginal(rule)) ?? [];
   const from = states.filter((state) => own?.from.includes(state));
   if (own === undefined || from.length === 0) return {};
   // A sealing step must end every entry that it may end, and a mark such as "deceased" outlasts an adoption.

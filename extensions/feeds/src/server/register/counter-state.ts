@@ -1,15 +1,10 @@
 /** Decides whether a followed register's counter may give out numbers: never those of the office's own system. */
+
 import type { FeedState } from "@attestry/core/client";
-import {
-  feedStepKindOf,
-  formatSeriesNumber,
-  isImportStepName,
-  type NumberSeries,
-  parseSeriesNumber,
-} from "@attestry/core/internal/register";
+import { formatSeriesNumber, type NumberSeries, parseSeriesNumber } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import { findHighestCount, seriesOf, yearOf } from "@attestry/registers/internal/counter";
-import type { ReadContext } from "@attestry/registers/internal/store";
+import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { FeedStore, StoredFeed } from "../store/feed-store.ts";
 import { approvesFeed } from "./feed-rules.ts";
 
@@ -35,10 +30,10 @@ async function findLastOpening(
   context: ReadContext,
   register: string,
   series: NumberSeries,
-): Promise<string | undefined> {
+): Promise<HistoryStep | undefined> {
   const count = await findHighestCount(context, register, series);
   if (count === 0) return undefined;
-  return (await context.reader.readSteps(register, formatSeriesNumber(series, count)))[0]?.parsedStep.name;
+  return (await context.reader.readSteps(register, formatSeriesNumber(series, count)))[0];
 }
 
 /** @throws UNAVAILABLE_MISMATCH */
@@ -58,8 +53,8 @@ export async function readCounterState(
   const lastYears = await findLastOpening(context, name, seriesOf(rules, year - 1));
   const opening = (await findLastOpening(context, name, seriesOf(rules, year))) ?? lastYears;
   // Even a mere proposal keeps the counter from continuing the other system's numbers.
-  if (opening !== undefined && isImportStepName(opening)) return "closed";
+  if (opening?.isImported) return "closed";
   if (!isApproved) return "open";
-  if (lastYears !== undefined && feedStepKindOf(lastYears) !== undefined) return "closed";
+  if (lastYears?.origin === "feed") return "closed";
   return opening === undefined ? "unused" : "open";
 }

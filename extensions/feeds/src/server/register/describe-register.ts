@@ -1,7 +1,7 @@
 /** What a feed's state says of its register. It follows from the rules in force, whatever the settings ask for. */
 import type { FeedState } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { hasCounterSteps, publicationOf } from "@attestry/core/internal/register";
+import { publicationOf } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { listProposals } from "@attestry/registers/internal/applications";
 import { type ReadContext, skipMismatch } from "@attestry/registers/internal/store";
@@ -37,7 +37,7 @@ export async function describeRegister(
   const proposed = approved && approved === feed.definitions.at(-1) && (await findRenewal(context, approved));
   // Damage stops the counter too, and must not hide the feed's alarms.
   const counter =
-    hasCounterSteps(rules) && (await readCounterState(context, store, feed).catch(skipMismatch("closed" as const)));
+    rules.kind === "recorder" && (await readCounterState(context, store, feed).catch(skipMismatch("closed" as const)));
   return {
     publication: { shows, needsChoice: shows !== "proofs" && isUnsettled },
     ...(counter && { counter }),

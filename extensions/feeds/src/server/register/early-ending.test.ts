@@ -42,7 +42,7 @@ testCases(
       false,
     ],
     "not in a register that keeps no orders": [
-      { change: toLastDay("2026-12-30"), ruleChanges: { entries: {} } },
+      { change: toLastDay("2026-12-30"), ruleChanges: { kind: "general" } },
       false,
     ],
     "by calling it ended": [{ change: toState("ended") }, true],

@@ -1,6 +1,6 @@
 /** Finds the rows that would do to a live order what the notary refuses as a slip when somebody types it. */
 import type { FeedDifference } from "@attestry/core/client";
-import { isEndedOrderState, keepsOrders, orderSteps } from "@attestry/core/internal/register";
+import { isEndedOrderState, orderSteps } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import type { Rules } from "@attestry/core/register";
 import { findOrderSlip } from "@attestry/registers/internal/applications";
@@ -14,7 +14,7 @@ export function endsOrderEarly(
   { record, values }: StoredRecord,
   differences: readonly FeedDifference[],
 ): boolean {
-  if (!keepsOrders(rules) || isEndedOrderState(rules, record.state)) return false;
+  if (rules.kind !== "court" || isEndedOrderState(rules, record.state)) return false;
   const { expires = "" } = rules;
   const state = differences.find(({ part }) => part === "state")?.after ?? record.state;
   const lastDay = differences.find(({ part, name }) => part === "field" && name === expires)?.after;

@@ -1,7 +1,6 @@
 /** An office's own system keeps a paper that was erased here, and may export it again with other bytes. */
-import { feedStepKindOf, hasCounterSteps, paperHashesOf } from "@attestry/core/internal/register";
 import type { Hash, RecordState, Rules } from "@attestry/core/register";
-import { findRecordedScan, readValueSetBy, scanSubjectOf, setsScan } from "@attestry/registers/internal/records";
+import { findRecordedScan, readValueSetBy, scanSubjectOf } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { NewClaim } from "@attestry/vault/internal/papers";
 import type { ItemToWrite } from "../model/feed-target.ts";
@@ -20,11 +19,11 @@ async function mayRestoreScan(
   history: readonly HistoryStep[],
   hashes: readonly Hash[],
 ): Promise<boolean> {
-  const steps = history.filter(({ parsedStep }) => setsScan(parsedStep));
+  const steps = history.filter(({ setsScan }) => setsScan);
   if (steps.length === 0)
     return hasErasedScan(context, (await context.feedFacts?.listAlarmPapers(record.register, record.number)) ?? []);
   for (const step of steps) {
-    if (step !== steps.at(-1) && !hashes.some((hash) => step.parsedStep.instruments.includes(hash))) continue;
+    if (step !== steps.at(-1) && !hashes.some((hash) => step.documents.includes(hash))) continue;
     const id = await readValueSetBy(context, record, [step], "counter-scan");
     const scan =
       id === undefined ? undefined : await findRecordedScan(context, record, scanSubjectOf(record.register, id));
@@ -39,10 +38,9 @@ async function mayRestoreDocument(
   history: readonly HistoryStep[],
   hashes: readonly Hash[],
 ): Promise<boolean> {
-  const fileLists = history
-    .filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined)
-    .map(({ parsedStep }) => paperHashesOf(parsedStep))
-    .filter(({ length }) => length > 0);
+  const fileLists = history.flatMap(({ origin, documents }) =>
+    origin === "feed" && documents.length > 0 ? [documents] : [],
+  );
   const known = hashes.filter((hash) => fileLists.some((files) => files.includes(hash)));
   const replaced = known.length < hashes.length ? (fileLists.at(-1) ?? []) : [];
   for (const hash of new Set([...hashes, ...replaced])) {
@@ -63,7 +61,7 @@ export function mayRestoreErasedPaper(
   history: readonly HistoryStep[],
   hashes: readonly Hash[],
 ): Promise<boolean> {
-  return (hasCounterSteps(rules) ? mayRestoreScan : mayRestoreDocument)(context, record, history, hashes);
+  return (rules.kind === "recorder" ? mayRestoreScan : mayRestoreDocument)(context, record, history, hashes);
 }
 
 /** Several records may get the same scan, so another's erasure can take it while the item's alarm waits. */

@@ -7,14 +7,12 @@ import { AttestryError } from "@attestry/core";
 import {
   counterFields,
   type FeedStepKind,
-  feedStepKindOf,
   feedStepNameOf,
-  hasCounterSteps,
   isEndedOrderState,
   isHidingStep,
-  isImportStepName,
   legalForceOf,
   orderSteps,
+  parseStepName,
   removedState,
   stateOfWord,
 } from "@attestry/core/internal/register";
@@ -64,10 +62,10 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
   const isOwn = (field: string): boolean =>
     isNameField(field) && field !== "name"
       ? true
-      : hasCounterSteps(rules) && field !== "recorded" && counterFields.includes(field);
+      : rules.kind === "recorder" && field !== "recorded" && counterFields.includes(field);
   const ownField = fields.find(isOwn);
   if (ownField !== undefined) throw unfitError(`the notary fills in "${ownField}" itself`);
-  if (hasCounterSteps(rules) && "kind" in rules.fields && !fields.includes("kind"))
+  if (rules.kind === "recorder" && "kind" in rules.fields && !fields.includes("kind"))
     throw unfitError('it needs the field "kind", which decides what is public');
   const unknownKind = listMappedKinds(rules, mapping).find((kind) => !listImportedKinds(rules).includes(kind));
   if (unknownKind !== undefined)
@@ -84,7 +82,7 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
 /** The mapped states, and those that an import or an earlier mapping may have given a record. */
 function listFollowedStates({ states, steps }: Rules, mappedStates: readonly string[]): string[] {
   const earlierStates = Object.entries(steps).flatMap(([name, { to }]) =>
-    isImportStepName(name) || feedStepKindOf(name) !== undefined ? (to ?? []) : [],
+    parseStepName(name).origin === "application" ? [] : (to ?? []),
   );
   return states.filter((state) => state !== removedState && [...mappedStates, ...earlierStates].includes(state));
 }
@@ -107,7 +105,9 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
   const defaultState = rules.steps[importStepName]?.to ?? "";
   const words = [...new Set([defaultState, ...listMappedStates(definition.mapping)])];
   const states = [...new Set(words.map((word) => stateOfWord(rules, word)))];
-  const ownSteps = Object.entries(rules.steps).flatMap(([name, step]) => (feedStepKindOf(name) ? [] : step));
+  const ownSteps = Object.entries(rules.steps).flatMap(([name, step]) =>
+    parseStepName(name).origin === "feed" ? [] : step,
+  );
   const kinds = listMappedKinds(rules, definition.mapping);
   const opening = ["open", "set", "link", ...kinds.map((kind) => `add ${kind}`)];
   // An entry that stops every step ends only with its holder's consent.
@@ -199,7 +199,7 @@ export function withFeedSteps(currentText: string, definition: FeedDefinition): 
   if (file.visibility !== undefined)
     file.visibility = grantFeedSteps(
       file.visibility,
-      Object.keys(steps).filter((name) => feedStepKindOf(name) !== "adoption"),
+      Object.keys(steps).filter((name) => parseStepName(name).feedKind !== "adoption"),
     );
   const nextText = `${JSON.stringify(file, undefined, 2)}\n`;
   const nextRules = parseRules(nextText);

@@ -4,6 +4,7 @@ import { parseRules, type RecordState, type Rules } from "@attestry/core/registe
 import { createLocalPrincipal, type Role } from "../../../../../packages/notary/src/access/roles.ts";
 import type { Registers } from "../../../../../packages/registers/src/registers.ts";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
+import { stubStep } from "../../../../../packages/registers/test-kit/history-step.ts";
 import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
 import { createRegisterTargets } from "./register-target.ts";
@@ -38,7 +39,7 @@ function setUp({ roles = ["registrar"], grants = ["all"], steps = ["feed-entry"]
         reader: {
           readRecords: async () => records,
           scanRecords: async () => ({ records }),
-          readSteps: async () => steps.map((name) => ({ parsedStep: { name } })),
+          readSteps: async () => steps.map((name) => stubStep(name)),
         },
       },
     },
@@ -148,8 +149,9 @@ function openCounter(parcels: readonly { number: string }[] = []) {
   const rules = parseRules(instruments.rules);
   const fields = [{ name: "protected", digest: "ALDER, MONA" }];
   const records = [{ number: "1", fields, holders: [], entries: [], parcels, links: [] }];
-  const parsedStep = { name: "feed-entry", record: "1", change: [], instruments: ["row"] };
-  const steps = [{ entry: 1, parsedStep, registeredStep: { orders: [] } }];
+  const steps = [
+    stubStep("feed-entry", { record: "1", instruments: ["row"] }, { entry: 1, registeredStep: { orders: [] } }),
+  ];
   const context: Stub<Registers["keeper"]["context"]> = {
     now: () => 0,
     ruleBook: { current: () => ({ rules }), history: () => [] },

@@ -1,5 +1,5 @@
 /** A register as a feed's target. */
-import { hasCounterSteps, removedState } from "@attestry/core/internal/register";
+import { removedState } from "@attestry/core/internal/register";
 import { isGranted, parseRules } from "@attestry/core/register";
 import { can, type Principal } from "@attestry/notary/internal/access";
 import type { DocumentVault } from "@attestry/registers/internal/applications";
@@ -30,7 +30,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
 
     async function createWriter(): Promise<Writer> {
       const rules = currentRules();
-      if (!hasCounterSteps(rules)) return { context, register, policy: undefined };
+      if (rules.kind !== "recorder") return { context, register, policy: undefined };
       const profile = await context.profiles.readParsed(register);
       return {
         context,

@@ -3,9 +3,10 @@ import type { OldRecord } from "@attestry/core/client";
 import { parseProfile, referenceLinkKind, removedState } from "@attestry/core/internal/register";
 import { parseRules, partyOf, type RecordState, type Step } from "@attestry/core/register";
 import { testSigner } from "../../../../../packages/core/test-kit/log.ts";
-import type { HistoryStep } from "../../../../../packages/registers/src/store/state/prove-history.ts";
+import type { HistoryStep } from "../../../../../packages/registers/src/model/history-step.ts";
 import type { ReadContext } from "../../../../../packages/registers/src/store/state/register-context.ts";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
+import { stubStep } from "../../../../../packages/registers/test-kit/history-step.ts";
 import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import { parseFeedDefinition } from "../model/feed-definition.ts";
 import type { FeedItem } from "../model/feed-target.ts";
@@ -41,10 +42,12 @@ interface Case {
   readonly isPending?: boolean;
 }
 
-const stepOf = (name: string, step?: Stub<Step>, signed?: Stub<HistoryStep["registeredStep"]>): Stub<HistoryStep> => ({
-  parsedStep: { name, rules: births.rules.hash, change: [], instruments: [], ...step },
-  registeredStep: { approvals: [{ key: notaryKey }], orders: [], ...signed },
-});
+const stepOf = (name: string, step?: Stub<Step>, signed?: Stub<HistoryStep["registeredStep"]>) =>
+  stubStep(
+    name,
+    { rules: births.rules.hash, ...step },
+    { registeredStep: { approvals: [{ key: notaryKey }], orders: [], ...signed } },
+  );
 const setting = (field: string, digest: string): Stub<Step> => ({ change: [{ verb: "set", field, digest }] });
 const entry = stepOf("feed-entry", { ...setting("mother", "Yara"), instruments: ["row", "original"] });
 const adoption = stepOf("feed-adoption", { instruments: ["row", "amended"] });

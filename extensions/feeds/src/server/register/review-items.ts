@@ -1,21 +1,18 @@
 /** Decides, from a record and its history, whether it is a feed's own, and how an export's item differs from it. */
+
 import type { FeedDifference, FeedObstacle, FeedRefusal } from "@attestry/core/client";
 import {
-  feedStepKindOf,
   feedStepNameOf,
-  hasCounterSteps,
   isEndedOrderState,
-  isImportStepName,
-  keepsOrders,
   kindFields,
-  paperHashesOf,
+  namesFile,
   removedState,
   stateOfWord,
 } from "@attestry/core/internal/register";
 import { isByName, partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { findRecordFault, type ImportRefusal, readComparisons } from "@attestry/registers/internal/applications";
-import { confidentialityOf, decryptNames, findSeals, readAccess, setsScan } from "@attestry/registers/internal/records";
+import { confidentialityOf, decryptNames, findSeals, readAccess } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
 import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
@@ -47,11 +44,10 @@ export function toRefusal({ reason, field, why }: ImportRefusal): FeedRefusal {
 }
 
 /** Whether the record was imported or fed. A feed follows no record that was made here. */
-export const isFromOutside = ([first]: readonly HistoryStep[]): boolean =>
-  isImportStepName(first?.parsedStep.name ?? "");
+export const isFromOutside = ([first]: readonly HistoryStep[]): boolean => first?.isImported === true;
 
 export const hasFeedStep = (history: readonly HistoryStep[]): boolean =>
-  history.some(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined);
+  history.some(({ origin }) => origin === "feed");
 
 /** The name of the step that gives a record the item's state. The rules may lack it. */
 export function stepNameFor(
@@ -93,18 +89,17 @@ async function mayShowMore(
   );
 }
 
-/** A feed's step names its row's fingerprint first, and then any files that it brings. */
 function readFeedHistory(history: readonly HistoryStep[]) {
-  const steps = history.filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined);
-  const rows = steps.map(({ parsedStep }) => parsedStep.instruments[0]);
-  const fileLists = steps.flatMap(({ parsedStep }) => paperHashesOf(parsedStep).join() || []);
+  const steps = history.filter(({ origin }) => origin === "feed");
+  const rows = steps.flatMap(({ sources }) => sources);
+  const fileLists = steps.flatMap(({ documents }) => documents.join() || []);
   return { lastStep: (steps.at(-1) ?? history[0]) as HistoryStep, rows, fileLists };
 }
 
 /** Whether a clerk has added the record's scan, or has filed the judge's document of an order. */
 function hasOwnPaper(rules: Rules, history: readonly HistoryStep[]): boolean {
   return history.some(
-    ({ parsedStep }) => setsScan(parsedStep) || (keepsOrders(rules) && parsedStep.name === "file-order"),
+    ({ setsScan, parsedStep }) => setsScan || (rules.kind === "court" && parsedStep.name === "file-order"),
   );
 }
 
@@ -131,20 +126,17 @@ async function reviewOwn(
   const { register, number, state } = stored.record;
   const { lastStep, rows, fileLists } = readFeedHistory(history);
   const firstStep = history[0] as HistoryStep;
-  const isImported = !hasFeedStep([firstStep]);
+  const isImported = firstStep.origin !== "feed";
   if (isImported && item.fingerprint !== rows.at(-1) && (await isImportedRow(context, rules, stored, firstStep, item)))
     rows.unshift(item.fingerprint);
   const hashes = await listFileHashes(context, rules, item.files);
   const files = hashes.join();
   const awaitsFiles = fileLists.length === 0;
-  const isNamedIn = (steps: readonly HistoryStep[]) => (hash: string) =>
-    steps.some(({ parsedStep }) => parsedStep.instruments.includes(hash));
+  const isNamedIn = (steps: readonly HistoryStep[]) => (hash: string) => steps.some((step) => namesFile(step, hash));
   const hasOtherFiles = awaitsFiles ? !hashes.every(isNamedIn(history)) : files !== "" && files !== fileLists.at(-1);
   const hasOtherRow = item.fingerprint !== rows.at(-1);
   const isRemoved = state === removedState;
-  const writtenAs = ({ entry: "added", correction: "corrected" } as const)[
-    feedStepKindOf(lastStep.parsedStep.name) as "entry"
-  ];
+  const writtenAs = ({ entry: "added", correction: "corrected" } as const)[lastStep.feedKind as "entry"];
   const written = writtenAs && { entryIndex: lastStep.entry, as: writtenAs };
   const lacksImage = lacksPublicImage(rules, stored, item);
   const isImageWithheld = lacksImage && item.isImageWithheld === true;
@@ -193,7 +185,7 @@ async function reviewOwn(
   if (differences.length === 0) return same;
   const takenSteps = history.map(({ parsedStep }) => parsedStep.name);
   const isAllowed = allowsFeedStep(rules, stepNameFor(rules, item, "change", state), state, takenSteps);
-  const endsReference = !hasCounterSteps(rules) && (delta?.endedReferences.length ?? 0) > 0;
+  const endsReference = rules.kind !== "recorder" && (delta?.endedReferences.length ?? 0) > 0;
   if (!isAllowed || endsReference || differences.some(({ part }) => part === "parcel")) obstacle ??= "rules";
   if (affectsKey(stored.record, delta)) obstacle ??= "rules";
   // Nothing has changed in the office's system, and the record cannot take the file.

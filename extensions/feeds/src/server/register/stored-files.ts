@@ -2,7 +2,6 @@
 
 import { concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import { feedStepKindOf, hasCounterSteps, paperHashesOf } from "@attestry/core/internal/register";
 import type { Hash, Rules } from "@attestry/core/register";
 import { bundlePages, isUndrawable } from "@attestry/notary/internal/scans";
 import { type DocumentVault, storeMimeWrapped } from "@attestry/registers/internal/applications";
@@ -13,7 +12,7 @@ import {
   type ScanMemory,
   type ScanStore,
 } from "@attestry/registers/internal/counter";
-import { computeScanHashes, setsScan } from "@attestry/registers/internal/records";
+import { computeScanHashes } from "@attestry/registers/internal/records";
 import type { Registers } from "@attestry/registers/internal/registers";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import { type NewClaim, paperContentTypes } from "@attestry/vault/internal/papers";
@@ -53,7 +52,7 @@ export async function listFileHashes(
   files: readonly ExportFile[],
 ): Promise<Hash[]> {
   const hashes = files.map(({ sha256 }) => sha256);
-  if (!hasCounterSteps(rules)) return hashes;
+  if (rules.kind !== "recorder") return hashes;
   if (hashes.length > maxNamedFiles) hashes.push(hashes.splice(maxNamedFiles - 1).join(""));
   const { messageIdOf } = await context.loadSecrets();
   return Promise.all(
@@ -78,12 +77,11 @@ export function mayBeRewrite(
   sealEntry = 0,
 ): boolean {
   const last = history.findLast(
-    ({ parsedStep }) =>
-      setsScan(parsedStep) || (feedStepKindOf(parsedStep.name) && paperHashesOf(parsedStep).length > 0),
+    ({ setsScan, origin, documents }) => setsScan || (origin === "feed" && documents.length > 0),
   );
-  if (last === undefined || feedStepKindOf(last.parsedStep.name) === undefined || last.entry < sealEntry) return false;
+  if (last?.origin !== "feed" || last.entry < sealEntry) return false;
   const { scan } = parseStoredFiles(item);
-  if (scan === undefined) return paperHashesOf(last.parsedStep).length === item.files.length;
+  if (scan === undefined) return last.documents.length === item.files.length;
   const isEdited = values["copy"] === "redacted" || "counter-pages" in values;
   return !isEdited && values["pages"] === String(scan.pages) && item.files.length < maxNamedFiles;
 }
@@ -160,7 +158,7 @@ export function createFileStore({ context, recordChanges }: Registers["keeper"],
   return {
     async store(rules, { record, files }, read) {
       const { register } = rules;
-      const isScan = hasCounterSteps(rules);
+      const isScan = rules.kind === "recorder";
       if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes || (!isScan && files.length > maxDocuments))
         return { refusal: { code: "file_unreadable", detail: "The files are too large, or too many." } };
       const storeAll = async (): Promise<StoredFiles> =>

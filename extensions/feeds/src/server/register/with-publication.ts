@@ -3,7 +3,6 @@ import { AttestryError } from "@attestry/core";
 import {
   canHideRecords,
   confirmsFiles,
-  hasCounterSteps,
   publishableGrantsOf,
   withoutProofsOnly,
   withProofsOnly,
@@ -15,7 +14,7 @@ function withOwnGrants(rules: Rules): Rules {
   const { visibility, officials } = rules;
   const publicGrants = publishableGrantsOf(rules);
   // Where single records are hidden from the public, a grant of their own would show them more than before.
-  if (publicGrants.length === 0 || canHideRecords(rules) || hasCounterSteps(rules)) return rules;
+  if (publicGrants.length === 0 || canHideRecords(rules) || rules.kind === "recorder") return rules;
   const extend = (grants: Grants = []): Grants =>
     grants.includes("all") ? grants : [...new Set([...grants, ...publicGrants])];
   const offices = Object.keys(officials).map((office) => [office, extend(visibility.offices[office])]);

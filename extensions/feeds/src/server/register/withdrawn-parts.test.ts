@@ -4,6 +4,7 @@ import type { FeedDifference } from "@attestry/core/client";
 import { feedStepNameOf, parseProfile, removedState, withProofsOnly } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
+import { stubStep } from "../../../../../packages/registers/test-kit/history-step.ts";
 import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
 import type { FeedItem } from "../model/feed-target.ts";
 import { type StoredRecord, sealingKinds } from "./compare-record.ts";
@@ -69,7 +70,7 @@ testCases(
   ({ steps, name = "ALDER", value = "1" }: { steps: ("removal" | "change")[]; name?: string; value?: string }) =>
     hasWithdrawn(
       stub({ record: { entries: [], holders: [{ party: "p" }] }, names: { nameOf: () => name }, values: { value } }),
-      (["entry", ...steps] as const).map((kind) => stub({ parsedStep: { name: feedStepNameOf(kind) } })),
+      (["entry", ...steps] as const).map((kind) => stubStep(feedStepNameOf(kind))),
     ),
   {
     "after a removal": [{ steps: ["removal", "change"] }, true],

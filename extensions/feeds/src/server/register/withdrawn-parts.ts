@@ -1,12 +1,12 @@
 /** What a change in an export would take from the public. */
+
 import type { FeedDifference } from "@attestry/core/client";
 import {
   accessOfRecord,
-  feedStepKindOf,
-  hasCounterSteps,
   hasPublicCopies,
   kindFields,
   parcelRole,
+  parseStepName,
   publishableGrantsOf,
   removedState,
   withoutProofsOnly,
@@ -43,7 +43,7 @@ export function masksValue(differences: readonly FeedDifference[]): boolean {
 
 /** Whether the office has once removed the record, or has masked a value of it. A file that comes now may show what it took back. */
 export function hasWithdrawn({ record, names, values }: StoredRecord, history: readonly HistoryStep[]): boolean {
-  if (history.some(({ parsedStep }) => feedStepKindOf(parsedStep.name) === "removal")) return true;
+  if (history.some(({ feedKind }) => feedKind === "removal")) return true;
   const parties = [...record.entries, ...record.holders].map(({ party }) => party && names.nameOf(party));
   return history.length > 1 && [...parties, ...Object.values(values)].some((text) => text && isPlaceholder(text));
 }
@@ -92,10 +92,10 @@ export async function mayConceal(
   const searchedFields = await readSearchedFields(context, rules.register);
   const former = findHiddenValues(rules, record, history, grants);
   const respelledRoles = listMentions(record, history).flatMap(({ role, hashes }) =>
-    hashes.some((hash) => feedStepKindOf(former.get(hash) ?? "") === "correction") ? role : [],
+    hashes.some((hash) => parseStepName(former.get(hash) ?? "").feedKind === "correction") ? role : [],
   );
   return differences.some(({ part, name = part, before, after = "" }) => {
-    if (part === "reference") return hasCounterSteps(rules) && isGranted(grants, "links");
+    if (part === "reference") return rules.kind === "recorder" && isGranted(grants, "links");
     if (part === "field") {
       if (!isGranted(grants, "field", name)) return false;
       if (kindFields.includes(name) || name === dayField) return true;

@@ -2,12 +2,7 @@
 import { isAttestryError, tidyText } from "@attestry/core";
 import type { FeedRefusal, OldRecord } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
-import {
-  hasCounterSteps,
-  parseWrongReferences,
-  referenceLinkKind,
-  rewriteMark,
-} from "@attestry/core/internal/register";
+import { parseWrongReferences, referenceLinkKind, rewriteMark } from "@attestry/core/internal/register";
 import { type Change, isGranted, partyField, type Rules, type Step } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import {
@@ -215,7 +210,7 @@ export function changeRecord(
       ...wrongBefore.filter((number) => !plain.refers.includes(number)),
       ...(delta?.endedReferences ?? []),
     ];
-    const wrongField = hasCounterSteps(rules) &&
+    const wrongField = rules.kind === "recorder" &&
       wrong.join() !== wrongBefore.join() && { "counter-wrong": JSON.stringify(wrong) };
     const draft = createChangeDraft(tidyText);
     const hasOtherHolders = delta?.differences.some(({ part }) => part === "holder");

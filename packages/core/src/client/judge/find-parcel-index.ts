@@ -1,6 +1,5 @@
 /** Tells from a mirror's copy of the rules whether a recorded instrument could have outdated an extract of land. */
 import { decodeUtf8 } from "../../bytes.ts";
-import { hasCounterSteps } from "../../register/record-force.ts";
 import { parseRules } from "../../register/rule-file.ts";
 import type { MirroredRules } from "../mirror-client.ts";
 
@@ -14,7 +13,7 @@ export async function mayHaveParcelIndex(rules: MirroredRules, landRegister: str
   for (const [register, digest] of digests) {
     if (register === landRegister) continue;
     const file = await rules.read(digest);
-    if (file === undefined || hasCounterSteps(parseRules(decodeUtf8(file)))) return true;
+    if (file === undefined || parseRules(decodeUtf8(file)).kind === "recorder") return true;
   }
   return false;
 }

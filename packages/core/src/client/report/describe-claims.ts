@@ -1,5 +1,5 @@
 /** Describes what a credential or the proof of a row says, and the registered steps that a paper belongs to. */
-import { feedStepKindOf } from "../../register/feed-steps.ts";
+import { parseStepName } from "../../register/step-meaning.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { JudgeResult } from "../judge/judge-types.ts";
 
@@ -33,7 +33,7 @@ export const ancillaryNote = "This document is not the order itself; the standin
 export function describeSteps(steps: readonly PaperStep[]): string {
   const sentences = steps.map(({ register, record, name, day, salt, ended, isAncillary }, index) => {
     const sentence =
-      feedStepKindOf(name) === undefined
+      parseStepName(name).origin !== "feed"
         ? `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the change "${name}".`
         : `It came from the agency's own system on ${day}, for ${register} ${record}.`;
     if (isAncillary) return `${sentence} ${ancillaryNote}`;

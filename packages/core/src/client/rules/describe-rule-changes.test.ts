@@ -113,7 +113,16 @@ test("proofs only reads as less for the public, and its end as more", () => {
 });
 
 test("every member of the format has words", () => {
-  const { hash: _h, draft: _d, terms: _t, ownRules: _o, version: _v, approvals: _a, ...rules } = parseRules(births);
+  const {
+    hash: _h,
+    draft: _d,
+    terms: _t,
+    ownRules: _o,
+    kind: _k,
+    version: _v,
+    approvals: _a,
+    ...rules
+  } = parseRules(births);
   for (const member of Object.keys(rules)) assert.ok(member in ruleWords.members, member);
   for (const items of [rules.steps, rules.entries, rules.fields, rules.certificates])
     for (const property of Object.values(items).flatMap(Object.keys))
@@ -142,7 +151,7 @@ test("no change of any member goes unshown beside another, and no two values rea
   const fullLand = withNames(edit(land, { ledger, page: "https://a.example" }), { [ana]: "Ana" });
   const places = [fullLand, births, shippedRules.get("court-orders") ?? ""].flatMap((text) =>
     listPlaces(parseRules(text))
-      .filter(([path]) => !/^(hash|draft|terms|ownRules|version|approvals)$/.test(path))
+      .filter(([path]) => !/^(hash|draft|terms|ownRules|kind|version|approvals)$/.test(path))
       .map(([path, value]) => ({ text, path, value })),
   );
   // Each kind of member is as likely as any other, however many steps there are.

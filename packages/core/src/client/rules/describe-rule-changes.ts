@@ -1,12 +1,12 @@
 /** A change of rules as officers and a ledger's members read it: old and new values, the weightiest first. */
+
 import { needsOfficers } from "../../register/amendment.ts";
-import { feedStepKindOf } from "../../register/feed-steps.ts";
 import { beginsLedgerExposure } from "../../register/ledger-exposure.ts";
 import { setAsideGrantOf } from "../../register/proofs-only.ts";
-import { hasCounterSteps } from "../../register/record-force.ts";
 import type { RegisterParty } from "../../register/record-state.ts";
 import type { Need, Rules } from "../../register/register-rules.ts";
 import { parseRules } from "../../register/rule-file.ts";
+import { parseStepName } from "../../register/step-meaning.ts";
 import { type Grants, hasSealing, isPublicRegister } from "../../register/visibility.ts";
 import { findLabel, formatRuleValue, type NameKind, type RuleWording } from "./format-rule-value.ts";
 import { concernOf, findLostNeeds, type RuleConcern, ruleConcerns } from "./rule-concerns.ts";
@@ -89,7 +89,7 @@ function describeEdit(comparison: Comparison, edit: RuleEdit): RuleChange[] {
     return [{ concern, subject, lines: formatBoth(comparison, member, edit), official }];
   }
   if (member === "ledger") {
-    const effects = [phrases.ledgerShows, ...(hasCounterSteps(after) ? [phrases.counterStops] : [])];
+    const effects = [phrases.ledgerShows, ...(after.kind === "recorder" ? [phrases.counterStops] : [])];
     return [{ concern, subject, lines: [...(after.ledger ? effects : []), ...formatBoth(comparison, member, edit)] }];
   }
   if (edit.path.join() === "visibility,public")
@@ -177,7 +177,7 @@ function describeOffice(comparison: Comparison, edit: RuleEdit): RuleChange[] {
 
 /** The step for an adoption lets one registrar do what took several people, so it is shown by itself. */
 function isRoutineFeedStep(name: string): boolean {
-  return ![undefined, "adoption"].includes(feedStepKindOf(name));
+  return ![undefined, "adoption"].includes(parseStepName(name).feedKind);
 }
 
 /** A name alone does not make a step a feed's: nobody but the notary may be able to take it. */

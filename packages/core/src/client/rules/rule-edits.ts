@@ -44,7 +44,16 @@ export function listRuleEdits(beforeText: string, afterText: string): RuleEdit[]
 
 /** The rules with their defaults, except that a step has `days` only if it sets its own. */
 function readMeaning(text: string): Members {
-  const { hash: _h, draft: _d, terms: _t, ownRules: _o, version: _v, approvals: _a, ...rules } = parseRules(text);
+  const {
+    hash: _h,
+    draft: _d,
+    terms: _t,
+    ownRules: _o,
+    kind: _k,
+    version: _v,
+    approvals: _a,
+    ...rules
+  } = parseRules(text);
   const written = JSON.parse(text) as Pick<Rules, "steps">;
   const steps = Object.entries(rules.steps).map(([name, step]) => [
     name,

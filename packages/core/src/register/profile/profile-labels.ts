@@ -1,7 +1,9 @@
 /** A profile's words for the names in a rule file. A name that it leaves out is shown in a readable form. */
+
 import { isFieldOf } from "../certificate-rules.ts";
-import { feedStepKindOf, feedStepNameOf } from "../feed-steps.ts";
+import { feedStepNameOf } from "../feed-steps.ts";
 import { allows, type Rules } from "../register-rules.ts";
+import { parseStepName } from "../step-meaning.ts";
 import type { LocalizedText, Profile } from "./register-profile.ts";
 
 export type TermGroup = "parts" | "states" | "steps" | "entries" | "offices" | "fields";
@@ -55,7 +57,7 @@ export function humanizeName(name: string): string {
 }
 
 export function profileLabelOf(profile: Profile | undefined, group: TermGroup, name: string, language: string): string {
-  const feedKind = group === "steps" ? feedStepKindOf(name) : undefined;
+  const feedKind = group === "steps" ? parseStepName(name).feedKind : undefined;
   const commonLabel = commonLabels[`${group} ${feedKind === undefined ? name : feedStepNameOf(feedKind)}`];
   return localize(getOwn(profile?.[group], name)?.label ?? commonLabel, language) ?? humanizeName(name);
 }

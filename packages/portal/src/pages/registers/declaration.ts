@@ -2,9 +2,10 @@
  * A record, such as a birth's, may hide its values from parents and clerks, but they may read the declaration that
  * supplied them.
  */
+
 import { isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
-import { isImportStepName } from "@attestry/core/internal/register";
+import { parseStepName } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import { readCurrentPass } from "./pass.ts";
 import { createPeople } from "./people.ts";
@@ -25,7 +26,7 @@ export async function withDeclaredValues(record: RegisterRecord): Promise<Regist
   const rules = await fetchRules(register);
   const [firstStep, secondStep] = record.steps;
   // Whoever decides a new record's next step, as a clerk seals an order, may read its first application too.
-  const isNew = rules.held.length === 0 && !isImportStepName(firstStep?.name ?? "") && secondStep === undefined;
+  const isNew = rules.held.length === 0 && !parseStepName(firstStep?.name ?? "").isImported && secondStep === undefined;
   const applicationNumber = declarationOf(record, rules) ?? (isNew ? firstStep?.application : undefined);
   if (applicationNumber === undefined) return record;
   const declaration = await registers.application(register, applicationNumber).catch((error: unknown) => {

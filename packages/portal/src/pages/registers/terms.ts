@@ -2,11 +2,11 @@
 
 import type { AttestryError } from "@attestry/core";
 import {
-  feedStepKindOf,
   type LocalizedText,
   localize,
   type Profile,
   type ProfileTerm,
+  parseStepName,
   profileLabelOf,
 } from "@attestry/core/internal/register";
 import { currentLanguage } from "../../language.ts";
@@ -21,7 +21,7 @@ export type Terms = typeof terms;
 /** The display text for a name from a rule file, such as "lift-stay". */
 export function formatTerm(labels: Readonly<Record<string, string>>, name: string): string {
   if (Object.hasOwn(labels, name)) return labels[name] as string;
-  if (feedStepKindOf(name) !== undefined) return profileLabelOf(undefined, "steps", name, currentLanguage());
+  if (parseStepName(name).origin === "feed") return profileLabelOf(undefined, "steps", name, currentLanguage());
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
 }
 

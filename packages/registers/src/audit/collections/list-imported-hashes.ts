@@ -5,10 +5,10 @@
  */
 
 import { isAttestryError } from "@attestry/core";
-import { isImportStepName } from "@attestry/core/internal/register";
 import { type Hash, type RecordState, stepContentType } from "@attestry/core/register";
+import { parseHistoryStep } from "../../model/history-step.ts";
 import { importedHashesOf } from "../../store/state/imported-step.ts";
-import { isLogged, parseHistoryStep } from "../../store/state/prove-history.ts";
+import { isLogged } from "../../store/state/prove-history.ts";
 import { readSteps } from "../../store/tables/step-queries.ts";
 import type { RegisterInspector } from "./register-inspector.ts";
 
@@ -23,12 +23,9 @@ export async function listImportedHashes(
   const [row] = await readSteps(inspector.store, register, number);
   if (row === undefined) return [];
   try {
-    const { name, record, change, at } = parseHistoryStep(row).parsedStep;
-    if (
-      !isImportStepName(name) ||
-      record !== number ||
-      (await inspector.readApplication(register, at.number)) !== undefined
-    )
+    const { isImported, parsedStep } = parseHistoryStep(row);
+    const { record, change, at } = parsedStep;
+    if (!isImported || record !== number || (await inspector.readApplication(register, at.number)) !== undefined)
       return [];
     if (!(await isLogged(inspector.notaryState, row.entry, stepContentType, row.step))) return [];
     return importedHashesOf(change);

@@ -1,4 +1,5 @@
 /** The registers' tables as collections, in the three groups in which they depend on each other. */
+
 import { encodeUtf8 } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import {
@@ -24,8 +25,9 @@ import {
 } from "@attestry/notary/internal/collections";
 import type { AnyTables, Sql } from "@attestry/platform/internal/db";
 import { hasRows, readPages, selectRows } from "@attestry/platform/internal/sql";
+import { parseHistoryStep } from "../../model/history-step.ts";
 import { emptyIfThrows } from "../../store/state/index-updater.ts";
-import { isLogged, parseHistoryStep } from "../../store/state/prove-history.ts";
+import { isLogged } from "../../store/state/prove-history.ts";
 import { itemKinds } from "../../store/tables/item-kinds.ts";
 import { type RegisterTables, registersSchema } from "../../store/tables/register-schema.ts";
 import { readWrappedKey } from "../../store/tables/secret-queries.ts";

@@ -25,8 +25,8 @@ import {
   stepContentType,
 } from "@attestry/core/register";
 import type { NotaryState } from "@attestry/notary/internal/map";
+import { parseHistoryStep } from "../../model/history-step.ts";
 import { parcelsOpenedBy, type RegisterStore } from "../../store/register-store.ts";
-import { parseHistoryStep } from "../../store/state/prove-history.ts";
 import type { RegisterTally } from "../../store/state/register-facts.ts";
 import type { RuleFiles } from "../../store/state/rule-files.ts";
 import { scanEntries } from "../../store/tables/step-queries.ts";

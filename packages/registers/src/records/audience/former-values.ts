@@ -2,9 +2,9 @@
  * What a correction has replaced is for staff, since it may be what the office meant to withdraw. What a transfer or a
  * renewal has replaced was true in its time, and stays in the public history.
  */
-import { counterFields, feedStepKindOf, hasCounterSteps } from "@attestry/core/internal/register";
+import { counterFields, parseStepName } from "@attestry/core/internal/register";
 import type { Grants, Hash, RecordState, Rules } from "@attestry/core/register";
-import type { HistoryStep } from "../../store/state/prove-history.ts";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { changesOn, dayField } from "../mentions.ts";
 import { seesWithdrawn } from "./withdrawals.ts";
@@ -13,11 +13,11 @@ import { seesWithdrawn } from "./withdrawals.ts";
 export type FormerValues = ReadonlyMap<Hash, string>;
 
 const isCorrection = (rules: Rules, stepName: string): boolean =>
-  hasCounterSteps(rules) || feedStepKindOf(stepName) !== undefined || /^correct(-|$)/.test(stepName);
+  rules.kind === "recorder" || parseStepName(stepName).origin === "feed" || /^correct(-|$)/.test(stepName);
 
 /** The fees and page counts of the day book name nobody, and must still add up. */
 const isBookkeeping = (rules: Rules, field: string): boolean =>
-  hasCounterSteps(rules) && field !== dayField && counterFields.includes(field);
+  rules.kind === "recorder" && field !== dayField && counterFields.includes(field);
 
 /** The former values that these grants do not show. */
 export function findHiddenValues(

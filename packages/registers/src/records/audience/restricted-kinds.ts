@@ -2,20 +2,14 @@
  * Withholds a counter's documents by their kinds. That is decided at each reading, so it also holds for what was recorded
  * before the kind was restricted, imported, or corrected to that kind.
  */
-import {
-  type Access,
-  accessOfRecord,
-  hasCounterSteps,
-  isRestrictedFieldPublic,
-  kindFields,
-} from "@attestry/core/internal/register";
+import { type Access, accessOfRecord, isRestrictedFieldPublic, kindFields } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { isRemovedFrom, toNumberOnly } from "./withdrawals.ts";
 
 /** @throws UNAVAILABLE_MISMATCH */
 export async function readAccess(context: ReadContext, record: RecordState): Promise<Access> {
-  if (!hasCounterSteps(context.ruleBook.current(record.register).rules)) return "public";
+  if (context.ruleBook.current(record.register).rules.kind !== "recorder") return "public";
   const fields = record.fields.filter(({ name }) => kindFields.includes(name));
   const [profile, findOpening] = await Promise.all([
     context.profiles.readParsed(record.register),

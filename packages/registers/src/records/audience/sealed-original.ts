@@ -2,10 +2,10 @@
  * A record's sealed past. An adoption puts new facts under the record's own number, so that to outsiders it looks like a
  * correction. All that came before is then hidden from everybody, until a court opens it by a step of its own.
  */
-import { isSealed, opensOriginal, sealsOriginal, seesSealed } from "@attestry/core/internal/register";
+import { isSealed, opensOriginal, parseStepMeaning, sealsOriginal, seesSealed } from "@attestry/core/internal/register";
 import { deadline, hidesLink, partyOf, type RecordState, type Rules, readApproval } from "@attestry/core/register";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
-import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { placeholderParty } from "./placeholder-step.ts";
 import type { Viewer } from "./viewer.ts";
@@ -60,23 +60,17 @@ export async function readShownSteps(context: SealContext, record: RecordState):
   });
 }
 
-function toEmptyStep({ parsedStep, registeredStep, ...stored }: HistoryStep, name: string): HistoryStep {
+function toEmptyStep({ number, entry, parsedStep, registeredStep }: HistoryStep, name: string): HistoryStep {
   const { register, rules, record, version, at } = parsedStep;
+  const header = { register, rules, record, version, at, name };
+  const emptyStep = { ...header, change: [], instruments: [], applicant: placeholderParty };
   return {
-    ...stored,
+    number,
+    entry,
     step: new Uint8Array(),
     registeredStep: { step: new Uint8Array(), approvals: [], orders: [], entered: registeredStep.entered },
-    parsedStep: {
-      register,
-      rules,
-      record,
-      version,
-      at,
-      name,
-      change: [],
-      instruments: [],
-      applicant: placeholderParty,
-    },
+    parsedStep: emptyStep,
+    ...parseStepMeaning(emptyStep),
   };
 }
 

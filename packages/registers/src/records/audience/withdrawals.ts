@@ -2,11 +2,12 @@
  * What an office has withdrawn in its own system, or may have, is withheld from the public (docs/format/feed.md). That is
  * decided at each reading, so it needs no step, and also holds for what an earlier version has fed.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
-import { feedStepKindOf, feedStepNameOf, removedState } from "@attestry/core/internal/register";
+import { feedStepNameOf, removedState } from "@attestry/core/internal/register";
 import { type Grants, hashesIn, isGranted, type RecordState, type Rules } from "@attestry/core/register";
-import type { HistoryStep } from "../../store/state/prove-history.ts";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { fieldsSetBy, readValueSetBy } from "../earlier-fields.ts";
 
@@ -82,10 +83,10 @@ async function hasGuessedKind(
   const { register } = record;
   const step = history.findLast((candidate) =>
     fieldsSetBy([candidate]).some(({ name }) => ["kind", "old-kind", "copy"].includes(name)),
-  )?.parsedStep;
-  if (step === undefined || feedStepKindOf(step.name) === undefined) return false;
+  );
+  if (step?.origin !== "feed") return false;
   const grounds = {
-    written: ruleBook.rulesOf(register, step.rules).steps[entryStepName]?.ground ?? "",
+    written: ruleBook.rulesOf(register, step.parsedStep.rules).steps[entryStepName]?.ground ?? "",
     current: ruleBook.current(register).rules.steps[entryStepName]?.ground ?? "",
   };
   const read = (field: string) => readValueSetBy(context, record, history, field);
@@ -110,8 +111,8 @@ export async function hasMaskedValue(
   history: readonly HistoryStep[],
 ): Promise<boolean> {
   const decidedAt = history.findLastIndex((step) => fieldsSetBy([step]).some(({ name }) => name === "copy"));
-  for (const [index, { parsedStep }] of history.entries()) {
-    if (index <= decidedAt || feedStepKindOf(parsedStep.name) === undefined) continue;
+  for (const [index, { origin, parsedStep }] of history.entries()) {
+    if (index <= decidedAt || origin !== "feed") continue;
     const earlier = history.slice(0, index);
     const hashes = [...hashesIn([...earlier.flatMap((step) => step.parsedStep.change), ...parsedStep.change])];
     const findOpening = await (await context.loadSecrets()).decryptAll(hashes, undefined, [record]);

@@ -1,5 +1,5 @@
 /** When and how a record was registered, as its certificates say it. */
-import { isImportStepName, isSealed, lateKind, legalForceOf } from "@attestry/core/internal/register";
+import { isSealed, lateKind, legalForceOf } from "@attestry/core/internal/register";
 import { hidesLink, type RecordState } from "@attestry/core/register";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
@@ -25,7 +25,7 @@ export async function findRegistration(context: ReadContext, record: RecordState
   const rule = step && rules.steps[step.parsedStep.name];
   return {
     record: original,
-    registeredAt: isImportStepName(step?.parsedStep.name ?? "") ? undefined : step?.registeredStep.entered,
+    registeredAt: step?.isImported ? undefined : step?.registeredStep.entered,
     isLate: rule?.change.includes(`end ${lateKind}`) === true,
   };
 }

@@ -20,8 +20,8 @@ import {
 } from "@attestry/core/register";
 import type { Certifier } from "@attestry/notary/internal/pdf";
 import { buildExtractLink, paperFactsOf, remainingQrBytes } from "@attestry/notary/internal/pdf-text";
+import type { HistoryStep } from "../../model/history-step.ts";
 import { readProfile } from "../../store/state/profile-store.ts";
-import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
 import { isUnderReview } from "../audience/withdrawals.ts";
 import { describeRecord } from "../describe-record.ts";

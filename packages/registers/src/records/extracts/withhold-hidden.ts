@@ -1,6 +1,6 @@
 /** Extracts and credentials are passed on. So those of an instrument lack what the office has shielded or masked. */
 import type { RegisterRecord, StepChange } from "@attestry/core/client";
-import { hasCounterSteps, isTypedField } from "@attestry/core/internal/register";
+import { isTypedField } from "@attestry/core/internal/register";
 import type { History, Rules } from "@attestry/core/register";
 import { protectedField } from "../../fields/protected-field.ts";
 import { isPlaceholder } from "../audience/withdrawals.ts";
@@ -20,7 +20,7 @@ function listMaskedNames({ entries, steps }: RegisterRecord): Set<string> {
 }
 
 export function withoutHiddenNames(rules: Rules, record: RegisterRecord): RegisterRecord {
-  if (!hasCounterSteps(rules)) return record;
+  if (rules.kind !== "recorder") return record;
   const masked = listMaskedNames(record);
   const withoutMasked = ({ from, to, ...change }: StepChange): StepChange => ({
     ...change,
@@ -45,7 +45,7 @@ export function withoutHiddenValues(
   record: RegisterRecord,
   values: History["values"],
 ): History["values"] {
-  if (!hasCounterSteps(rules)) return values;
+  if (rules.kind !== "recorder") return values;
   const masked = listMaskedNames(record);
   const placeholders = values.filter(({ value }) => isPlaceholder(value));
   const maskedFields = record.fields.filter(

@@ -1,13 +1,16 @@
 /** Reads a record whose row an audit has found to differ from the log, so that the two can be compared. */
+
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { RecordState } from "@attestry/core/register";
 import { factNameOf, isEmptyFact, matchesFact } from "@attestry/notary/internal/collections";
 import type { Proved } from "@attestry/notary/internal/map";
 import { selectRows } from "@attestry/platform/internal/sql";
+import type { HistoryStep } from "../../model/history-step.ts";
+import { parseHistoryStep } from "../../model/history-step.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { readSteps } from "../tables/step-queries.ts";
-import { type HistoryStep, parseHistoryStep, proveSteps } from "./prove-history.ts";
+import { proveSteps } from "./prove-history.ts";
 import type { RegisterProver } from "./register-prover.ts";
 
 export interface DamagedRecord {

@@ -2,14 +2,15 @@
  * Keeps an index in memory up to date with a register's records. Its first use scans them, and each later use adds those
  * of the new steps. It passes on unchecked rows.
  */
+
 import { createLock, type Lock } from "@attestry/core/lock";
 import { type RecordState, recordsOf } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
+import { parseHistoryStep } from "../../model/history-step.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import { scanRecords } from "../tables/record-queries.ts";
 import { readNewestStep, scanSteps } from "../tables/step-queries.ts";
-import { parseHistoryStep } from "./prove-history.ts";
 
 export interface IndexUpdater<Index> {
   /**

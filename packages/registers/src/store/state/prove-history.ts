@@ -1,33 +1,16 @@
 /** Reads a record's steps and erasures, and checks each against its entry in the log. */
-import {
-  erasureContentType,
-  parseRegisteredStep,
-  parseStep,
-  type RecordState,
-  type RegisteredStep,
-  recordsOf,
-  type Step,
-  stepContentType,
-} from "@attestry/core/register";
+
+import { erasureContentType, type RecordState, recordsOf, stepContentType } from "@attestry/core/register";
 import { isLogged } from "@attestry/notary/internal/collections";
 import type { Proved } from "@attestry/notary/internal/map";
 import { selectRows } from "@attestry/platform/internal/sql";
-import type { RegisterStore, StoredStep } from "../register-store.ts";
+import type { HistoryStep } from "../../model/history-step.ts";
+import { parseHistoryStep } from "../../model/history-step.ts";
+import type { RegisterStore } from "../register-store.ts";
 import { readSteps } from "../tables/step-queries.ts";
 import type { RegisterProver } from "./register-prover.ts";
 
 export { isLogged };
-
-/** A step of a record's history. */
-export interface HistoryStep extends StoredStep {
-  readonly registeredStep: RegisteredStep;
-  readonly parsedStep: Step;
-}
-
-export function parseHistoryStep(storedStep: StoredStep): HistoryStep {
-  const registeredStep = parseRegisteredStep(storedStep.step);
-  return { ...storedStep, registeredStep, parsedStep: parseStep(registeredStep.step) };
-}
 
 /**
  * All steps of a record, in log order. Each step made one version, so the list is complete if it has as many distinct

@@ -7,6 +7,7 @@ import type { RecordState } from "@attestry/core/register";
 import type { Fact, Incomplete, PossiblyIncomplete, Proved } from "@attestry/notary/internal/map";
 import type { SealCheck } from "@attestry/platform/internal/keys";
 import { countRows } from "@attestry/platform/internal/sql";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { ItemKind, ItemValues, Objection, RegisterStore, StoredOrder, StoredProposal } from "../register-store.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import {
@@ -23,7 +24,7 @@ import {
   unsignedTtlSeconds,
 } from "./application-state.ts";
 import { type DamagedRecord, type ReplaySteps, readDamagedRecord } from "./damaged-record.ts";
-import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./prove-history.ts";
+import { type LoggedErasure, proveErasures, proveSteps } from "./prove-history.ts";
 import { parseTally, type RegisterTally, tallyFactName } from "./register-facts.ts";
 import type { RegisterProver } from "./register-prover.ts";
 import { createSearches, type RegisterSearches } from "./register-searches.ts";

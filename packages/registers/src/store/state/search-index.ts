@@ -1,6 +1,6 @@
 /** What the registers ask of their search index. Its answers are candidates, which the caller must check. */
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { KeyCondition, KeyRange, SegmentFindOptions, SegmentList } from "../index/segment-list.ts";
-import type { HistoryStep } from "./prove-history.ts";
 
 export interface SearchIndex {
   /**

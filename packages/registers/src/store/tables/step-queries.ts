@@ -1,9 +1,11 @@
 /** Reads the stored content of the log's entries: steps, rule files and erasures. */
+
 import { encodeUtf8 } from "@attestry/core";
 import { splitIntoBatches } from "@attestry/platform/internal/db";
 import { limitRows } from "@attestry/platform/internal/sql";
+import type { StoredStep } from "../../model/history-step.ts";
 import type { RegisterSql } from "./store-types.ts";
-import type { LoggedStep, StoredEntry, StoredRules, StoredStep } from "./stored-types.ts";
+import type { LoggedStep, StoredEntry, StoredRules } from "./stored-types.ts";
 
 /** Oldest first. @param afterEntry only rule files whose log entry is later than this one */
 export function listRules({ db }: RegisterSql, afterEntry = -1): Promise<StoredRules[]> {

@@ -2,6 +2,7 @@
 
 import type { Hash, RecordState, RegisterParty, Step, WrittenApproval } from "@attestry/core/register";
 import { parcelsIn, partiesIn } from "@attestry/core/register";
+import type { StoredStep } from "../../model/history-step.ts";
 
 /** A stored record. */
 export interface StoredRecord {
@@ -17,14 +18,6 @@ export interface StoredEntry {
 }
 
 /** A step that is in the log. */
-export interface StoredStep {
-  /** The number of its application. */
-  readonly number: number;
-  /** The registered step's bytes. */
-  readonly step: Uint8Array;
-  readonly entry: number;
-}
-
 export interface LoggedStep extends StoredStep {
   readonly register: string;
 }

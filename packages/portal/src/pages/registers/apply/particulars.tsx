@@ -1,7 +1,7 @@
 /** Form parts for a record's particulars and the order of its charges. */
 
 import { recordStateOf } from "@attestry/core/client";
-import { keepsOrders, removedValue, sealsOriginal, servedOnField, serviceKind } from "@attestry/core/internal/register";
+import { removedValue, sealsOriginal, servedOnField, serviceKind } from "@attestry/core/internal/register";
 import { charges, findFieldProblem } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { timeZone } from "../../../office.ts";
@@ -84,9 +84,9 @@ function ParticularField({
     const isDay = rule === undefined ? field.startsWith("date") : rule.type === "date";
     const isRemoved = value === removedValue;
     const hasValue = existingField !== undefined && existingField.value !== removedValue;
-    const isLastDay = keepsOrders(rules) && field === rules.expires;
+    const isLastDay = rules.kind === "court" && field === rules.expires;
     const isServiceDay =
-      keepsOrders(rules) && field === servedOnField && !form.rule.change.includes(`add ${serviceKind}`);
+      rules.kind === "court" && field === servedOnField && !form.rule.change.includes(`add ${serviceKind}`);
     const isOptional = isLastDay || isServiceDay || removableFields.includes(field);
     // A step that seals the original removes whatever is left empty.
     const isRemovable = hasValue && isOptional && !rule?.required.length && !sealsOriginal(form.rule);

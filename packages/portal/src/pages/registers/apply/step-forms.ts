@@ -6,7 +6,6 @@ import {
   expiredState,
   expungementKind,
   impliedEntryOf,
-  keepsOrders,
   listProfileFields,
   opensOriginal,
   orderSteps,
@@ -82,7 +81,7 @@ export function findForms(rules: Rules, record: RegisterRecord | undefined, prof
     if (!rule.from.includes(state) || (record === undefined && rule.opens !== undefined)) return [];
     if (rule.needs.flat().every((need) => need === "keeper")) return []; // the notary takes it itself
     const form = formOf(name, rule, rules, record, profile);
-    if (keepsOrders(rules)) return orderFormsOf(form, rules, record);
+    if (rules.kind === "court") return orderFormsOf(form, rules, record);
     if (rule.checks.includes("assigns") && form.endableIds.length === 0) return [];
     const optionLists = [form.givers, form.addableKinds, form.endableIds, form.settableFields];
     const hasWork =

@@ -12,7 +12,7 @@ import {
   hasPublicCopies,
   isTypedField,
   listProfileFields,
-  paperHashesOf,
+  parseStepMeaning,
   parseWrongReferences,
   profileLabelOf,
   removedState,
@@ -94,7 +94,7 @@ export function Instrument({ words, record: initialRecord, session, children }: 
       ? `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(number)}/pages/${page}`
       : pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 });
   const bringsScan = (step: RegisterRecord["steps"][number]): boolean =>
-    ["record", rescanStepName].includes(step.name) || paperHashesOf(step).length > 0;
+    ["record", rescanStepName].includes(step.name) || parseStepMeaning(step).documents.length > 0;
   const lastRescan = record.steps.findLast(({ name }) => name === rescanStepName);
   const hasVersions = lastRescan !== undefined || record.steps.some(({ name }) => name === feeCorrectionStepName);
   const amendProps = {

@@ -5,7 +5,7 @@ import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } 
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatCountsTable, formatDayBookTable, readDayBook } from "@attestry/core/internal/day-book";
 import { localeOf } from "@attestry/core/internal/format";
-import { describeBill, feedStepKindOf } from "@attestry/core/internal/register";
+import { describeBill, parseStepName } from "@attestry/core/internal/register";
 import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -129,7 +129,7 @@ function DayRangeForm({
 
 /** A kind is a step's name, or a value of the field `kind`. */
 function formatKind({ terms }: RegisterWords, kind: string): string {
-  const isStep = Object.hasOwn(terms.steps, kind) || feedStepKindOf(kind) !== undefined;
+  const isStep = Object.hasOwn(terms.steps, kind) || parseStepName(kind).origin === "feed";
   return isStep ? formatTerm(terms.steps, kind) : (formatFieldValue(terms, kind) ?? kind);
 }
 

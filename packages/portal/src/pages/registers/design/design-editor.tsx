@@ -1,7 +1,7 @@
 /** Adapts one register. Nothing is sent before its form and certificates have been shown. */
 
 import { AttestryError } from "@attestry/core";
-import { feedStepKindOf, hasCounter, isImportStepName, needsNewVerifier } from "@attestry/core/internal/register";
+import { hasCounter, needsNewVerifier, parseStepName } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -91,7 +91,7 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
   };
   const { steps, states, officials, entries } = parseRules(texts.rules);
   const names = {
-    steps: Object.keys(steps).filter((step) => !isImportStepName(step) && feedStepKindOf(step) === undefined),
+    steps: Object.keys(steps).filter((step) => parseStepName(step).origin === "application"),
     states,
     offices: Object.keys(officials).filter((office) => office !== "keeper"),
     entries: Object.keys(entries),

@@ -6,7 +6,6 @@
 import { isAttestryError, type Verdict } from "@attestry/core";
 import type { RegisterRecord, Standing, VersionStatus } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
-import { hasCounterSteps } from "@attestry/core/internal/register";
 import { standingOfVersion } from "@attestry/core/internal/standing";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -61,7 +60,7 @@ async function loadExtractStatus(
       ? undefined
       : standingOfVersion(status.standing, {
           ...(await registers.standing(register, number)),
-          ...(hasCounterSteps(rules) && { isInstrument: true }),
+          ...(rules.kind === "recorder" && { isInstrument: true }),
         });
     return { status, standing, record, rules };
   } catch (error) {

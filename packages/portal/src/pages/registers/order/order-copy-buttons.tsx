@@ -1,6 +1,7 @@
 /** Buttons by which a clerk issues the certified copy of each of an order's documents, the newest first. */
+
 import type { RegisterRecord } from "@attestry/core/client";
-import { isExpunged, paperHashesOf, profileLabelOf, statesTerms } from "@attestry/core/internal/register";
+import { isExpunged, parseStepMeaning, profileLabelOf, statesTerms } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -36,7 +37,9 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
   useEffect(() => () => objectUrl && URL.revokeObjectURL(objectUrl), [objectUrl]);
   const { register, number, steps, entries } = record;
   if (isExpunged(rules, { entries: entries.map(({ id, kind }) => ({ id, kind })) })) return null;
-  const stepByHash = new Map(steps.flatMap((step) => paperHashesOf(step).map((hash) => [hash, step] as const)));
+  const stepByHash = new Map(
+    steps.flatMap((step) => parseStepMeaning(step).documents.map((hash) => [hash, step] as const)),
+  );
   const hasTerms = ({ name }: { readonly name: string }): boolean => statesTerms(rules, rules.steps[name]);
   const hasOrderDocument = [...stepByHash.values()].some(hasTerms);
   const canFile = rules.steps["file-order"]?.from.includes(record.expiredFrom ?? record.state) === true;

@@ -1,20 +1,30 @@
 /** Says that a record came from the office's own system, and when that system last changed it. */
+
 import type { RegisterRecord } from "@attestry/core/client";
-import { feedStepKindOf, feedStepNameOf, profileLabelOf, removedState } from "@attestry/core/internal/register";
+import {
+  feedStepNameOf,
+  parseStepMeaning,
+  parseStepName,
+  profileLabelOf,
+  removedState,
+} from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { Alert } from "../../../parts/alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 
-export const isFromFeed = ({ steps }: RegisterRecord): boolean => steps.some(({ name }) => feedStepKindOf(name));
+export const isFromFeed = ({ steps }: RegisterRecord): boolean =>
+  steps.some(({ name }) => parseStepName(name).origin === "feed");
 
 /** A feed's correction brings a file only if that is an imported record's first, which corrects nothing. */
-export const shownNameOf = ({ name, instruments }: RegisterRecord["steps"][number]): string =>
-  feedStepKindOf(name) === "correction" && instruments.length > 1 ? feedStepNameOf("entry") : name;
+export const shownNameOf = (step: RegisterRecord["steps"][number]): string => {
+  const { feedKind, documents } = parseStepMeaning(step);
+  return feedKind === "correction" && documents.length > 0 ? feedStepNameOf("entry") : step.name;
+};
 
 export function FeedOrigin({ record }: { readonly record: RegisterRecord }): VNode {
   const { language } = useShell();
-  const [first, ...later] = record.steps.filter(({ name }) => feedStepKindOf(name) !== undefined);
+  const [first, ...later] = record.steps.filter(({ name }) => parseStepName(name).origin === "feed");
   return (
     <>
       {record.state === removedState && first && (

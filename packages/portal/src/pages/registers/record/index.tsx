@@ -3,7 +3,7 @@
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
 import { formatExactArea } from "@attestry/core/internal/format";
-import { expungementKind, isExpunged, keepsOrders, removedState, sealKind } from "@attestry/core/internal/register";
+import { expungementKind, isExpunged, removedState, sealKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
@@ -162,7 +162,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
   const isRemoved = record.state === removedState;
   const hasSuccessors = version > 1 && successors.length > 0;
   const isErased = rules !== undefined && isExpunged(rules, state);
-  const isOrder = rules !== undefined && keepsOrders(rules);
+  const isOrder = rules !== undefined && rules.kind === "court";
   // The log would name a sealed order if it got an extract.
   const isSealedOrder = isOrder && findSealing(record) !== undefined;
   // A court that still has rules without certified copies needs the note on what an extract publishes too.

@@ -2,7 +2,7 @@
 
 import type { RegisterRecord, RegisterStep, StepChange } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
-import { feedStepKindOf, hasCounter, paperHashesOf } from "@attestry/core/internal/register";
+import { hasCounter, parseStepMeaning } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -66,8 +66,8 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
     closed = [],
     opened = [],
   } = step;
-  const isFed = feedStepKindOf(name) !== undefined;
-  const papers = paperHashesOf({ name, instruments });
+  const { origin, documents: papers } = parseStepMeaning({ name, instruments });
+  const isFed = origin === "feed";
   const hashes = isFed ? papers : instruments;
   const profile = profileOf(register);
   // At a counter, a feed's files are the record's image, and no application holds them.

@@ -1,6 +1,6 @@
 /** Notes the records of the papers that versions up to 0.5.0 stored. Only the records and applications named them. */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { hasCounterSteps, isInRange } from "@attestry/core/internal/register";
+import { isInRange } from "@attestry/core/internal/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { documentsOf } from "@attestry/registers/internal/applications";
 import { listScanSubjects } from "@attestry/registers/internal/records";
@@ -52,7 +52,7 @@ async function* listDocumentClaims({ reader, gaps }: ReadContext, register: stri
 
 async function* listScanClaims(context: ReadContext, register: string): AsyncGenerator<Claims> {
   const { reader, ruleBook } = context;
-  if (!ruleBook.history(register).some(({ rules }) => hasCounterSteps(rules))) return;
+  if (!ruleBook.history(register).some(({ rules }) => rules.kind === "recorder")) return;
   for (let after: string | undefined = ""; after !== undefined; ) {
     const { records, damagedNumbers, nextCursor } = await reader.scanRecords(register, after, batchSize);
     yield* damagedNumbers.map(() => "damaged" as const);
