@@ -2,6 +2,7 @@
  * The operations of an office's casework: finding parties without a key, storing documents, and requesting more
  * documents.
  */
+
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
 import { isExpunged } from "@attestry/core/internal/register";
@@ -19,14 +20,14 @@ import {
 } from "./applications/application-documents.ts";
 import { findUnidentified, type UnidentifiedParties } from "./applications/identification.ts";
 import { isSignedByKnownParty } from "./applications/stranger-applications.ts";
-import type { Viewer } from "./records/audience/viewer.ts";
+import type { Shown, Viewer } from "./model/viewer.ts";
 import { isExaminer } from "./records/audience/viewer-grants.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
 import { applicationNotFoundError, type RegisterContext } from "./store/state/register-context.ts";
 import { findRelation, type ViewerRelation } from "./views/application-view.ts";
 import { listRecordsAwaitingStep } from "./views/list-awaiting-step.ts";
 import { findNamedHolders } from "./views/named-holders.ts";
-import { createRegisterView, type Shown } from "./views/register-view.ts";
+import { createRegisterView } from "./views/register-view.ts";
 import type { SearchResult } from "./views/search-register.ts";
 
 /** The viewer, and the application that they ask about. */

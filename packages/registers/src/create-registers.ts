@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { CourtOrder } from "@attestry/core/client";
-import { checkProfile, expiredState, parseProfile, seesSealed } from "@attestry/core/internal/register";
+import { checkProfile, expiredState, parseProfile } from "@attestry/core/internal/register";
 import {
   type AnswerKind,
   answerHash,
@@ -34,10 +34,12 @@ import { changeCounterTerms } from "./counter/counter-terms.ts";
 import { createProtectedNames } from "./counter/protected-names.ts";
 import { exportRecords } from "./import/export-records.ts";
 import { importRecords } from "./import/import-records.ts";
-import { confidentialityOf } from "./records/audience/confidential.ts";
+import { showParcelInstruments } from "./kinds/recorder/parcel-instruments.ts";
+import type { Shown, Viewer } from "./model/viewer.ts";
 import { mayHideDamage } from "./records/audience/hide-damage.ts";
-import { anonymousViewer, type Viewer, withParties, withRemovals } from "./records/audience/viewer.ts";
-import { holdsOffice, isSealedFrom, viewerGrantsOf } from "./records/audience/viewer-grants.ts";
+import { readVisibility } from "./records/audience/read-visibility.ts";
+import { anonymousViewer, withParties, withRemovals } from "./records/audience/viewer.ts";
+import { holdsOffice } from "./records/audience/viewer-grants.ts";
 import { eraseValues } from "./records/erase-values.ts";
 import { issueRecordCredential } from "./records/extracts/issue-credential.ts";
 import {
@@ -63,14 +65,12 @@ import { applicationNotFoundError, type RegisterContext, recordNotFoundError } f
 import { runIfVisible, type SignedRequest, withSigner } from "./views/authorize-signed-request.ts";
 import { browseNames } from "./views/browse-names.ts";
 import { countSteps, readDayBook } from "./views/day-book-view.ts";
-import { readExtractLists } from "./views/extract-lists.ts";
 import { findStepsByDocument } from "./views/find-document-steps.ts";
 import { findNeighbours } from "./views/find-neighbours.ts";
 import { listApplications, listNews } from "./views/list-queries.ts";
 import { createOwnRecordService } from "./views/own-records.ts";
-import { showParcelInstruments } from "./views/parcel-instruments.ts";
 import { showRecordStanding } from "./views/record-standing-view.ts";
-import { createRegisterView, type RegisterView, type Shown } from "./views/register-view.ts";
+import { createRegisterView, type RegisterView } from "./views/register-view.ts";
 import { findLinkingRecords, searchRegister } from "./views/search-register.ts";
 
 /** Maximum records that `find` returns. */
@@ -154,9 +154,9 @@ export function createRegisters(
   ): Promise<Shown<T>> {
     return viewOf(register, viewer).readWholeRecords(async () => {
       const record = await reader.readRecord(register, number);
-      if (record !== undefined && isSealedFrom(ruleBook.current(register).rules, viewer, record))
-        throw recordNotFoundError(register, number);
-      if (record === undefined || (await confidentialityOf(context, record)) !== "existence") return createDocument();
+      const { isSealedAway, secrecy = "none" } = record ? await readVisibility(context, viewer, record) : {};
+      if (isSealedAway) throw recordNotFoundError(register, number);
+      if (secrecy === "none" || secrecy === "content") return createDocument();
       const message = `That ${number} exists is confidential, and the public log would show this document's number. The court can lift that.`;
       throw new AttestryError("POLICY_FORBIDDEN", message);
     });
@@ -331,18 +331,13 @@ export function createRegisters(
       );
     },
     issueExtract: async (register, number, options, viewer) =>
-      issueDocument(register, number, viewer, () =>
-        issueExtract(context, register, number, { ...options, notary }, readExtractLists),
-      ),
+      issueDocument(register, number, viewer, () => issueExtract(context, register, number, { ...options, notary })),
     issueCredential: async (register, number, options, viewer) =>
       issueDocument(register, number, viewer, () =>
         issueRecordCredential(context, register, number, { ...options, notary }),
       ),
     exportRecords: async (register, viewer, options) =>
-      viewOf(register, viewer).readWholeRecords(() => {
-        const includesSealed = seesSealed(viewerGrantsOf(ruleBook.current(register).rules, viewer));
-        return exportRecords(context, register, { ...options, includesSealed });
-      }),
+      viewOf(register, viewer).readWholeRecords(() => exportRecords(context, register, viewer, options)),
     archive: createRegisterArchive(context),
     importRecords: (register, options) => importRecords(context, protectedNames, register, options),
     erase: (register, number, request) => eraseValues(context, register, number, request),

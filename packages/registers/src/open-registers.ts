@@ -17,12 +17,14 @@ import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./appl
 import { createCounter } from "./counter/counter.ts";
 import type { SharesNumbers } from "./counter/record-instrument.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
-import { createCourt } from "./court/court.ts";
-import { createOrderProposer } from "./court/daily-proposals.ts";
-import { startExpunger } from "./court/expunge.ts";
-import { createStepFollower } from "./court/follow-steps.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createDeathMatcher } from "./deaths/propose-marks.ts";
+import { createCourt } from "./kinds/court/court.ts";
+import { createOrderProposer } from "./kinds/court/daily-proposals.ts";
+import { startExpunger } from "./kinds/court/expunge.ts";
+import { createStepFollower } from "./kinds/court/follow-steps.ts";
+import { listPublicLaterInstruments } from "./kinds/recorder/later-instruments.ts";
+import { registerKinds } from "./kinds/register-kinds.ts";
 import { readLedgerConditions } from "./ledger/ledger-health.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
@@ -190,6 +192,7 @@ export async function openRegisters({
     followedNames: createFollowedNames(store),
     ledgers,
     ruleBook,
+    kindOf: (register) => registerKinds[ruleBook.current(register).rules.kind],
     profiles: createProfileStore(access, ruleBook),
     gaps: createGapStore(access),
     checkKeyMayAct: async (id) => access?.principals.checkMayAct({ kind: "key", id }),
@@ -315,7 +318,14 @@ export async function openRegisters({
     mailAlerts,
     numberGaps,
     createCounter: (vault) =>
-      createCounter(context, notary, vault, recordChanges, (...query) => sharesNumbers(...query)),
+      createCounter(
+        context,
+        notary,
+        vault,
+        recordChanges,
+        (...query) => sharesNumbers(...query),
+        listPublicLaterInstruments,
+      ),
     keeper: {
       context,
       recordChanges,

@@ -10,10 +10,12 @@ import { type Change, type Hash, hashesIn, isGranted, type RecordState, valuesIn
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { documentsOf } from "./applications/application-documents.ts";
 import type { HistoryStep } from "./model/history-step.ts";
+import type { Viewer } from "./model/viewer.ts";
+import { readImageVisibility } from "./records/audience/read-visibility.ts";
 import { isOriginalOpenTo } from "./records/audience/sealed-original.ts";
-import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";
+import { anonymousViewer } from "./records/audience/viewer.ts";
 import { changesOn } from "./records/mentions.ts";
-import { findRecordedScan, isScanPublic } from "./records/record-scans.ts";
+import { findRecordedScan } from "./records/record-scans.ts";
 import { scanSubjectOf } from "./records/scan-hashes.ts";
 import type { ValueOpening } from "./store/secrets/secrets.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
@@ -118,10 +120,7 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   const { register, number } = state;
   const publicView = createRegisterView(context, register, anonymousViewer);
   const record = await view.showRecord(state);
-  const seesValues = await view.describeRecords([state], async ([grants = []]) =>
-    isGranted(grants, "field") && isGranted(grants, "names") ? {} : undefined,
-  );
-  if (record === undefined || seesValues === undefined) return { number, state: "sealed" };
+  if (record === undefined || !(await view.readVisibility(state)).seesAllValues) return { number, state: "sealed" };
   const publicRecord = await publicView.showRecord(state);
   // A step may have been registered since the record was read.
   const history = (await context.reader.readSteps(register, number)).slice(0, state.version);
@@ -150,8 +149,8 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
       value: openings.get(digest)?.value,
     })),
   }));
-  const publicGrants = await publicView.describeRecords([state], async ([grants = []]) => grants);
-  const seesAsUsual = publicView.grants.every((grant) => publicGrants?.includes(grant));
+  const { grants: publicGrants, isScanPublic } = await readImageVisibility(context, anonymousViewer, state);
+  const seesAsUsual = publicView.grants.every((grant) => publicGrants.includes(grant));
   const archived = {
     record,
     publicRecord,
@@ -160,7 +159,7 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
     erasures: await context.reader.listErasures(register, number),
     openings,
     attachments: [
-      ...(await listScans(context, record, versions, await isScanPublic(context, state))),
+      ...(await listScans(context, record, versions, isScanPublic)),
       ...shownSteps.flatMap(({ version, documentIds }) =>
         documentIds.map((ref): Attachment => ({ version, kind: "document", ref, isPublic: false })),
       ),

@@ -8,7 +8,6 @@ import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, partyField } from "@attestry/core/register";
 import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
 import { applyAsNotary } from "../../../../packages/registers/src/applications/application-actions.ts";
-import { isScanPublic } from "../../../../packages/registers/src/records/record-scans.ts";
 import { clerk as clerkRequest } from "../../../../packages/registers/test-kit/open-counter.ts";
 import type { ExportPart } from "../../../../packages/server/src/features/export/export-page.ts";
 import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
@@ -124,11 +123,11 @@ test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image unt
     });
   }
   await correctGrantor("CEDARS,IDA");
-  assert.equal(await isScanPublic(context, await readRecord()), true);
+  assert.equal(await isScanPublic(), true);
   await correctGrantor("CONFIDENTIAL");
-  assert.equal(await isScanPublic(context, await readRecord()), false);
+  assert.equal(await isScanPublic(), false);
   await counter.releaseImage(clerkRequest, "1", { version: 3 });
-  assert.equal(await isScanPublic(context, await readRecord()), true);
+  assert.equal(await isScanPublic(), true);
 
   await correctGrantor("CEDARS,IDA");
   await correctGrantor("CONFIDENTIAL");
@@ -137,7 +136,7 @@ test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image unt
   await feeds.takeNow(register);
   const [alarm = assert.fail()] = await feeds.listAlarms(localPrincipal, register, { state: "open" });
   await feeds.decide(localPrincipal, register, alarm.id, { state: "accepted", reason: "The vendor's upgrade" });
-  assert.equal(await isScanPublic(context, await readRecord()), false, "a new image is no release");
+  assert.equal(await isScanPublic(), false, "a new image is no release");
 });
 
 test("a clerk's new scan does not release an image that awaits its release", async (t) => {

@@ -21,7 +21,8 @@ import {
 } from "@attestry/platform/internal/http";
 import { countRows, selectRows } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
-import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store/register-store.ts";
 import { alertCheckWindowSeconds, followTargetsOf, newsOf, sentAlertSealContentOf } from "../store/state/due-alerts.ts";
 import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";

@@ -1,6 +1,7 @@
 /** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it contains no personal data. */
+
 import type { RegisterNews } from "@attestry/core/client";
-import type { Shown } from "../views/register-view.ts";
+import type { Shown } from "../model/viewer.ts";
 
 export interface AtomFeed {
   /** "Land register: record 4711" */

@@ -102,7 +102,7 @@ async function readRecordedNames(
   if (stored === undefined || [...addedParties].every((party) => entries.some((entry) => entry.party === party)))
     return documents;
   // The next export may be taken before the mail is sent, and must not stop it by changing a letter.
-  const mentions = await view.describeRecords([stored], async ([grants = []]) =>
+  const mentions = await view.describeRecord(stored, async ({ grants }) =>
     decryptMentions(context, stored, await readShownSteps(context, stored), grants, new Set()),
   );
   const respelled = (mentions ?? []).flatMap(({ text, role, respelledAs }) =>

@@ -22,9 +22,10 @@ import {
 } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { findFieldFault, findStorageFault, newNumbersOf, newParcelsOf } from "../fields/field-faults.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
-import { anonymousViewer, type Viewer, withParties } from "../records/audience/viewer.ts";
+import { anonymousViewer, withParties } from "../records/audience/viewer.ts";
 import { mayCheckAgainstRecords, seesAllRecords } from "../records/audience/viewer-grants.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import { checkNoLostNumber } from "../records/lost-numbers.ts";

@@ -10,7 +10,7 @@ import { type RegisterParty, recordsOf } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { paperContentTypes } from "@attestry/vault/internal/papers";
 import type { Actor, Vault } from "@attestry/vault/internal/vault";
-import type { Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { mayAnswerRequests } from "../records/audience/viewer-grants.ts";
 import type { ApplicationNote, DocumentNote } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";

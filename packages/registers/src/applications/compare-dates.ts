@@ -15,7 +15,6 @@ import { type Hash, isDay, type RecordState, type Rules, type Step, valuesIn } f
 import type { ReadContext } from "../store/state/register-context.ts";
 import { templateComparisonsFor } from "../store/state/templates.ts";
 import { findLateRefusals } from "./late-registration.ts";
-import { findOrderRefusals } from "./order-slips.ts";
 
 export interface NamedComparison extends Comparison {
   readonly name: string;
@@ -82,7 +81,7 @@ export async function findBrokenComparisons(
       ? []
       : [
           ...(await findLateRefusals(context, rules, step, suppliedValues)),
-          ...(await findOrderRefusals(context, rules, step, suppliedValues)),
+          ...(await context.kindOf(rules.register).findRefusals(context, rules, step, suppliedValues)),
         ];
   const broken = comparisons.filter((comparison) => isBroken(comparison, values, context.timeZone));
   return {

@@ -7,6 +7,7 @@
 import type { NamedParty } from "@attestry/core/client";
 import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
 import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isExaminer } from "../records/audience/viewer-grants.ts";
 import { decryptRecordTexts } from "../records/record-texts.ts";
 import { searchByWords } from "../records/search-by-words.ts";
@@ -40,7 +41,7 @@ export async function findUnidentified(
   const { register } = rules;
   const isComplete = await context.searchIndex.catchUp();
   const parties: NamedParty[] = [];
-  const search = { register, text: name, grants: ["names"], fields: [] };
+  const search = { register, text: name, viewer: anonymousViewer, grants: ["names"], fields: [] };
   for await (const hits of searchByWords(withCachedSecrets(context), search, Number.POSITIVE_INFINITY)) {
     if (parties.filter(({ pending }) => pending === undefined).length >= maxParties) return { parties, more: true };
     for (const record of hits.map((hit) => hit.record).filter(({ state }) => rules.held.includes(state)))

@@ -1,10 +1,12 @@
 // Correcting the index of an instrument, and shielding. The instruments are imported, so that no scan has to be read.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { IndexCorrection, Shielding } from "@attestry/core/client";
 import { counterFields } from "@attestry/core/internal/register";
 import { clerk, openCounter } from "../../test-kit/open-counter.ts";
-import { anonymousViewer, registrarViewer, type Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;
 const area = { page: 2, left: 0.1, top: 0.1, width: 0.5, height: 0.1 };

@@ -1,4 +1,5 @@
 /** Corrects the index of a recorded instrument. The paper is never altered. */
+
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexCorrection } from "@attestry/core/client";
 import {
@@ -10,9 +11,10 @@ import {
 import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
 import { checkRelated, readKnownLines } from "./check-related.ts";
-import { readFieldValues, readIndexedNames, registerCounterStep } from "./counter-steps.ts";
+import { readIndexedNames, registerCounterStep } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
 
 /** Runs `apply` on the record under the write lock. @throws NOT_FOUND */

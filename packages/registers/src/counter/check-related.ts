@@ -1,13 +1,14 @@
 /** Notices a mistyped reference: the instrument that it names has nothing in common with the paper at the counter. */
+
 import { AttestryError } from "@attestry/core";
 import type { IndexLine } from "@attestry/core/client";
 import { parcelRole } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { parseProtectedNames, protectedField } from "../fields/protected-field.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import { mayBeSameParcel, mayBeSameParty } from "../records/instrument-effect.ts";
 import { decryptRecordTexts } from "../records/record-texts.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { readFieldValues } from "./counter-steps.ts";
 
 /** A shielded text has no role, since the index keeps none for it. */
 export type KnownLine = Pick<IndexLine, "name"> & { readonly role?: string };

@@ -4,8 +4,9 @@ import { AttestryError } from "@attestry/core";
 import type { FeeCorrection } from "@attestry/core/client";
 import { correctedBillFor, feeCorrectionStepName, parseBill, referencesOf } from "@attestry/core/internal/register";
 import { writeMoney } from "@attestry/core/register";
+import { readFieldValues } from "../records/field-values.ts";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
-import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
+import { registerCounterStep } from "./counter-steps.ts";
 import { paidEarlierOf } from "./describe-stamp.ts";
 import { type CounterContext, counterRefusalError, encodeBasis } from "./record-instrument.ts";
 

@@ -20,6 +20,7 @@ import { formatLocalTime } from "@attestry/core/internal/time-zone";
 import { type Change, type Hash, partyField, type RecordState, type Step, valuesIn } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext, WriteLock } from "../store/state/register-context.ts";
 
@@ -118,19 +119,6 @@ export async function registerCounterStep(
  * The values of a record's fields, whoever may see them. Erased ones are undefined.
  * @param fields by default, as they are now
  */
-export async function readFieldValues(
-  context: ReadContext,
-  record: RecordState,
-  fields: RecordState["fields"] = record.fields,
-): Promise<Record<string, string | undefined>> {
-  const findOpening = await (await context.loadSecrets()).decryptAll(
-    fields.map(({ digest }) => digest),
-    undefined,
-    [record],
-  );
-  return Object.fromEntries(fields.map(({ name, digest }) => [name, findOpening(digest)?.value]));
-}
-
 /** The values before any correction. Shielding and erasure remove every version of a value, so these too. */
 export async function readRecordedValues(
   context: ReadContext,

@@ -10,6 +10,7 @@ import type {
   ImageRelease,
   IndexCorrection,
   InstrumentVersion,
+  LaterInstrument,
   NewInstrument,
   NewRejection,
   Rescan,
@@ -25,17 +26,19 @@ import { readTrustDraft } from "@attestry/notary/internal/access-store";
 import type { Notary } from "@attestry/notary/internal/notary";
 import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 import type { DocumentVault } from "../applications/application-documents.ts";
-import { readAccess } from "../records/audience/restricted-kinds.ts";
-import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
-import { awaitsRelease, checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
+import type { ReadScanHash } from "../model/register-kind.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { readImageVisibility } from "../records/audience/read-visibility.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
+import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
+import { readFieldValues, readNamedValues } from "../records/field-values.ts";
 import { readProfile } from "../store/state/profile-store.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
-import { listPublicLaterInstruments } from "../views/extract-lists.ts";
-import type { ReadScanHash } from "../views/record-standing-view.ts";
-import { createRegisterView, type RegisterView } from "../views/register-view.ts";
+import { createRegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
 import { correctFee } from "./correct-fee.ts";
-import { readFieldValues, readRecordedValues } from "./counter-steps.ts";
+import { readRecordedValues } from "./counter-steps.ts";
 import { findUnshielded } from "./find-unshielded.ts";
 import { findReservedNumber } from "./instrument-numbers.ts";
 import { readInstrumentVersions } from "./instrument-versions.ts";
@@ -100,18 +103,15 @@ export interface Counter {
   close(): Promise<void>;
 }
 
-/** The image of a restricted kind is certified only at the counter, where a clerk sees who asks for it. */
 async function readPaperValues(
   context: RegisterContext,
-  view: RegisterView,
+  viewer: Viewer,
   record: RecordState,
 ): Promise<Record<string, string | undefined>> {
   const values = await readFieldValues(context, record);
-  if ((await readAccess(context, record)) === "public")
-    return (await awaitsRelease(context, record)) ? { ...values, copy: "withheld" } : values;
-  const isClerk = view.viewer.roles.includes("officers") && isGranted(view.grants, "field");
-  if (!isClerk) return { ...values, copy: "withheld" };
-  if (record.fields.some(({ name }) => name === "protected")) return values;
+  const { image } = await readImageVisibility(context, viewer, record);
+  if (image === "withheld") return { ...values, copy: "withheld" };
+  if (image === "as-recorded" || record.fields.some(({ name }) => name === "protected")) return values;
   return { ...values, copy: values["counter-hidden"] === "[]" ? "whole" : "redacted" };
 }
 
@@ -121,6 +121,7 @@ export function createCounter(
   vault: DocumentVault,
   recordChanges: RecordChanges,
   sharesNumbers: SharesNumbers,
+  listLaterInstruments: (context: ReadContext, register: string, number: string) => Promise<LaterInstrument[]>,
 ): Counter {
   // The public has a thread of its own, so that no clerk waits for its copies.
   const staffWorker = createPdfWorker(32);
@@ -171,7 +172,7 @@ export function createCounter(
           await checkNotWithdrawn(context, storedRecord, viewer.roles.length > 0 && isGranted(view.grants, "field"));
       };
       await checkCopy();
-      const fieldValues = await readPaperValues(context, view, storedRecord);
+      const fieldValues = await readPaperValues(context, viewer, storedRecord);
       const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
       const voidedBy = findVoidingOrder(storedRecord.links, fieldValues["counter-wrong"]);
       const record = { rules: view.rules, number, version: storedRecord.version, fieldValues, voidedBy };
@@ -181,7 +182,7 @@ export function createCounter(
         isUnderReview: await isUnderReview(context, storedRecord),
         recordedValues: await readRecordedValues(context, storedRecord),
         versions: await readInstrumentVersions(context, storedRecord),
-        laterInstruments: kind === "certified" ? await listPublicLaterInstruments(context, register, number) : [],
+        laterInstruments: kind === "certified" ? await listLaterInstruments(context, register, number) : [],
         listPublicParties: async () =>
           (await createRegisterView(context, register, anonymousViewer).showRecord(storedRecord))?.entries ?? [],
         notary,
@@ -271,8 +272,7 @@ export function createCounter(
         renderPublicPage(paperRequest, page),
       ),
     async readScanHash(record) {
-      const fields = record.fields.filter(({ name }) => name === "counter-scan");
-      const id = (await readFieldValues(context, record, fields))["counter-scan"];
+      const id = (await readNamedValues(context, record, ["counter-scan"]))["counter-scan"];
       return id === undefined ? undefined : scans.readHash(record.register, id);
     },
     storedScans: createStoredScans(context, vault, staffWorker, memory),

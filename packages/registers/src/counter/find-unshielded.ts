@@ -1,13 +1,15 @@
 /** Finds the instruments that still show a person's name, so that a clerk can shield them together. */
+
 import type { UnshieldedInstrument, UnshieldedInstruments, UnshieldedText } from "@attestry/core/client";
 import { isTypedField, parcelRole } from "@attestry/core/internal/register";
 import { type RecordState, recordsOf } from "@attestry/core/register";
 import { alwaysAwaited, inChunks } from "@attestry/platform/internal/system";
 import { compareNames, type Name, type NameMatch, parseName } from "../fields/names/compare-names.ts";
+import { registrarViewer } from "../records/audience/viewer.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import { readSearchedFields } from "../records/search-by-words.ts";
 import { conditionsOf } from "../records/search-conditions.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { readFieldValues } from "./counter-steps.ts";
 import type { CounterContext } from "./record-instrument.ts";
 import { allowsShielding } from "./shield-instrument.ts";
 import { listTypedTexts, type TypedText } from "./typed-texts.ts";
@@ -49,7 +51,9 @@ async function findEntries(
     ...rules.visibility.public.flatMap((grant) => /^field (.+)/.exec(grant)?.[1] ?? []),
   ]);
   const fields = [...knownFields].filter(isTypedField);
-  const queries = names.flatMap((text) => conditionsOf({ register, text, grants: ["all"], fields }));
+  const queries = names.flatMap((text) =>
+    conditionsOf({ register, text, viewer: registrarViewer, grants: ["all"], fields }),
+  );
   const maxCount = maxShieldedTogether + 1;
   return [...new Set(queries.flatMap((conditions) => context.searchIndex.find(conditions, { maxCount })))];
 }

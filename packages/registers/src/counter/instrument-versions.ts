@@ -1,12 +1,12 @@
 /** The scans and bills that an instrument has had. A later one replaces an earlier one, and the history keeps both. */
+
 import type { InstrumentVersion, KeptPage } from "@attestry/core/client";
 import { parseBill } from "@attestry/core/internal/register";
 import { v } from "@attestry/core/internal/schema";
 import type { RecordState } from "@attestry/core/register";
 import { parseStoredJson, toIsoTime } from "@attestry/platform/internal/system";
-import { fieldsSetBy } from "../records/earlier-fields.ts";
+import { fieldsSetBy, readFieldValues } from "../records/field-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { readFieldValues } from "./counter-steps.ts";
 
 const keptPagesSchema = v.array(v.object({ page: v.number(), turns: v.number() }));
 

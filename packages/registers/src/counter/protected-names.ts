@@ -1,4 +1,5 @@
 /** Finds what is about to become public although an instrument of the register protects it. */
+
 import { AttestryError } from "@attestry/core";
 import type { NewInstrument } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
@@ -6,10 +7,10 @@ import { recordsOf } from "@attestry/core/register";
 import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
 import { createStoredNameIndex, createTypedNameIndex, type NameIndex } from "../fields/names/name-index.ts";
 import { parseProtectedNames } from "../fields/protected-field.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import { indexKeyOf, prefixRange } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { readFieldValues } from "./counter-steps.ts";
 
 type TypedIndex = Partial<Pick<NewInstrument, "lines" | "values" | "protectedFields" | "publicNames">>;
 

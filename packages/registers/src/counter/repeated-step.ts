@@ -1,9 +1,11 @@
 /** Tells a repeated request from another one with the same key, by the step that the first has registered. */
+
 import { AttestryError, tidyText } from "@attestry/core";
 import { hashesIn } from "@attestry/core/register";
 import { parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { type CounterStep, readFieldValues } from "./counter-steps.ts";
+import type { CounterStep } from "./counter-steps.ts";
 
 export type FirstStep = Pick<CounterStep, "name" | "fieldValues" | "indexLines" | "referencedRecords" | "isRestricted">;
 

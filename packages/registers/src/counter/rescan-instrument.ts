@@ -4,13 +4,15 @@ import { AttestryError } from "@attestry/core";
 import type { Rescan } from "@attestry/core/client";
 import { rescanStepName } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
-import { readAccess } from "../records/audience/restricted-kinds.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
 import { needsRelease } from "../records/audience/withdrawals.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import { findRecordedScan } from "../records/record-scans.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
-import { readFieldValues, readIndexedNames, registerCounterStep } from "./counter-steps.ts";
+import { readIndexedNames, registerCounterStep } from "./counter-steps.ts";
 import { findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
 import { allPagesOf } from "./instrument-versions.ts";
 import {
@@ -28,7 +30,7 @@ async function hasHiddenParts(context: ReadContext, record: RecordState): Promis
   return (
     (Object.hasOwn(values, "counter-scan") && values["copy"] !== "whole") ||
     Object.hasOwn(values, "protected") ||
-    (await readAccess(context, record)) !== "public" ||
+    (await readVisibility(context, anonymousViewer, record)).access !== "public" ||
     (await needsRelease(context, record)) ||
     (await context.reader.listErasures(record.register, record.number)).length > 0
   );
@@ -75,7 +77,9 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
       "counter-hidden": encodeAreas(hiddenAreas),
       note,
     };
-    const isAlerted = Object.hasOwn(values, "counter-scan") && (await readAccess(tx, record)) !== "entitled";
+    const isAlerted =
+      Object.hasOwn(values, "counter-scan") &&
+      (await readVisibility(tx, anonymousViewer, record)).access !== "entitled";
     await registerCounterStep(
       tx,
       {

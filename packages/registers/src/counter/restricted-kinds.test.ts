@@ -1,4 +1,5 @@
 // What the public gets of each kind of document, and of one that a court has struck.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
@@ -7,7 +8,8 @@ import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { localPrincipal } from "../../../notary/src/access/roles.ts";
 import { clerk, openCounter } from "../../test-kit/open-counter.ts";
-import { anonymousViewer, registrarViewer, type Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 
 const { register } = clerk;
 const stranger = { ...clerk, viewer: anonymousViewer, accountName: undefined };

@@ -2,16 +2,18 @@
  * Changes what the public sees of an instrument. Nobody but a clerk can tell whether the black areas cover a name, so
  * whatever may uncover one withholds the image, and only `releaseImage` ends that.
  */
+
 import { AttestryError, encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import type { HiddenArea, ImageRelease, Shielding } from "@attestry/core/client";
 import { removedState } from "@attestry/core/internal/register";
 import { encodeErasure, type Hash, type RecordState } from "@attestry/core/register";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
-import { readAccess } from "../records/audience/restricted-kinds.ts";
-import { awaitsRelease } from "../records/audience/withdrawals.ts";
+import { readImageVisibility, readVisibility } from "../records/audience/read-visibility.ts";
+import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
+import { readFieldValues } from "../records/field-values.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import { changeRecord, checkVersion } from "./change-instrument.ts";
-import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
+import { registerCounterStep } from "./counter-steps.ts";
 import {
   type CounterContext,
   checkAreas,
@@ -46,7 +48,8 @@ function areasMissingFrom(others: readonly HiddenArea[], areas: readonly HiddenA
 /** A fed image that awaits its release is withheld, whatever is stored, until a clerk's step sets `copy`. */
 async function readShownValues(tx: WriteLock, record: RecordState): Promise<FieldValues> {
   const values = await readFieldValues(tx, record);
-  return (await awaitsRelease(tx, record)) ? { ...values, copy: "withheld" } : values;
+  const { isImageWithdrawn } = await readImageVisibility(tx, registrarViewer, record);
+  return isImageWithdrawn ? { ...values, copy: "withheld" } : values;
 }
 
 const hasValues = (values: FieldValues, wanted: FieldValues): boolean =>
@@ -210,7 +213,7 @@ export function releaseImage(
     if (values["counter-scan"] === undefined) throw counterRefusalError(`${number} has no image.`, "no_image");
     const areas = hidden ?? storedAreasOf(values);
     checkAreas(areasMissingFrom(storedAreasOf(values), areas), Number(values["pages"]));
-    if ((await readAccess(tx, record)) !== "public")
+    if ((await readVisibility(tx, anonymousViewer, record)).access !== "public")
       throw counterRefusalError("No image of this kind of document is public.", "restricted_kind");
     if (record.fields.some(({ name }) => name === "protected") && !areas.some(coversAnything))
       throw counterRefusalError("Black out what is protected before you release the image.", "uncovered");

@@ -5,7 +5,7 @@ import { choiceLabel } from "@attestry/core/internal/register";
 import type { Paper } from "@attestry/vault/internal/papers";
 import type { Actor } from "@attestry/vault/internal/vault";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";

@@ -9,7 +9,6 @@ export {
 } from "../applications/application-documents.ts";
 export { readComparisons } from "../applications/compare-dates.ts";
 export { createEvaluator } from "../applications/evaluator.ts";
-export { findOrderSlip } from "../applications/order-slips.ts";
 export { encryptAhead } from "../import/encrypt-ahead.ts";
 export {
   createImportStepBuilder,
@@ -21,6 +20,7 @@ export {
 } from "../import/import-step.ts";
 export { registerImportedSteps } from "../import/register-imported-steps.ts";
 export { toTableRecord } from "../import/table-record.ts";
+export { findOrderSlip } from "../kinds/court/order-slips.ts";
 export { findExposureWarning } from "../rules/ledger-consent.ts";
 export { listProposals } from "../rules/list-proposals.ts";
 export type { RecoveryRecorder } from "../rules/recovery/office-recovery.ts";

@@ -4,7 +4,7 @@ export { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 export { type DerivedRegisters, deriveRegisters } from "../audit/derive/derive-registers.ts";
 export type { DerivedRecord, ReplayStore } from "../audit/derive/replay-store.ts";
 export { type RegistersRepair, repairRegisters } from "../audit/repair/repair-registers.ts";
-export type { ErasureFailure } from "../court/expunge.ts";
+export type { ErasureFailure } from "../kinds/court/expunge.ts";
 export type { LedgerCondition } from "../ledger/ledger-health.ts";
 export { findLastPasskeyOrigin, hasPasskeyApproval } from "../passkey-traces.ts";
 export type { ArchivedRecord, Attachment, RegisterDescription } from "../register-archive.ts";

@@ -2,9 +2,10 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ExportPage, OldRecord } from "@attestry/core/client";
-import { isSealed } from "@attestry/core/internal/register";
 import { type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
+import type { Viewer } from "../model/viewer.ts";
+import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { decryptNames } from "../records/describe-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RecordPage } from "../store/state/register-reader.ts";
@@ -21,17 +22,15 @@ export interface ExportOptions {
    * Lists damaged records instead of refusing the page. It is opt-in, since a client could otherwise overlook the list.
    */
   readonly skipDamaged?: boolean | undefined;
-  /** Whether the reader sees sealed records. */
-  readonly includesSealed?: boolean | undefined;
 }
 
-/** @throws NOT_FOUND for an unknown register; UNAVAILABLE_MISMATCH */
+/** @throws UNAVAILABLE_MISMATCH */
 export async function exportRecords(
   context: ReadContext,
   register: string,
-  { after = "", skipDamaged = false, includesSealed = false }: ExportOptions = {},
+  viewer: Viewer,
+  { after = "", skipDamaged = false }: ExportOptions = {},
 ): Promise<ExportPage> {
-  const { rules } = context.ruleBook.current(register);
   const missingCount = after === "" ? await context.reader.countMissingRecords(register) : 0;
   const records: OldRecord[] = [];
   const damaged: string[] = [];
@@ -53,7 +52,7 @@ export async function exportRecords(
     await yieldToRequests();
     const chunk: RecordPage = await context.reader.scanRecords(register, cursor, chunkSize);
     damaged.push(...chunk.damagedNumbers);
-    const shownRecords = chunk.records.filter((state) => !isSealed(rules, state) || includesSealed);
+    const shownRecords = chunk.records.filter((state) => visibilityWithoutValues(context, viewer, state).seesAllValues);
     records.push(...(await toTableRecords(shownRecords.map((state) => withoutExpiredEntries(state, context.now())))));
     cursor = chunk.nextCursor;
   }

@@ -38,7 +38,7 @@ export async function planGap(
   const size = estimateGapSize(until - since, await findBusiestHour(context, register, earlierGaps));
   const [firstYear, lastYear] = [yearOf(context, since), yearOf(context, until)];
   const years = Array.from({ length: lastYear - firstYear + 1 }, (_, offset) => firstYear + offset);
-  const hasCounter = rules.kind === "recorder";
+  const { numbersOnRecording } = context.kindOf(register);
   const allSeries = (rules.numbers.includes("{year}") ? years : [lastYear]).map((year) => seriesOf(rules, year));
 
   async function planInstruments(series: YearSeries): Promise<NumberGap["instruments"][number]> {
@@ -50,7 +50,7 @@ export async function planGap(
     return { ...series, from: last + 1, to, isExact: false };
   }
 
-  const recordSeries = hasCounter ? [] : allSeries.map((series) => ({ ...series, digits: 1 }));
+  const recordSeries = numbersOnRecording ? [] : allSeries.map((series) => ({ ...series, digits: 1 }));
   const last = Math.max(await context.reader.lastApplicationNumber(register), lastSkippedApplicationOf(earlierGaps));
   const proved = Math.max(last, ...recordSeries.map((series) => highestProvedCount(restores, register, series)));
   return {
@@ -60,6 +60,6 @@ export async function planGap(
     // A record's number may have been typed, and so be far from any application's.
     applications: { from: last + 1, to: Math.min(proved, last + size) + size, isExact: false },
     recordSeries,
-    instruments: hasCounter ? await Promise.all(allSeries.map(planInstruments)) : [],
+    instruments: numbersOnRecording ? await Promise.all(allSeries.map(planInstruments)) : [],
   };
 }

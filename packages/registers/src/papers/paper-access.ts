@@ -1,18 +1,18 @@
 /** Decides by a record's rules who gets one of its papers from the stored files. */
-import { isExpunged } from "@attestry/core/internal/register";
-import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
+
+import type { RecordState } from "@attestry/core/register";
 import type { Paper, PaperClaim } from "@attestry/vault/internal/papers";
 import { documentsOf } from "../applications/application-documents.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { readImageVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
-import { isSealedFrom, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
-import { findRecordedScan, isScanPublic, listScanSubjects } from "../records/record-scans.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
+import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { grantsAllValues } from "../records/audience/visibility.ts";
+import { findRecordedScan, listScanSubjects } from "../records/record-scans.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { findRelation } from "../views/application-view.ts";
 import { documentAccessOf } from "../views/approver-view.ts";
-
-/** A paper may show any of its record's names and values. */
-export const grantsAllValues = (grants: Grants): boolean => isGranted(grants, "field") && isGranted(grants, "names");
 
 /** The claims that count. A scan's claim does not if its step failed, since its number then went to another paper. */
 export async function listValidClaims(
@@ -38,7 +38,7 @@ export async function isPublicPaper(
     kind === "scan" &&
     (await listScanSubjects(context, record)).at(-1) === subject &&
     (await findRecordedScan(context, record, subject))?.id === originalId &&
-    isScanPublic(context, record)
+    (await readImageVisibility(context, anonymousViewer, record)).isScanPublic
   );
 }
 
@@ -54,7 +54,8 @@ export async function mayReadPaper(
   // No document is public. Reading its record could only tell an outsider that the record is damaged.
   if (paper.kind === "document" && viewer.roles.length + viewer.parties.length === 0) return false;
   const record = await reader.readRecord(register, number);
-  if (record !== undefined && (isExpunged(rules, record) || isSealedFrom(rules, viewer, record))) return false;
+  const visibility = record && visibilityWithoutValues(context, viewer, record);
+  if (visibility?.secrecy === "expunged" || visibility?.isSealedAway) return false;
   const attachment = paper.kind === "document" ? await findAttachment(context, paper, claim) : undefined;
   if (attachment !== undefined) {
     const relation = await findRelation(context, rules, viewer, attachment.application);
@@ -65,7 +66,7 @@ export async function mayReadPaper(
   if (record === undefined) return grantsAllValues(viewerGrantsOf(rules, viewer));
   if (await hasSealedOriginal(context, record))
     return isOriginalOpenTo(context, viewer, record, await reader.readSteps(register, number));
-  return grantsAllValues(viewerGrantsOf(rules, viewer, [record])) || isPublicPaper(context, paper, record);
+  return visibility?.seesAllValues || isPublicPaper(context, paper, record);
 }
 
 /** Undefined for a document that no application has taken, such as a feed's that waits for an officer's decision. */

@@ -1,17 +1,17 @@
 /** Staff may hand a closed paper over. But their decision does not cover what happens to its record afterwards. */
+
 import { hasPublicCopies, isSealed } from "@attestry/core/internal/register";
 import type { RecordState, Rules } from "@attestry/core/register";
 import type { DisclosureDecision, Paper } from "@attestry/vault/internal/papers";
-import { confidentialityOf } from "../records/audience/confidential.ts";
-import { readAccess } from "../records/audience/restricted-kinds.ts";
-import { registrarViewer } from "../records/audience/viewer.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
+import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { isPublicPaper, listValidClaims, mayReadPaper } from "./paper-access.ts";
 
 async function isClosedBy(context: ReadContext, paper: Paper, record: RecordState): Promise<boolean> {
   if (paper.kind === "scan") return !(await isPublicPaper(context, paper, record));
-  return (await confidentialityOf(context, record)) !== "no";
+  return (await readVisibility(context, anonymousViewer, record)).secrecy !== "none";
 }
 
 export async function isClosedPaper(context: ReadContext, paper: Paper): Promise<boolean> {
@@ -40,7 +40,8 @@ async function isCovered(
     [hasPublicCopies(rules), isSealed(rules, record), rules.visibility.confidentialBy].join();
   const earlier = ruleBook.history(register).findLast(({ entryIndex = logSize }) => entryIndex < logSize);
   if (earlier === undefined || effectOf(earlier.rules) !== effectOf(ruleBook.current(register).rules)) return false;
-  return (await readAccess(context, record)) === "public" || (await profiles.read(register)).version === 0;
+  const { access } = await readVisibility(context, anonymousViewer, record);
+  return access === "public" || (await profiles.read(register)).version === 0;
 }
 
 export async function mayStayDisclosed(

@@ -16,11 +16,13 @@ import type {
   Requester,
 } from "@attestry/vault/internal/papers";
 import type { Vault } from "@attestry/vault/internal/vault";
-import { accountViewerFor, type KeyProof, type Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { accountViewerFor, type KeyProof } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { grantsAllValues } from "../records/audience/visibility.ts";
 import { isDamaged } from "../records/erase-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { grantsAllValues, listValidClaims, mayReadPaper } from "./paper-access.ts";
+import { listValidClaims, mayReadPaper } from "./paper-access.ts";
 import { isClosedPaper, mayStayDisclosed } from "./paper-disclosure.ts";
 import { listAlarmSubjects, listPaperSubjects } from "./record-papers.ts";
 
@@ -67,7 +69,9 @@ export function createRegisterPapers(
     const registers =
       records.length > 0
         ? records.map(({ register }) => register)
-        : ruleBook.registers.filter((register) => paper.kind === "document" || rulesOf(register).kind === "recorder");
+        : ruleBook.registers.filter(
+            (register) => paper.kind === "document" || context.kindOf(register).fileType === "scan",
+          );
     return registers.length > 0 && registers.every(holds);
   }
 

@@ -220,13 +220,10 @@ function describeStep(
   };
   // All steps that the viewer may not see look alike.
   if (!isGranted(grants, "step", name)) return { ...commonFields, name: "change", instruments: [] };
-  // The hash of an order's document stands for having the paper, even once the order is sealed.
-  const hidesHashes =
-    !isGranted(grants, "entries") && context.ruleBook.current(parsedStep.register).rules.kind === "court";
   return {
     ...commonFields,
     name,
-    instruments: hidesHashes ? [] : instruments,
+    instruments: context.kindOf(parsedStep.register).showsDocumentHashes(grants) ? instruments : [],
     ...describeRepresentation(context, parsedStep, registeredStep),
     ...(closed.length > 0 && { closed }),
     ...(opened.length > 0 && { opened }),

@@ -113,7 +113,7 @@ export async function decryptMentions(
     grants,
     mentions.flatMap(({ hashes }) => hashes),
   );
-  const hidden = findHiddenValues(context.ruleBook.current(record.register).rules, record, history, grants);
+  const hidden = findHiddenValues(context, record, history, grants);
   const mentionTexts = mentions.flatMap(({ source, role, hashes, isFormer }) => {
     const texts = hashes
       .filter((hash) => !hidden.has(hash))
@@ -158,7 +158,7 @@ export async function describeChanges(
   const nameHashesOfParty = createNameHashLookup(record, history);
   const { rules } = context.ruleBook.current(record.register);
   const entries = isGranted(grants, "entries") ? await traceEntries(context, rules, record, history) : undefined;
-  const hidden = findHiddenValues(rules, record, history, grants);
+  const hidden = findHiddenValues(context, record, history, grants);
   /** When the entry was replaced, if its name is left out for that reason. Shielding a name corrects nothing. */
   function findCorrectionTime(entryId: string, party = ""): string | undefined {
     if (!hidden.has(party) || !isGranted(grants, "names")) return undefined;

@@ -1,6 +1,6 @@
 /** How a step names a counter's scan, so that its hash confirms no guess at a hidden part (docs/format/register.md). */
 import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { fieldDigest, type Grants, type Hash, isGranted, type RecordState } from "@attestry/core/register";
+import { fieldDigest, type Hash } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 export interface ScanHashes {
@@ -23,14 +23,4 @@ export function scanHashesOf(id: Hash, fileHash: Hash): ScanHashes {
 
 export async function computeScanHashes(context: ReadContext, register: string, fileHash: Hash): Promise<ScanHashes> {
   return scanHashesOf((await context.loadSecrets()).messageIdOf(`scan ${register} ${fileHash}`), fileHash);
-}
-
-/** Whether the viewer may learn that a file is the record's scan: nothing of it is hidden from them. */
-export async function maySeeScanHash(context: ReadContext, record: RecordState, grants: Grants): Promise<boolean> {
-  if (isGranted(grants, "field")) return true;
-  const copyDigest = record.fields.find(({ name }) => name === "copy")?.digest;
-  if (copyDigest === undefined || !isGranted(grants, "field", "copy")) return false;
-  return (
-    (await (await context.loadSecrets()).decryptAll([copyDigest], undefined, [record]))(copyDigest)?.value === "whole"
-  );
 }

@@ -13,8 +13,8 @@ import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-li
 import { readProfile } from "../store/state/profile-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { visibilityWithoutValues } from "./audience/read-visibility.ts";
 import { readShownSteps } from "./audience/sealed-original.ts";
-import { isRemovedFrom } from "./audience/withdrawals.ts";
 import { createTextMatcher } from "./match-texts.ts";
 import { dayField, kindField } from "./mentions.ts";
 import { decryptMentions, type MentionText } from "./record-history.ts";
@@ -138,7 +138,7 @@ async function matchRecord(
   isKnownMatch: boolean,
 ) {
   const { text, grants, fields, role } = search;
-  if (isRemovedFrom(context, record, grants))
+  if (visibilityWithoutValues(context, search.viewer, record).isNumberOnly)
     return isSameNumber(record.number, text) ? { record, matchDetails: {} } : undefined;
   const history = await readHistory(context, record, search);
   const mentions = await decryptMentions(context, record, history, grants, new Set([...fields, kindField, dayField]));

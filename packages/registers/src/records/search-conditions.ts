@@ -1,10 +1,12 @@
 /** Turns a search into queries to the index. */
+
 import type { SearchFilter } from "@attestry/core/client";
 import { type Grants, isGranted } from "@attestry/core/register";
 import { findDatesInText } from "../fields/find-dates.ts";
 import { parseName } from "../fields/names/compare-names.ts";
 import { type NameQuery, nameQueriesOf } from "../fields/names/name-keys.ts";
 import { isLocationField } from "../fields/place-fields.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { exactRange, type IndexSection, indexKeyOf, prefixRange } from "../store/index/index-keys.ts";
 import type { KeyCondition } from "../store/index/segment-list.ts";
 
@@ -12,6 +14,7 @@ import type { KeyCondition } from "../store/index/segment-list.ts";
 export interface RecordSearch extends Omit<SearchFilter, "most"> {
   readonly register: string;
   readonly text: string;
+  readonly viewer: Viewer;
   readonly grants: Grants;
   /** The fields that are searched, besides the parties' names. */
   readonly fields: readonly string[];

@@ -4,7 +4,7 @@ import { labelOf } from "@attestry/notary/internal/access";
 import { requestOriginOf } from "@attestry/notary/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import type { Court } from "../court/court.ts";
+import type { Court } from "../kinds/court/court.ts";
 import { languageSchema } from "./record-schemas.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { hashSchema, recordParams, strict } from "./value-schemas.ts";

@@ -4,7 +4,7 @@ import { isAttestryError } from "@attestry/core";
 import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import type { Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
 import type { Registers } from "../registers.ts";
 import * as schemas from "./history-schemas.ts";
 import { registerLimits } from "./register-limits.ts";

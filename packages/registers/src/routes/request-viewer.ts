@@ -12,7 +12,8 @@ import {
 } from "@attestry/notary/internal/access";
 import type { AccessControl } from "@attestry/notary/internal/access-store";
 import type { FastifyRequest } from "fastify";
-import { accountViewerFor, type Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { accountViewerFor } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import type { RegisterParams } from "./value-schemas.ts";
 

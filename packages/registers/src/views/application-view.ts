@@ -19,15 +19,16 @@ import {
 import { signersOf } from "../applications/approvals.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isOutline, isOutlineField } from "../fields/place-fields.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { hasApplicantText, knownPartiesOf } from "../records/audience/applicant-text.ts";
 import { readHiddenValues } from "../records/audience/former-values.ts";
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { decidesNextStep } from "../records/audience/next-step.ts";
 import { encodePlaceholderStep, placeholderParty } from "../records/audience/placeholder-step.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
 import { readRecordsBeforeStep } from "../records/audience/records-before-step.ts";
-import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import { findSealedAccess, type SealedAccess } from "../records/audience/sealed-original.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
 import {
   hasKnownSigner,
   isExaminer,
@@ -80,7 +81,7 @@ export async function findRelation(
 ): Promise<ViewerRelation | undefined> {
   const relation = await findUnsealedRelation(context, rules, viewer, application, sentKind);
   if (relation === undefined || sentKind !== undefined) return relation;
-  const pendingAccess = findSealedAccess(context, rules, viewer, application);
+  const pendingAccess = findSealedAccess(context, viewer, application);
   // An error would show somebody who has applied on a hidden record that it exists.
   const sealedAccess = await (seesAllRecords(rules, viewer)
     ? pendingAccess
@@ -129,12 +130,11 @@ async function findUnsealedRelation(
 
 /** An application has the names and values of its record, so they are withheld with that. */
 async function readPublicGrantsOnStep(context: ReadContext, rules: Rules, step: Step): Promise<Grants> {
-  if (rules.kind !== "recorder" && !wasEverFed(context, rules.register)) return rules.visibility.public;
+  const { register, visibility } = rules;
+  if (context.kindOf(register).classifyRecord === undefined && !wasEverFed(context, register)) return visibility.public;
   const readGrants = async (): Promise<Grants> => {
-    const record = await context.reader.readRecord(rules.register, step.record);
-    return record === undefined
-      ? rules.visibility.public
-      : withholdRestricted(context, record, rules.visibility.public);
+    const record = await context.reader.readRecord(register, step.record);
+    return record ? (await readVisibility(context, anonymousViewer, record)).publicGrants : visibility.public;
   };
   return isPublicRegister(rules) ? readGrants() : readGrants().catch(skipMismatch([]));
 }

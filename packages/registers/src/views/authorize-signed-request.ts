@@ -2,6 +2,7 @@
  * Authorizes a signed request before anything is answered that depends on the register. A sender who may not see an
  * application or order gets the answer for an unused number, whether their signature is valid or not.
  */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import {
   checkApprovals,
@@ -12,7 +13,8 @@ import {
   readApproval,
   type WrittenApproval,
 } from "@attestry/core/register";
-import { type Viewer, withParties, withRemovals } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
+import { withParties, withRemovals } from "../records/audience/viewer.ts";
 import { type RegisterApplication, stepHashOf } from "../store/state/application-state.ts";
 import { applicationNotFoundError, type ReadContext } from "../store/state/register-context.ts";
 import { findRelation, toVisibleReason, type ViewerRelation } from "./application-view.ts";

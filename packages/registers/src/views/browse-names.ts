@@ -2,18 +2,20 @@
  * Lists the names around one in the alphabet, as a page of an index book does. The index only suggests: each name is
  * taken from a record, as the viewer may see it.
  */
+
 import { tidyText } from "@attestry/core";
 import type { NameList, NameListQuery } from "@attestry/core/client";
 import type { RecordState } from "@attestry/core/register";
 import { parseName } from "../fields/names/compare-names.ts";
 import { filingMark, filingsOf } from "../fields/names/name-keys.ts";
 import { isLocationField } from "../fields/place-fields.ts";
+import type { Shown } from "../model/viewer.ts";
 import { findCandidates, readSearchedMentions } from "../records/search-by-words.ts";
 import { searchablePartsOf } from "../records/search-conditions.ts";
 import { exactRange, type IndexSection, indexKeyOf } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import type { RegisterView, Shown } from "./register-view.ts";
+import type { RegisterView } from "./register-view.ts";
 import { createRecordSearch } from "./search-register.ts";
 
 /** The places in the alphabet that are listed on each side. Spellings that differ only in punctuation share one. */
@@ -37,7 +39,7 @@ export async function browseNames(
   const keyIn = (part: IndexSection, word: string): string => indexKeyOf(register, part, word);
 
   const readVisibleMentions = (record: RecordState) =>
-    view.describeRecords([record], ([grants = []]) => readSearchedMentions(context, record, { ...search, grants }));
+    view.describeRecord(record, ({ grants }) => readSearchedMentions(context, record, { ...search, grants }));
 
   async function readHeadings(word: string): Promise<string[]> {
     const headings = new Set<string>();
@@ -76,5 +78,5 @@ export async function browseNames(
     after: await listSide(start, "ascending"),
     ...(!isComplete && { incomplete: true }),
   };
-  return (await view.describeRecords([], async () => list)) as Shown<NameList>;
+  return view.describeAllRecords([], async () => list);
 }

@@ -7,21 +7,21 @@ import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
 import { feeCorrectionStepName, parseBill, parseStepName } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
-import { type Grants, isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
+import { type Grants, isGranted, type Part, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { HistoryStep } from "../model/history-step.ts";
-import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
+import type { Shown } from "../model/viewer.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
-import { isSealedFrom } from "../records/audience/viewer-grants.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
-import { readValueSetBy } from "../records/earlier-fields.ts";
+import { readValueSetBy } from "../records/field-values.ts";
 import { listLostNumbers } from "../records/lost-numbers.ts";
 import { kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";
 import type { KeyRange } from "../store/index/segment-list.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import type { RegisterView, Shown } from "./register-view.ts";
+import type { RegisterView } from "./register-view.ts";
 import { checkDays } from "./search-register.ts";
 
 const pageSize = 200;
@@ -55,11 +55,6 @@ function withoutImports({ searchIndex }: ReadContext, range: KeyRange): KeyRange
   return ranges;
 }
 
-/** At a counter, a correction that makes a document a deed is not one more deed. */
-function kindOfStep(rules: Rules, name: string, kind: string | undefined): string {
-  return kind && (name === "record" || rules.kind !== "recorder") ? kind : name;
-}
-
 /** The bill of a step that charges fees. A correction also has what was charged before it. */
 async function readCharges(
   context: ReadContext,
@@ -90,11 +85,12 @@ const requiredParts: readonly Part[] = ["record", "step"];
  * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST, UNAVAILABLE_MISMATCH
  */
 export function readDayBook(context: ReadContext, view: RegisterView, query: DayBookQuery): Promise<Shown<DayBook>> {
-  return view.describeAllRecords(requiredParts, async (grants) => {
+  const registerKind = context.kindOf(view.rules.register);
+  return view.describeAllRecords(requiredParts, async () => {
     const { reader, searchIndex } = context;
     const { range, start, days } = resolveDays(context, view, query);
     const isCaughtUp = await searchIndex.catchUp();
-    const ranges = view.rules.kind === "recorder" ? withoutImports(context, range) : [range];
+    const ranges = registerKind.listsImports ? [range] : withoutImports(context, range);
     const entries = searchIndex.find([ranges], { after: query.after, maxCount: pageSize + 1 });
     const page = entries.slice(0, pageSize);
     const storedSteps = await searchIndex.readStepsAt(page);
@@ -111,14 +107,13 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
       const index = history.findIndex((step) => step.entry === entry);
       const step = history[index];
       if (record === undefined || step === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
-      if (isSealedFrom(view.rules, view.viewer, record)) return undefined;
-      const recordGrants = await withholdRestricted(context, record, grants);
+      const { grants: recordGrants, isSealedAway } = await readVisibility(context, view.viewer, record);
+      if (isSealedAway) return undefined;
       const changes =
         (await describeChanges(context, record, history, recordGrants, (candidate) => candidate === step))[index] ?? [];
       const { name } = step.parsedStep;
       const { entered } = step.registeredStep;
-      const kind = kindOfStep(
-        view.rules,
+      const kind = registerKind.labelStep(
         name,
         changes.findLast(({ verb, role }) => verb === "set" && role === kindField)?.text,
       );
@@ -160,6 +155,7 @@ export function countSteps(
   view: RegisterView,
   query: StepCountsQuery,
 ): Promise<Shown<StepCounts>> {
+  const registerKind = context.kindOf(view.rules.register);
   return view.describeAllRecords([...requiredParts, "count"], async (grants) => {
     const { range, start, days } = resolveDays(context, view, query);
     const isCaughtUp = await context.searchIndex.catchUp();
@@ -170,14 +166,14 @@ export function countSteps(
     let imported = 0;
     for (const [key, count] of context.searchIndex.count(range)) {
       const { time, name, kind: indexedKind } = parseTimeKey(key);
-      if (parseStepName(name).isImported && view.rules.kind === "recorder") {
+      if (parseStepName(name).isImported && !registerKind.listsImports) {
         imported += count;
         continue;
       }
       const period =
         periodsByTime.get(time) ?? formatLocalDay(time, days.timeZone).slice(0, periodLengths[query.per ?? "day"]);
       periodsByTime.set(time, period);
-      const kind = kindOfStep(view.rules, name, seesKinds ? indexedKind : undefined);
+      const kind = registerKind.labelStep(name, seesKinds ? indexedKind : undefined);
       const id = `${period} ${kind}`;
       countsById.set(id, { period, kind, count: count + (countsById.get(id)?.count ?? 0) });
     }

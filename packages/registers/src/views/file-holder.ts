@@ -4,7 +4,7 @@ import { confirmsFiles, publishableGrantsOf } from "@attestry/core/internal/regi
 import { type Grants, isGranted, type Rules } from "@attestry/core/register";
 import type { HistoryStep } from "../model/history-step.ts";
 import { maySealOriginals, parentFields } from "../records/audience/sealed-original.ts";
-import { fieldsSetBy } from "../records/earlier-fields.ts";
+import { fieldsSetBy } from "../records/field-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** What the proof of a step and its standing need. It has no value and no name. */

@@ -2,12 +2,14 @@
  * Finds a record's neighbours for its map. The spatial index only suggests candidates: each outline comes from a proved
  * record through the view. So the map may lack a neighbour, but never shows a false or hidden one.
  */
+
 import type { MappedRecord } from "@attestry/core/client";
 import type { RecordState } from "@attestry/core/register";
 import { boundingBoxOf, boxesIntersect, cellsIn, surroundingsOf } from "../fields/map-cells.ts";
+import type { Shown } from "../model/viewer.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import type { RegisterView, Shown } from "./register-view.ts";
+import type { RegisterView } from "./register-view.ts";
 
 const maxNeighbours = 200;
 

@@ -10,6 +10,7 @@ import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
 import { isInSameIdentification } from "../applications/identification.ts";
+import type { Shown } from "../model/viewer.ts";
 import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { createTextMatcher } from "../records/match-texts.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
@@ -17,7 +18,7 @@ import { isPending, type RegisterApplication } from "../store/state/application-
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ApplicationFilter } from "../store/tables/application-queries.ts";
-import type { RegisterView, Shown } from "./register-view.ts";
+import type { RegisterView } from "./register-view.ts";
 
 export interface ApplicationQuery {
   readonly record?: string | undefined;

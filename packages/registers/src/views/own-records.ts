@@ -1,4 +1,5 @@
 /** The services for a person without an account: the list of their own records, an extract, a certificate, a credential. */
+
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
@@ -12,8 +13,9 @@ import {
   type RegisterParty,
   type Rules,
 } from "@attestry/core/register";
-import { readPublicGrants } from "../records/audience/confidential.ts";
-import { type Viewer, withRemovals } from "../records/audience/viewer.ts";
+import type { Shown, Viewer } from "../model/viewer.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
+import { withRemovals } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, isRecordParty, seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { checkNotWithdrawn } from "../records/audience/withdrawals.ts";
 import { decryptNames } from "../records/describe-record.ts";
@@ -31,8 +33,7 @@ import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { checkUnexpired } from "../records/record-expiry.ts";
 import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { readExtractLists } from "./extract-lists.ts";
-import { createRegisterView, type Shown } from "./register-view.ts";
+import { createRegisterView } from "./register-view.ts";
 
 type DocumentOptions = Pick<IssueExtractOptions, "language" | "baseUrl"> & { readonly kind?: string | undefined };
 type IssueDocument = (
@@ -96,10 +97,7 @@ export function createOwnRecordService(
     await checkNotWithdrawn(context, record, false);
     const description = isRecordParty(viewer, [record]) ? await view.showRecord(record) : undefined;
     // The extract's proof contains every step, so the viewer must be allowed to see them all.
-    if (
-      description !== undefined &&
-      grantsWholeRecord([...view.grants, ...viewerGrantsOf(view.rules, viewer, [record])])
-    )
+    if (description !== undefined && grantsWholeRecord((await view.readVisibility(record)).grants))
       return withOwnNames(context, viewer, record, description);
     const waiting = await context.reader.listWaiting(register, [number]);
     if (waiting.some(({ step }) => partiesIn(step.change).some((party) => viewer.parties.includes(party))))
@@ -149,7 +147,7 @@ export function createOwnRecordService(
       const { view } = await readVisibleRecord(register, number, viewer);
       const describeRecord = (): Promise<RegisterRecord> => describeOwnRecord(register, number, viewer);
       const issue = async (): Promise<Uint8Array> =>
-        (await issueExtract(context, register, number, { ...options, notary, describeRecord }, readExtractLists)).pdf;
+        (await issueExtract(context, register, number, { ...options, notary, describeRecord })).pdf;
       return view.showOwnDocument(issue);
     },
 
@@ -187,7 +185,8 @@ export function createOwnRecordService(
       const createIssueCallback = (certification: Certification) => () =>
         issueCertificate(context, certification, { ...options, notary });
       // The public's grants are fewer on a confidential record.
-      const isPublic = isDeepStrictEqual(await readPublicGrants(context, record), rules.visibility.public);
+      const { publicGrants } = await readVisibility(context, viewer, record);
+      const isPublic = isDeepStrictEqual(publicGrants, rules.visibility.public);
       const ownCertification = readyCertifications.find(
         ({ rule, recipients }) =>
           (rule.for === "anybody" && isPublic) || viewer.parties.some((party) => recipients.includes(party)),

@@ -5,11 +5,13 @@
  * An intruder can put any hash into the row, such as that of a sealed name. So a hash is decrypted only if the log has
  * it in a place where this viewer may read it.
  */
+
 import type { AuditDifference, AuditValue } from "@attestry/core/client";
 import { toBoundedText } from "@attestry/core/internal/audit";
 import { type Grants, type Hash, isGranted, type RecordState } from "@attestry/core/register";
 import { isFieldGranted } from "../fields/place-fields.ts";
 import { holdsName } from "../fields/search-words.ts";
+import type { Shown } from "../model/viewer.ts";
 import { findSeals } from "../records/audience/sealed-original.ts";
 import { grantsWholeRecord } from "../records/audience/viewer-grants.ts";
 import {
@@ -24,7 +26,7 @@ import { replayRecord } from "../records/replay-record.ts";
 import type { DamagedRecord } from "../store/state/damaged-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import type { RegisterView, Shown } from "./register-view.ts";
+import type { RegisterView } from "./register-view.ts";
 
 export interface RecordDifferences {
   readonly differences: readonly AuditDifference[];
@@ -52,7 +54,7 @@ export async function showRecordDifferences(
   const stored = storedJson === undefined ? undefined : parseStoredRecord(storedJson);
   const pairs = listDifferingValues(logged, stored);
   const isUnreadable = storedJson !== undefined && stored === undefined;
-  return view.describeRecords([logged], async ([grants = []]) => {
+  return view.describeRecord(logged, async ({ grants }) => {
     if (!isGranted(grants, "record"))
       return { differences: [{ field: "content", logged: withheld, stored: withheld }] };
     if (pairs.length === 0) return undefined;
@@ -109,13 +111,11 @@ function createValueReader(
     const { reader } = context;
     const { knownItems } = await reader.findRecords(logged.register, [`party:${party}`], maxOtherRecords);
     const records = await reader.readIntactRecords(logged.register, knownItems);
-    const hashes = await view.describeRecords(records, async (allGrants) => {
-      const record = records.find((_, index) =>
-        (["holders", "names"] as const).every((part) => isGranted(allGrants[index] ?? [], part)),
-      );
-      return record && createNameHashLookup(record, [])(party);
-    });
-    return hashes ?? [];
+    for (const record of records) {
+      const { grants } = await view.readVisibility(record);
+      if (isGranted(grants, "holders") && isGranted(grants, "names")) return createNameHashLookup(record, [])(party);
+    }
+    return [];
   }
 
   async function decrypt({ hashOf, text: hash }: RecordValue): Promise<AuditValue> {

@@ -18,7 +18,7 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
-import { canHideRecords, isExpunged } from "@attestry/core/internal/register";
+import { canHideRecords } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -32,11 +32,13 @@ import type { ListDocuments } from "../applications/application-documents.ts";
 import { withhold } from "../applications/application-documents.ts";
 import { createDescriber, describeOutcome } from "../applications/describe-application.ts";
 import { orderNotFoundError, readOrder } from "../applications/orders/court-orders.ts";
-import { isConfidentialOrder, readPublicGrants } from "../records/audience/confidential.ts";
+import type { Shown, Viewer } from "../model/viewer.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
+import { readImageVisibility, readVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
-import { awaitsRelease, isImageWithdrawn, isRemovedFrom, isUnderReview } from "../records/audience/withdrawals.ts";
+import type { RecordVisibility } from "../records/audience/visibility.ts";
+import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";
 import { readPaperStatus } from "../records/lasting-papers.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
@@ -62,14 +64,8 @@ import {
   readVisibleNames,
   withKnownNames,
 } from "./approver-view.ts";
-import { readIndexLines } from "./index-lines.ts";
 import { toVisibleNews } from "./news-view.ts";
 import { addSummaryTexts } from "./summary-texts.ts";
-
-declare const isShown: unique symbol;
-
-/** A value that a view has prepared for its viewer. */
-export type Shown<T> = T & { readonly [isShown]: true };
 
 const markAsShown = <T>(value: T): Shown<T> => value as Shown<T>;
 
@@ -98,13 +94,12 @@ export interface RegisterView {
     matchReason?: SearchHit["matchDetails"],
   ): Promise<Shown<FoundRecord> | undefined>;
   showMapSummary(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
-  /**
-   * Marks the result of `describe` as `Shown`. `describe` gets the viewer's grants on each record (none for a hidden
-   * one), and must reveal no more than they allow.
-   */
-  describeRecords<T>(
-    records: readonly RecordState[],
-    describe: (grants: Grants[]) => Promise<T | undefined>,
+  /** In a register that is not public, a record whose values are damaged is hidden from the public, and is no error. */
+  readVisibility(record: RecordState): Promise<RecordVisibility>;
+  /** Marks the result of `describe` as `Shown`. `describe` must reveal no more than the visibility allows. */
+  describeRecord<T>(
+    record: RecordState,
+    describe: (visibility: RecordVisibility) => Promise<T | undefined>,
   ): Promise<Shown<T> | undefined>;
   /** Whether the viewer may see these parts of every record, confidential or not. */
   seesInAllRecords(parts: readonly Part[]): boolean;
@@ -155,6 +150,7 @@ export interface RegisterView {
 export function createRegisterView(context: ReadContext, register: string, viewer: Viewer): RegisterView {
   const { reader } = context;
   const { rules } = context.ruleBook.current(register);
+  const kind = context.kindOf(register);
   const viewerGrants = viewerGrantsOf(rules, viewer);
   const grants = [...rules.visibility.public, ...viewerGrants];
   const describeApplication = createDescriber(context, rules);
@@ -168,12 +164,16 @@ export function createRegisterView(context: ReadContext, register: string, viewe
   const hideDamage = <T>(part: "record" | "application", read: Promise<T>): Promise<T | undefined> =>
     isGranted(universalGrants, part) ? read : read.catch(skipMismatch(undefined));
 
-  async function grantsOn(record: RecordState): Promise<Grants | undefined> {
+  function readOwnVisibility(record: RecordState): Promise<RecordVisibility> {
+    const pending = readVisibility(context, viewer, record);
     // A public register must not deny that a damaged record exists.
-    const pendingGrants = readPublicGrants(context, record);
-    const publicRecordGrants = await (isPublicRegister(rules) ? pendingGrants : pendingGrants.catch(skipMismatch([])));
-    const recordGrants = [...publicRecordGrants, ...viewerGrantsOf(rules, viewer, [record])];
-    return isGranted(recordGrants, "record") ? recordGrants : undefined;
+    if (isPublicRegister(rules)) return pending;
+    return pending.catch(skipMismatch(visibilityWithoutValues(context, viewer, record)));
+  }
+
+  async function grantsOn(record: RecordState): Promise<Grants | undefined> {
+    const { grants: recordGrants } = await readOwnVisibility(record);
+    return recordGrants.length > 0 ? recordGrants : undefined;
   }
 
   async function summarize(
@@ -206,9 +206,13 @@ export function createRegisterView(context: ReadContext, register: string, viewe
 
   async function mayKnowOrder(number: string, records: readonly RecordState[]): Promise<boolean> {
     if (holdsOffice(rules, viewer, "court") || isGranted(viewerGrantsOf(rules, viewer, records), "orders")) return true;
-    return (
-      isGranted(grants, "orders") && !(await isConfidentialOrder(context, register, number).catch(skipMismatch(true)))
-    );
+    return isGranted(grants, "orders") && isOrderOpen(number).catch(skipMismatch(false));
+  }
+
+  /** Whether the court's own register leaves the order with that number open to the public, or does not have it. */
+  async function isOrderOpen(number: string): Promise<boolean> {
+    const order = await reader.readRecord(rules.ordersFrom, number);
+    return order === undefined || (await readVisibility(context, anonymousViewer, order)).secrecy === "none";
   }
 
   /** Removes links to records that the viewer may not know of. A viewer who may see every record gets all links. */
@@ -228,9 +232,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     record: RecordState,
     fields: RegisterRecord["fields"],
   ): Promise<RegisterRecord["fields"]> {
-    const copy = rules.kind === "recorder" && fields.find(({ name, value }) => name === "copy" && value !== undefined);
-    const isWithheld = isGranted(viewerGrants, "field") ? awaitsRelease : isImageWithdrawn;
-    if (!copy || !(await isWithheld(context, record))) return fields;
+    const copy = kind.fileType === "scan" && fields.find(({ name, value }) => name === "copy" && value !== undefined);
+    if (!copy || !(await readImageVisibility(context, viewer, record)).isImageWithdrawn) return fields;
     return fields.map((field) => (field === copy ? { ...field, value: "withheld" } : field));
   }
 
@@ -284,11 +287,10 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       });
     },
     async showSearchSummary(record, matchReason) {
-      const recordGrants = await grantsOn(record);
-      if (recordGrants === undefined) return undefined;
+      const { grants: recordGrants, isNumberOnly, hidesNames, access } = await readOwnVisibility(record);
+      if (recordGrants.length === 0) return undefined;
       const { state } = await describeState(context, record, recordGrants);
-      if (isRemovedFrom(context, record, recordGrants))
-        return markAsShown({ number: record.number, state, parcels: [] });
+      if (isNumberOnly) return markAsShown({ number: record.number, state, parcels: [] });
       const parcels = isGranted(recordGrants, "parcels") ? record.parcels : [];
       const about = matchReason ? await readSummaryTexts(context, record, recordGrants) : [];
       const voidedBy = isGranted(recordGrants, "links") ? await readVoidingOrder(context, record) : undefined;
@@ -299,17 +301,21 @@ export function createRegisterView(context: ReadContext, register: string, viewe
         ...(voidedBy !== undefined && { voidedBy }),
         ...(await markReview(record, recordGrants)),
       };
-      if (rules.kind === "recorder" && isGranted(universalGrants, "names") && !isGranted(recordGrants, "names")) {
-        const { kind, day } = matchReason ?? {};
-        return markAsShown({ ...summary, ...(kind && { kind }), ...(day && { day }), isRestricted: true });
+      if (hidesNames && access === "entitled") {
+        const { kind: documentKind, day } = matchReason ?? {};
+        return markAsShown({
+          ...summary,
+          ...(documentKind && { kind: documentKind }),
+          ...(day && { day }),
+          isRestricted: true,
+        });
       }
-      const lines = matchReason && rules.kind === "recorder" && (await readIndexLines(context, record, recordGrants));
-      return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...(lines && { lines }), ...matchReason });
+      const details = matchReason && (await kind.describeSearchHit(context, { viewer, record, grants: recordGrants }));
+      return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...details, ...matchReason });
     },
-    async describeRecords(records, describe) {
-      const description = await describe(
-        await Promise.all(records.map(async (record) => (await grantsOn(record)) ?? [])),
-      );
+    readVisibility: readOwnVisibility,
+    async describeRecord(record, describe) {
+      const description = await describe(await readOwnVisibility(record));
       return description === undefined ? undefined : markAsShown(description);
     },
     seesInAllRecords,
@@ -319,8 +325,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       throw new AttestryError("POLICY_FORBIDDEN", message);
     },
     async showMapSummary(record) {
-      const recordGrants = await grantsOn(record);
-      if (recordGrants === undefined || isRemovedFrom(context, record, recordGrants)) return undefined;
+      const { grants: recordGrants, isNumberOnly } = await readOwnVisibility(record);
+      if (recordGrants.length === 0 || isNumberOnly) return undefined;
       const outline = await decryptOutline(context, record, recordGrants);
       const { state } = await describeState(context, record, recordGrants);
       return markAsShown({ number: record.number, state, ...(outline && { outline }) });
@@ -358,7 +364,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const documents = await listDocuments((note) => documentAccessOf(rules, application, relation, note));
       const isAnyReadable = documents.some(({ state }) => state === "readable");
       const record = isAnyReadable ? await reader.readRecord(register, application.record) : undefined;
-      return markAsShown(record !== undefined && isExpunged(rules, record) ? documents.map(withhold) : documents);
+      const isErased = record && visibilityWithoutValues(context, viewer, record).secrecy === "expunged";
+      return markAsShown(isErased ? documents.map(withhold) : documents);
     },
     showOutcome: async (outcome, sentKind) =>
       markAsShown(await toVisibleOutcome(outcome, describeOutcome(context, rules, outcome), sentKind)),

@@ -4,9 +4,7 @@ import { AttestryError, tidyText } from "@attestry/core";
 import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/client";
 import { canHideRecords, confirmsFiles, normalizeRecordNumber } from "@attestry/core/internal/register";
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
-import { matchParcel } from "../fields/names/parcel-numbers.ts";
-import { isLocationField } from "../fields/place-fields.ts";
-import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
+import type { Shown, Viewer } from "../model/viewer.ts";
 import { seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { rankOf } from "../records/match-texts.ts";
 import { kindField } from "../records/mentions.ts";
@@ -23,16 +21,12 @@ import { searchRecords } from "../records/search-records.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { isRestrictedFor, listLaterInstruments } from "./later-instruments.ts";
-import { findNamingInstruments, isLandRegister, type Land, parcelNumbersOf } from "./naming-instruments.ts";
-import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
+import { createRegisterView, type RegisterView } from "./register-view.ts";
 
 /** The records that a search returns unless more are asked for. */
 const defaultLimit = 50;
 /** How many more records it checks at most. */
 const maxExtraCandidates = 1000;
-/** The most records of land whose instruments one search finds. */
-const maxLandRecords = 10;
 /** The most records that are listed as linking to one. */
 const maxLinkingRecords = 1000;
 
@@ -64,7 +58,7 @@ export async function createRecordSearch(
   const { rules, viewer } = view;
   // A confidential record must not be found by a field that is public in other records.
   const grants = canHideRecords(rules) ? viewerGrantsOf(rules, viewer) : view.grants;
-  return { register: rules.register, text, grants, fields: await readSearchedFields(context, rules.register) };
+  return { register: rules.register, text, viewer, grants, fields: await readSearchedFields(context, rules.register) };
 }
 
 /** Searches only in what the viewer may see. Matches of a number come first, and then the closest names. */
@@ -84,17 +78,10 @@ export async function searchRegister(
   const usesIndex = seesAllRecords(rules, viewer) || (view.seesInAllRecords(["record"]) && text !== "");
   const query: RecordSearch = { ...filter, ...(await createRecordSearch(context, view, text)) };
   const results = new Map<string, Shown<FoundRecord>>();
-  async function summarize(record: RecordState, matchDetails: SearchHit["matchDetails"]) {
-    const summary = await view.showSearchSummary(record, matchDetails);
-    if (summary?.lines === undefined) return summary;
-    // Damage to a later instrument must not take the earlier one out of the results.
-    const laterInstruments = await listLaterInstruments(context, view, record).catch(skipMismatch([]));
-    return laterInstruments.length === 0 ? summary : { ...summary, laterInstruments };
-  }
   async function addHits(hits: readonly SearchHit[]): Promise<void> {
     const newHits = hits.filter(({ record }) => !results.has(record.number));
     const summaries = newHits.map(({ record, matchDetails }) =>
-      summarize(record, matchDetails).catch(skipMismatch(undefined)),
+      view.showSearchSummary(record, matchDetails).catch(skipMismatch(undefined)),
     );
     // A hit would link the person to the document, also without the name.
     const isWithheld = ({ isRestricted, number }: FoundRecord): boolean =>
@@ -116,8 +103,7 @@ export async function searchRegister(
     await addHits(await searchByNumber(context, query, limit));
   const hits = await matchRecords(context, exactMatches, query, true);
   await addHits(hits);
-  if (usesIndex && rules.kind === "recorder" && /\d/.test(text))
-    await addHits(await searchByLand(context, view, query));
+  if (usesIndex) await addHits(await searchByKind(context, query));
   const isNumberMatch =
     hits.some(({ record }) => results.has(record.number)) && exactMatches.length <= limit && /^\S*\d\S*$/.test(text);
   if (!usesIndex || isNumberMatch || results.size > limit) return buildResult();
@@ -129,30 +115,10 @@ export async function searchRegister(
   }
 }
 
-/** The land with that public address or parcel's number. An owner's name leads to none: it may be shielded at the counter. */
-async function findLand(context: ReadContext, text: string): Promise<Land[]> {
-  const lands: Land[] = [];
-  for (const register of context.ruleBook.registers) {
-    if (!(await isLandRegister(context, register))) continue;
-    const view = createRegisterView(context, register, anonymousViewer);
-    if (!view.seesInAllRecords(["record", "parcels"])) continue;
-    for (const found of (await searchRegister(context, view, text, { most: maxLandRecords })).records) {
-      const parcels = parcelNumbersOf(found);
-      const hasAddress = found.matches?.some(({ role }) => isLocationField(role));
-      const named = hasAddress ? parcels : parcels.filter((parcel) => matchParcel(parcel, text) !== undefined);
-      if (named.length > 0) lands.push({ register, parcels: named });
-    }
-  }
-  return lands;
-}
-
-/** The instruments that name the parcel at an address, or a parcel whose number is written in another way. */
-async function searchByLand(context: ReadContext, view: RegisterView, query: RecordSearch): Promise<SearchHit[]> {
-  const lands = await findLand(context, query.text);
+async function searchByKind(context: ReadContext, query: RecordSearch): Promise<SearchHit[]> {
   const hits: SearchHit[] = [];
-  for (const land of lands.length > 0 ? lands : [{ parcels: [query.text] }])
-    for (const { record, line } of (await findNamingInstruments(context, view, land)).instruments)
-      hits.push(...(await matchRecords(context, [record], { ...query, text: line })));
+  for (const { record, text } of await context.kindOf(query.register).expandSearch(context, query))
+    hits.push(...(await matchRecords(context, [record], { ...query, text })));
   return hits;
 }
 
@@ -181,13 +147,13 @@ export async function findLinkingRecords(
     if (!ruleBook.registers.includes(otherRegister)) continue;
     const view = createRegisterView(context, otherRegister, await viewerIn(otherRegister));
     const describe = (record: RecordState) =>
-      view.describeRecords([record], async ([grants = []]): Promise<LinkingRecord | undefined> => {
+      view.describeRecord(record, async ({ grants, hidesNames }): Promise<LinkingRecord | undefined> => {
         const link = record.links.find(
           (candidate) => candidate.record === target || (otherRegister === register && candidate.record === number),
         );
         if (link === undefined || !isGranted(grants, "links")) return undefined;
         // The link would tie a restricted instrument to the people whom the other one names.
-        if (view.rules.kind === "recorder" && isRestrictedFor(view, grants)) return undefined;
+        if (hidesNames) return undefined;
         const mentions = await decryptMentions(context, record, [], grants, new Set([kindField]));
         const recordKind = mentions.find(({ source }) => source === "field")?.text;
         return { register: otherRegister, record: record.number, kind: link.kind, ...(recordKind && { recordKind }) };

@@ -1,4 +1,5 @@
 /** The names, places and dates by which people recognize a pending application in a list. */
+
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationNeed, ApplicationSummary, RegisterValue } from "@attestry/core/client";
 import {
@@ -15,7 +16,7 @@ import {
 import { signersOf } from "../applications/approvals.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isSearchableField } from "../fields/search-words.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { isExaminer, isOfficial } from "../records/audience/viewer-grants.ts";
 import { decryptRecordTexts, type RecordTexts } from "../records/record-texts.ts";
 import { isDecided, type RegisterApplication } from "../store/state/application-state.ts";

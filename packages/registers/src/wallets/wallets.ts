@@ -3,6 +3,7 @@
  * records; the wallet exchanges its code for a token, and that for a credential. The log records each exchange, so each
  * works once, on whichever notary, and whatever happens to the database.
  */
+
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { claimsOf, issueCredential } from "@attestry/core/credential";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -13,7 +14,7 @@ import { generateSecret, type NotaryIssuer } from "@attestry/notary/internal/acc
 import type { SharedValues } from "@attestry/notary/internal/access-store";
 import type { Notary } from "@attestry/notary/internal/notary";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import type { Viewer } from "../records/audience/viewer.ts";
+import type { Viewer } from "../model/viewer.ts";
 import { ageClaimsOf, listClaimedAges } from "../records/extracts/age-claims.ts";
 import type { Registers } from "../registers.ts";
 import { checkRequestedCredential, grantAuthorizationDetails } from "./authorization-details.ts";

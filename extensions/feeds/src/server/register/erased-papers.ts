@@ -1,5 +1,5 @@
 /** An office's own system keeps a paper that was erased here, and may export it again with other bytes. */
-import type { Hash, RecordState, Rules } from "@attestry/core/register";
+import type { Hash, RecordState } from "@attestry/core/register";
 import { findRecordedScan, readValueSetBy, scanSubjectOf } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { NewClaim } from "@attestry/vault/internal/papers";
@@ -50,18 +50,19 @@ async function mayRestoreDocument(
   return false;
 }
 
+const mayRestore = { scan: mayRestoreScan, document: mayRestoreDocument };
+
 /**
  * Whether one of these files is an erased paper of the record, or would take the place of one.
  * @param hashes as `listFileHashes` gives them
  */
 export function mayRestoreErasedPaper(
   context: ReadContext,
-  rules: Rules,
   record: RecordState,
   history: readonly HistoryStep[],
   hashes: readonly Hash[],
 ): Promise<boolean> {
-  return (rules.kind === "recorder" ? mayRestoreScan : mayRestoreDocument)(context, record, history, hashes);
+  return mayRestore[context.kindOf(record.register).fileType](context, record, history, hashes);
 }
 
 /** Several records may get the same scan, so another's erasure can take it while the item's alarm waits. */

@@ -1,5 +1,7 @@
 /** A register as a feed's target. */
+
 import { removedState } from "@attestry/core/internal/register";
+import type { Grants } from "@attestry/core/register";
 import { isGranted, parseRules } from "@attestry/core/register";
 import { can, type Principal } from "@attestry/notary/internal/access";
 import type { DocumentVault } from "@attestry/registers/internal/applications";
@@ -64,8 +66,8 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       if (viewer.roles.length === 0) return numbers.map(() => "none");
       const view = createRegisterView(context, register, viewer);
       const records = await context.reader.readRecords(register, numbers);
-      const shown = await view.describeRecords(records, async (grantsByRecord) => ({ grantsByRecord }));
-      const grantsByNumber = new Map(records.map(({ number }, index) => [number, shown?.grantsByRecord[index] ?? []]));
+      const grantsByNumber = new Map<string, Grants>();
+      for (const record of records) grantsByNumber.set(record.number, (await view.readVisibility(record)).grants);
       return numbers.map((number) => {
         const grants = grantsByNumber.get(number) ?? view.grants;
         if (isGranted(grants, "field") && isGranted(grants, "names")) return "values";

@@ -12,7 +12,7 @@ import {
 import { isByName, partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { findRecordFault, type ImportRefusal, readComparisons } from "@attestry/registers/internal/applications";
-import { confidentialityOf, decryptNames, findSeals, readAccess } from "@attestry/registers/internal/records";
+import { anonymousViewer, decryptNames, findSeals, readVisibility } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
 import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
@@ -81,9 +81,9 @@ async function mayShowMore(
   if (isEndedOrderState(rules, record.state) && differences.some(({ part }) => part === "state")) return true;
   const changesField = (names: readonly (string | undefined)[]): boolean =>
     differences.some(({ part, name }) => part === "field" && names.includes(name));
-  if (changesField(kindFields) && (await readAccess(context, record)) !== "public") return true;
-  if (changesField([rules.visibility.confidentialBy]) && (await confidentialityOf(context, record)) !== "no")
-    return true;
+  const readPublic = () => readVisibility(context, anonymousViewer, record);
+  if (changesField(kindFields) && (await readPublic()).access !== "public") return true;
+  if (changesField([rules.visibility.confidentialBy]) && (await readPublic()).secrecy !== "none") return true;
   return differences.some(
     ({ part, name = "", before }) => part === "entry" && sealingKinds.includes(name) && before !== undefined,
   );
@@ -167,8 +167,7 @@ async function reviewOwn(
   const sealedSteps = history.slice(0, seal ?? 0);
   const hasSealedFile = hasOtherFiles && hashes.some(isNamedIn(sealedSteps));
   if (hasSealedFile || (await repeatsOriginal(context, sealedSteps, differences))) obstacle ??= "erased";
-  if (hasOtherFiles && (await mayRestoreErasedPaper(context, rules, stored.record, history, hashes)))
-    obstacle ??= "erased";
+  if (hasOtherFiles && (await mayRestoreErasedPaper(context, stored.record, history, hashes))) obstacle ??= "erased";
   if (hasOtherFiles && (await hasLostScan(context, register, item))) obstacle ??= "erased";
   const isWithdrawing = await mayWithdraw(context, rules, stored, differences);
   // Which parts differ could tell what was erased or sealed.

@@ -52,7 +52,7 @@ export async function listFileHashes(
   files: readonly ExportFile[],
 ): Promise<Hash[]> {
   const hashes = files.map(({ sha256 }) => sha256);
-  if (rules.kind !== "recorder") return hashes;
+  if (context.kindOf(rules.register).fileType === "document") return hashes;
   if (hashes.length > maxNamedFiles) hashes.push(hashes.splice(maxNamedFiles - 1).join(""));
   const { messageIdOf } = await context.loadSecrets();
   return Promise.all(
@@ -158,7 +158,7 @@ export function createFileStore({ context, recordChanges }: Registers["keeper"],
   return {
     async store(rules, { record, files }, read) {
       const { register } = rules;
-      const isScan = rules.kind === "recorder";
+      const isScan = context.kindOf(register).fileType === "scan";
       if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes || (!isScan && files.length > maxDocuments))
         return { refusal: { code: "file_unreadable", detail: "The files are too large, or too many." } };
       const storeAll = async (): Promise<StoredFiles> =>

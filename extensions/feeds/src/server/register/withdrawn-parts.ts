@@ -90,7 +90,7 @@ export async function mayConceal(
   const grants = publishableGrantsOf(rules);
   if (mayPublishImages(rules) && masksValue(differences)) return true;
   const searchedFields = await readSearchedFields(context, rules.register);
-  const former = findHiddenValues(rules, record, history, grants);
+  const former = findHiddenValues(context, record, history, grants);
   const respelledRoles = listMentions(record, history).flatMap(({ role, hashes }) =>
     hashes.some((hash) => parseStepName(former.get(hash) ?? "").feedKind === "correction") ? role : [],
   );

@@ -2,6 +2,7 @@
  * An error about damaged data would reveal that the data exists, so to those who may not see it, it must look the same
  * as absence. While a register is damaged, they are therefore never told that something is absent from it.
  */
+
 import {
   isGranted,
   isPublicRegister,
@@ -10,9 +11,9 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
+import type { Viewer } from "../../model/viewer.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
-import type { Viewer } from "./viewer.ts";
 
 type ReaderContext = Pick<ReadContext, "reader">;
 

@@ -1,10 +1,10 @@
 /** Decides whether a viewer may see a link, which reveals that the linked record exists. */
+
 import { isGranted, isPublicRegister } from "@attestry/core/register";
+import type { Viewer } from "../../model/viewer.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
-import { readPublicGrants } from "./confidential.ts";
-import type { Viewer } from "./viewer.ts";
-import { viewerGrantsOf } from "./viewer-grants.ts";
+import { readVisibility } from "./read-visibility.ts";
 
 /**
  * In a register that is not public, a link to a record that does not exist is treated like one to a hidden record.
@@ -25,11 +25,7 @@ export async function maySeeLinkedRecord(
       rules.register,
       link.slice(linkedRegister ? linkedRegister.length + 1 : 0),
     );
-    if (record === undefined) return false;
-    return isGranted(
-      [...(await readPublicGrants(context, record)), ...viewerGrantsOf(rules, viewer, [record])],
-      "record",
-    );
+    return record !== undefined && isGranted((await readVisibility(context, viewer, record)).grants, "record");
   };
   return isVisible().catch(skipMismatch(false));
 }

@@ -2,7 +2,7 @@
 
 import { legalForceOf } from "@attestry/core/internal/register";
 import type { RecordState, Rules, Step } from "@attestry/core/register";
-import type { Viewer } from "./viewer.ts";
+import type { Viewer } from "../../model/viewer.ts";
 import { isExaminer } from "./viewer-grants.ts";
 
 /**

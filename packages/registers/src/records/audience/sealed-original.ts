@@ -2,14 +2,16 @@
  * A record's sealed past. An adoption puts new facts under the record's own number, so that to outsiders it looks like a
  * correction. All that came before is then hidden from everybody, until a court opens it by a step of its own.
  */
+
 import { isSealed, opensOriginal, parseStepMeaning, sealsOriginal, seesSealed } from "@attestry/core/internal/register";
 import { deadline, hidesLink, partyOf, type RecordState, type Rules, readApproval } from "@attestry/core/register";
 import type { HistoryStep } from "../../model/history-step.ts";
+import type { Viewer } from "../../model/viewer.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { placeholderParty } from "./placeholder-step.ts";
-import type { Viewer } from "./viewer.ts";
-import { isSealedFrom, namesAnyParty, viewerGrantsOf } from "./viewer-grants.ts";
+import { visibilityWithoutValues } from "./read-visibility.ts";
+import { namesAnyParty, viewerGrantsOf } from "./viewer-grants.ts";
 
 type SealContext = Pick<ReadContext, "reader" | "ruleBook">;
 
@@ -82,8 +84,7 @@ export type SealedAccess = "hidden" | "signed" | "opened";
 
 /** Undefined if no seal covers the application. @throws UNAVAILABLE_MISMATCH */
 export async function findSealedAccess(
-  context: SealContext & Pick<ReadContext, "now">,
-  rules: Rules,
+  context: ReadContext,
   viewer: Viewer,
   application: RegisterApplication,
 ): Promise<SealedAccess | undefined> {
@@ -101,7 +102,8 @@ export async function findSealedAccess(
   );
   const lastSeal = seals.at(-1) ?? -1;
   const isBeforeSeal = step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
-  if (!isOpening && !isBeforeSeal) return !isOwn && isSealedFrom(rules, viewer, record) ? "hidden" : undefined;
+  if (!isOpening && !isBeforeSeal)
+    return !isOwn && visibilityWithoutValues(context, viewer, record).isSealedAway ? "hidden" : undefined;
   if (isOriginalOpenTo(context, viewer, record, history)) return "opened";
   const hasSigned = approvals.some((approval) => viewer.parties.includes(partyOf(readApproval(approval).key)));
   return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";

@@ -1,4 +1,5 @@
 /** Finds the audiences of a rule file that a viewer belongs to, and their grants. */
+
 import { isSealed, seesSealed } from "@attestry/core/internal/register";
 import {
   coversDecisions,
@@ -13,8 +14,8 @@ import {
   type Rules,
   type Step,
 } from "@attestry/core/register";
+import type { Viewer } from "../../model/viewer.ts";
 import { listActingHolders } from "../../store/state/agreed-rules.ts";
-import type { Viewer } from "./viewer.ts";
 
 /**
  * The grants of the viewer's roles, offices and rights in these records, without the public's grants. If one of
@@ -30,11 +31,6 @@ export function viewerGrantsOf(rules: Rules, viewer: Viewer, records: readonly R
     ...(isRecordParty(viewer, records) ? [visibility.recordParties] : []),
   ];
   return (records.some((record) => isSealed(rules, record)) ? audiences.filter(seesSealed) : audiences).flat();
-}
-
-/** Whether the record is sealed, and the viewer is not among those who still see it. */
-export function isSealedFrom(rules: Rules, viewer: Viewer, record: RecordState): boolean {
-  return isSealed(rules, record) && !seesSealed(viewerGrantsOf(rules, viewer, [record]));
 }
 
 /** Whether the viewer may know of every record of the register. */

@@ -1,18 +1,10 @@
-/** The person or program that makes a request. The rule file's `visibility` says what they may see. */
+/** Makes the viewer of a request. The rule file's `visibility` says what a viewer may see. */
 
 import type { RegisterParty } from "@attestry/core/register";
 import { can, type Principal } from "@attestry/notary/internal/access";
-import { listRemovals, type Removal } from "../../store/state/agreed-rules.ts";
+import type { Viewer } from "../../model/viewer.ts";
+import { listRemovals } from "../../store/state/agreed-rules.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
-
-export interface Viewer {
-  /** The audiences that their account belongs to. */
-  readonly roles: readonly ("officers" | "auditors")[];
-  /** The keys that they have proved to hold: by a pass, by signing in, or by a signature in this request. */
-  readonly parties: readonly RegisterParty[];
-  /** The offices that are lost already, although the rules in force still list their holders. */
-  readonly removals?: readonly Removal[];
-}
 
 /** How a request shows whose key it comes from. */
 export interface KeyProof extends Pick<Principal, "sessionParty"> {

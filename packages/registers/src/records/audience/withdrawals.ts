@@ -3,13 +3,12 @@
  * decided at each reading, so it needs no step, and also holds for what an earlier version has fed.
  */
 
-import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import { feedStepNameOf, removedState } from "@attestry/core/internal/register";
-import { type Grants, hashesIn, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import { hashesIn, type RecordState, type Rules } from "@attestry/core/register";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
-import { fieldsSetBy, readValueSetBy } from "../earlier-fields.ts";
+import { fieldsSetBy, readValueSetBy, setsField } from "../field-values.ts";
 
 const entryStepName = feedStepNameOf("entry");
 
@@ -19,29 +18,9 @@ export function wasEverFed({ ruleBook }: Pick<ReadContext, "ruleBook">, register
   return hasFeed(ruleBook.current(register)) || ruleBook.history(register).some(hasFeed);
 }
 
-/** Whether the grants are those of staff: they show every field, and are not merely the public's. */
-export function seesWithdrawn({ visibility }: Rules, grants: Grants): boolean {
-  return isGranted(grants, "field") && !isDeepStrictEqual(grants, visibility.public);
-}
-
 /** Whether a person has accepted that the record has vanished from the office's own system. */
 export function isRemoved(context: ReadContext, { register, state }: RecordState): boolean {
   return state === removedState && wasEverFed(context, register);
-}
-
-/** Whether these grants show only the number of the record, because it is removed. */
-export function isRemovedFrom(context: ReadContext, record: RecordState, grants: Grants): boolean {
-  return isRemoved(context, record) && !seesWithdrawn(context.ruleBook.current(record.register).rules, grants);
-}
-
-/** What is left of the grants on a removed record. The removal's own application is what tells its subscribers. */
-export function toNumberOnly(grants: Grants): Grants {
-  const removal = feedStepNameOf("removal");
-  return [
-    ...(["record", "state", "step"] as const).filter((part) => isGranted(grants, part)),
-    ...grants.filter((grant) => /^(state|step) /.test(grant)),
-    ...(isGranted(grants, "application", removal) ? [`application ${removal}`] : []),
-  ];
 }
 
 /** Whether the record's own alarm waits for a decision. A removed record stays removed meanwhile. @throws UNAVAILABLE_MISMATCH */
@@ -110,7 +89,7 @@ export async function hasMaskedValue(
   record: RecordState,
   history: readonly HistoryStep[],
 ): Promise<boolean> {
-  const decidedAt = history.findLastIndex((step) => fieldsSetBy([step]).some(({ name }) => name === "copy"));
+  const decidedAt = history.findLastIndex((step) => setsField(step, "copy"));
   for (const [index, { origin, parsedStep }] of history.entries()) {
     if (index <= decidedAt || origin !== "feed") continue;
     const earlier = history.slice(0, index);
@@ -148,7 +127,7 @@ async function hasUntakenChange(
   if (feedFacts === undefined) return true;
   const logSize = await feedFacts.findImageWithheldAt(register, number);
   if (logSize === undefined) return false;
-  return !history.some((step) => step.entry >= logSize && fieldsSetBy([step]).some(({ name }) => name === "copy"));
+  return !history.some((step) => step.entry >= logSize && setsField(step, "copy"));
 }
 
 /** Whether any image of the record, also one that it gets later, needs a clerk's release. @throws UNAVAILABLE_MISMATCH */
@@ -159,14 +138,4 @@ export async function needsRelease(context: ReadContext, record: RecordState): P
   for (const isWithheld of [hasGuessedKind, hasMaskedValue, hasUntakenChange])
     if (await isWithheld(context, record, history)) return true;
   return false;
-}
-
-/** Whether a fed image is withheld until a clerk releases it, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
-export async function awaitsRelease(context: ReadContext, record: RecordState): Promise<boolean> {
-  return record.fields.some(({ name }) => name === "counter-scan") && needsRelease(context, record);
-}
-
-/** Whether the public gets no image, whatever the field `copy` says. @throws UNAVAILABLE_MISMATCH */
-export async function isImageWithdrawn(context: ReadContext, record: RecordState): Promise<boolean> {
-  return isRemoved(context, record) || (await isUnderReview(context, record)) || awaitsRelease(context, record);
 }

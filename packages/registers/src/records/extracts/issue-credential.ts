@@ -15,7 +15,6 @@ import { readPaperSubjects } from "../paper-marks.ts";
 import { readVoidingOrder } from "../voiding-order.ts";
 import { ageClaimsOf, listClaimedAges } from "./age-claims.ts";
 import { checkInForce } from "./issue-extract.ts";
-import { withoutHiddenNames } from "./withhold-hidden.ts";
 
 export interface IssueCredentialOptions {
   readonly notary: Pick<Notary, "proofFile">;
@@ -40,7 +39,7 @@ export function issueRecordCredential(
 ): Promise<IssuedCredential> {
   return context.transact(async (tx) => {
     const { rules } = tx.ruleBook.current(register);
-    const record = withoutHiddenNames(rules, await describeWholeRecord(tx, register, number));
+    const record = tx.kindOf(register).withoutHiddenNames(await describeWholeRecord(tx, register, number));
     checkInForce(rules, record);
     for (const storedRecord of await tx.reader.readRecords(register, [number]))
       await checkCurrentOnLedger(tx, storedRecord);

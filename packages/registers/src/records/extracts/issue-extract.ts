@@ -16,7 +16,7 @@ import {
   sha256,
   withTreeEvidence,
 } from "@attestry/core";
-import type { ExtractStatus, LaterInstrument, ParcelIndex, RegisterRecord } from "@attestry/core/client";
+import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
 import { expiredState, legalForceOf } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import {
@@ -41,6 +41,7 @@ import {
   remainingQrBytes,
 } from "@attestry/notary/internal/pdf-text";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import type { ExtractLists } from "../../model/register-kind.ts";
 import type { Secrets } from "../../store/secrets/secrets.ts";
 import {
   type ReadContext,
@@ -59,7 +60,6 @@ import { readRelatedSteps } from "../related-steps.ts";
 import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
 import { type PendingBlock, proveOnLedger } from "./ledger-proof.ts";
 import { laterDigestOf, listDigestOf } from "./list-digest.ts";
-import { withoutHiddenNames, withoutHiddenValues } from "./withhold-hidden.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -79,13 +79,6 @@ export interface IssuedExtract {
 }
 
 /** What an extract lists of other records. */
-export interface ExtractLists {
-  /** For land: the instruments that name it. */
-  readonly parcelIndexes: readonly ParcelIndex[];
-  /** For an instrument: those that refer to it. */
-  readonly laterInstruments?: readonly LaterInstrument[];
-}
-
 interface RenderedExtract {
   readonly pdf: Uint8Array;
   readonly shownRecord: RegisterRecord;
@@ -101,7 +94,6 @@ const maxSteps = 500;
 const finalityTimeoutMs = 25_000;
 
 /**
- * @param readLists gives what the public sees of the other records that the extract lists
  * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file, and the errors of
  *   `RegisterContext.transact`
  */
@@ -110,13 +102,13 @@ export async function issueExtract(
   register: string,
   number: string,
   options: IssueExtractOptions,
-  readLists: (context: ReadContext, record: RegisterRecord) => Promise<ExtractLists>,
 ): Promise<IssuedExtract> {
+  const kind = context.kindOf(register);
   const deadline = performance.now() + finalityTimeoutMs;
   for (;;) {
     const record = await (options.describeRecord?.() ?? describeForStaff(context, register, number));
-    const lists = await readLists(context, record);
-    const shownRecord = withoutHiddenNames(context.ruleBook.current(register).rules, record);
+    const lists = await kind.readExtractLists(context, record);
+    const shownRecord = kind.withoutHiddenNames(record);
     const rendered = await renderExtract(context, shownRecord, lists, options);
     const issued = await context.transact(async (tx) => {
       const storedRecord = await tx.reader.readRecord(register, number);
@@ -134,7 +126,8 @@ export async function issueExtract(
       continue;
     }
     const instrumentsOf = ({ parcelIndexes }: ExtractLists) => parcelIndexes.map(({ instruments }) => instruments);
-    if (isDeepStrictEqual(instrumentsOf(await readLists(context, record)), instrumentsOf(lists))) return issued;
+    if (isDeepStrictEqual(instrumentsOf(await kind.readExtractLists(context, record)), instrumentsOf(lists)))
+      return issued;
   }
 }
 
@@ -298,7 +291,7 @@ async function registerExtract(
   const printedValues = history.values.filter(
     ({ field, value }) => names.has(value) || (field === lastDay?.name && value === lastDay.value),
   );
-  const allValues = withoutHiddenValues(rules, description, history.values);
+  const allValues = tx.kindOf(rules.register).withoutHiddenValues(description, history.values);
   const sealedPdf = sealPdf(pdf, await registerAndProve(pdf, printedValues));
   return {
     pdf: sealedPdf,

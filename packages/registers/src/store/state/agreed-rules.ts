@@ -2,6 +2,7 @@
  * Rules that the officers have agreed on, and that wait for the register's ledger. What they grant waits too, but a
  * removal from office counts at once. It follows from the stored proposal, so it holds after a restart and at every notary.
  */
+
 import {
   missingForAmendment,
   parseRules,
@@ -10,16 +11,11 @@ import {
   type Rules,
   readApproval,
 } from "@attestry/core/register";
+import type { Removal } from "../../model/viewer.ts";
 import type { StoredProposal } from "../register-store.ts";
 import type { ReadContext } from "./register-context.ts";
 
 type RulesContext = Pick<ReadContext, "reader" | "ruleBook">;
-
-export interface Removal {
-  readonly register: string;
-  readonly office: string;
-  readonly party: RegisterParty;
-}
 
 /**
  * The agreed next version of the rules, to take effect on the register's ledger and then here. It never expires,

@@ -7,6 +7,7 @@ import type { PossiblyIncomplete } from "@attestry/notary/internal/map";
 import type { Notary } from "@attestry/notary/internal/notary";
 import type { NewClaim, VaultPapers } from "@attestry/vault/internal/papers";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
+import type { RegisterKind } from "../../model/register-kind.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
 import type { DuplicateIndex } from "./duplicate-index.ts";
@@ -29,6 +30,8 @@ export interface ReadContext {
   /** Undefined if the registers are opened without feeds. Every record of a fed register is then under review. */
   readonly feedFacts: FeedFacts | undefined;
   readonly ruleBook: RuleBook;
+  /** What the register does differently because of its kind. */
+  kindOf(register: string): RegisterKind<ReadContext>;
   readonly profiles: ProfileStore;
   /** The numbers that restores have lost. To give out a number, use `WriteLock.readGaps`. */
   readonly gaps: GapStore;

@@ -1,0 +1,119 @@
+/**
+ * The certified copy of a court's order: the judge's own document behind a certificate. Its entry in the log names no
+ * record, and no later step supersedes it. So the log shows nothing of the order, and an extension does not make the
+ * copy look void. Only the register says whether the order holds.
+ */
+
+import { AttestryError, sealPdf, sha256 } from "@attestry/core";
+import { copySubjects } from "@attestry/core/internal/proofs";
+import { encodeOrderCode, namesFile, orderCodeSubject } from "@attestry/core/internal/register";
+import { closedSubject, type Hash, type RecordState } from "@attestry/core/register";
+import { withTranslation } from "@attestry/notary/internal/pdf";
+import { type CertificateLanguage, officeLanguage } from "@attestry/notary/internal/pdf-text";
+import { createScanError } from "@attestry/notary/internal/scans";
+import { type DocumentVault, documentsOf, readDocument } from "../../applications/application-documents.ts";
+import { findCopySources } from "../../counter/copy-sources.ts";
+import type { PdfWorker } from "../../counter/pdf-worker.ts";
+import { drawPages } from "../../counter/redrawn-scans.ts";
+import type { PaperNotary } from "../../counter/render-paper.ts";
+import type { HistoryStep } from "../../model/history-step.ts";
+import { visibilityWithoutValues } from "../../records/audience/read-visibility.ts";
+import { anonymousViewer } from "../../records/audience/viewer.ts";
+import { checkNotWithdrawn, isUnderReview } from "../../records/audience/withdrawals.ts";
+import { type RegisterContext, recordNotFoundError } from "../../store/state/register-context.ts";
+import { describeOrderCopy } from "./describe-order-copy.ts";
+import { computeOrderKey } from "./order-holder.ts";
+import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "./order-status.ts";
+
+export interface OrderCopyRequest {
+  readonly register: string;
+  readonly number: string;
+  /** SHA-256 of one of the order's documents. Default: the newest with its terms that the office has stored. */
+  readonly document?: Hash | undefined;
+  readonly language: CertificateLanguage;
+  readonly baseUrl: string;
+  /** The name of the account that asks. */
+  readonly clerk: string;
+}
+
+const noStamp = { corner: "top-right", width: 0, height: 0, linesByPage: [] } as const;
+
+interface OrderCopyDeps {
+  readonly context: RegisterContext;
+  readonly notary: PaperNotary;
+  readonly vault: DocumentVault;
+  readonly pdfWorker: PdfWorker;
+}
+
+/** @throws NOT_FOUND, POLICY_FORBIDDEN, POLICY_ERASED, MALFORMED_REQUEST for a document that is no PDF or TIFF */
+export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequest): Promise<Uint8Array> {
+  const { context, notary, pdfWorker } = deps;
+  const { register, number, baseUrl, clerk } = request;
+  const { rules } = context.ruleBook.current(register);
+  if (rules.kind !== "court") {
+    const message = `The rules of "${register}" have no certified copies of orders. If it is a court's register, its officers can approve the new rules.`;
+    throw new AttestryError("POLICY_FORBIDDEN", message);
+  }
+  const record = await context.reader.readRecord(register, number);
+  if (record === undefined) throw recordNotFoundError(register, number);
+  if (visibilityWithoutValues(context, anonymousViewer, record).secrecy === "expunged")
+    throw new AttestryError("POLICY_ERASED", `${number} is expunged.`);
+  await checkNotWithdrawn(context, record, true); // only those who see whole records get here
+  const { paper, hash, content } = await readOrderDocument(deps, record, request);
+  const scan = await pdfWorker.run("read", content);
+  const code = { hash, key: await computeOrderKey(context, register, hash, number) };
+  const page = `${baseUrl}/registers/${encodeURIComponent(register)}/copies/${encodeURIComponent(number)}`;
+  const facts = {
+    profile: await context.profiles.readParsed(register),
+    number,
+    caption: await readCaption(context, paper),
+    outcome: await readOrderOutcome(context, paper),
+    isAncillary: isAncillary(rules, paper.history[paper.index] as HistoryStep),
+    isUnderReview: await isUnderReview(context, record),
+    pages: scan.pages,
+    timeZone: context.timeZone,
+    agency: notary.agency,
+    officer: { act: "issued", name: clerk },
+    issuedAt: context.now(),
+  } as const;
+  const describeIn = (language: CertificateLanguage) => {
+    const query = new URLSearchParams({ order: encodeOrderCode(code), ...(language !== "en" && { lang: language }) });
+    return describeOrderCopy({ ...facts, language, link: `${page}?${query}` });
+  };
+  const cover = withTranslation(request.language, (language) => describeIn(language).cover);
+  const { footersByPage } = describeIn(officeLanguage);
+  const certificate = { cover: await pdfWorker.run("paper", cover), footersByPage };
+  const certify = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, noStamp, certificate);
+  // The pages are drawn anew if the judge has signed the file digitally, since nothing can then be added to the file.
+  // The pages of a sealed PDF are drawn anew too, since the copy's statement would otherwise have to name that PDF's
+  // entry.
+  const hasSeal = findCopySources(scan.pdf, notary.origin).length > 0;
+  const copy = (hasSeal ? undefined : await certify(scan.pdf)) ?? (await certify(await drawPages(scan, [], pdfWorker)));
+  if (copy === undefined) throw createScanError("damaged");
+  const signedPdf = await notary.signPdf(copy);
+  const digest = sha256(signedPdf);
+  const also = [...copySubjects(digest, []), orderCodeSubject(code, digest)];
+  const claims = { contentType: "application/pdf", subject: closedSubject, also };
+  const { index } = await context.issuer.register(signedPdf, claims);
+  return sealPdf(signedPdf, await notary.proofFile(index));
+}
+
+async function readOrderDocument(
+  { context: { reader, ruleBook }, vault }: OrderCopyDeps,
+  record: RecordState,
+  { register, number, document, clerk }: OrderCopyRequest,
+): Promise<{ readonly paper: OrderPaper; readonly hash: Hash; readonly content: Uint8Array }> {
+  const history = await reader.readSteps(register, number);
+  for (const [index, step] of [...history.entries()].reverse()) {
+    if (document === undefined && isAncillary(ruleBook.current(register).rules, step)) continue;
+    const application = await reader.readApplication(register, step.number);
+    const note =
+      application && documentsOf(application).find(({ hash }) => namesFile(step, hash) && hash === (document ?? hash));
+    if (application === undefined || note === undefined) continue;
+    const { hash, size, object } = note;
+    const content = await readDocument(vault, application, { sha256: hash, size, object }, clerk);
+    return { paper: { record, history, index }, hash, content };
+  }
+  const message = `The agency has not stored the judge's document of ${number}. Add it to the order, with the change "file-order".`;
+  throw new AttestryError("NOT_FOUND", message);
+}

@@ -1,0 +1,57 @@
+/** A county recorder's index. Its records are scanned instruments, which refer to each other and to parcels. */
+
+import { accessOfRecord, counterFields, kindFields } from "@attestry/core/internal/register";
+import type { RegisterKind } from "../../model/register-kind.ts";
+import { readNamedValues } from "../../records/field-values.ts";
+import { dayField } from "../../records/mentions.ts";
+import type { ReadContext } from "../../store/state/register-context.ts";
+import { skipMismatch } from "../../store/state/skip-mismatch.ts";
+import { createStepDescriber, showSteps } from "../../views/document-step.ts";
+import { createRegisterView } from "../../views/register-view.ts";
+import { readIndexLines } from "./index-lines.ts";
+import { describeInstrumentOutcome, describeInstrumentStanding } from "./instrument-fate.ts";
+import { listLaterInstruments, listPublicLaterInstruments } from "./later-instruments.ts";
+import { searchByLand } from "./search-by-land.ts";
+import { withoutHiddenNames, withoutHiddenValues } from "./withhold-hidden.ts";
+
+export const recorderKind: RegisterKind<ReadContext> = {
+  describeStanding: describeInstrumentStanding,
+  readPaperMarks: async () => ({ isInstrument: true }),
+  findRefusals: async () => [],
+
+  fileType: "scan",
+  describeDocument: async (context, lookup, steps) => ({
+    answers: await showSteps(context, lookup, steps, createStepDescriber(lookup, describeInstrumentOutcome)),
+  }),
+  readExtractLists: async (context, { register, number }) => ({
+    parcelIndexes: [],
+    laterInstruments: await listPublicLaterInstruments(context, register, number),
+  }),
+  numbersOnRecording: true,
+
+  async describeSearchHit(context, { viewer, record, grants }) {
+    const lines = await readIndexLines(context, record, grants);
+    if (lines === undefined) return {};
+
+    // Damage to a later instrument must not take the earlier one out of the results.
+    const view = createRegisterView(context, record.register, viewer);
+    const laterInstruments = await listLaterInstruments(context, view, record).catch(skipMismatch([]));
+    return { lines, ...(laterInstruments.length > 0 && { laterInstruments }) };
+  },
+  expandSearch: searchByLand,
+  listsImports: false,
+  // A correction that makes a document a deed is not one more deed.
+  labelStep: (name, recordKind) => (name === "record" && recordKind) || name,
+
+  classifyRecord: async (context, record) =>
+    accessOfRecord(
+      await context.profiles.readParsed(record.register),
+      await readNamedValues(context, record, kindFields),
+    ),
+  showsDocumentHashes: () => true,
+  isCorrection: () => true,
+  // The fees and page counts of the day book name nobody, and must still add up.
+  isBookkeeping: (field) => field !== dayField && counterFields.includes(field),
+  withoutHiddenNames,
+  withoutHiddenValues,
+};
