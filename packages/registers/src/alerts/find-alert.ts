@@ -1,8 +1,15 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
 
+import type { RegisterNews } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { certificateKindsOf, choiceLabel, parseStepName, profileLabelOf } from "@attestry/core/internal/register";
-import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import {
+  certificateKindsOf,
+  choiceLabel,
+  type Profile,
+  parseStepMeaning,
+  profileLabelOf,
+} from "@attestry/core/internal/register";
+import { isGranted, recordsOf } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
@@ -26,6 +33,20 @@ export interface Alert {
   readonly document?: { readonly kind: string | undefined; readonly party: string };
 }
 
+/** An event, with what the subscriber may see of its register. */
+interface AlertFacts {
+  readonly context: ReadContext;
+  readonly mailbox: Mailbox;
+  readonly application: RegisterApplication;
+  readonly item: NewsItem;
+  readonly view: RegisterView;
+  readonly profile: Profile;
+}
+
+type NewsType = RegisterNews["type"] | undefined;
+
+const alertWithPage = (kind: AlertKind): Alert => ({ kind, canOpenApplication: true });
+
 /** Undefined if the event does not concern the subscriber, or is hidden from them. */
 export async function findAlert(
   context: ReadContext,
@@ -34,46 +55,70 @@ export async function findAlert(
   item: NewsItem,
 ): Promise<Alert | undefined> {
   if (await hasEndedKey(context, mailbox)) return undefined;
+
   const { register, step } = application;
   const viewer = await withRemovals(context, register, withParties(anonymousViewer, mailbox.parties));
   const view = createRegisterView(context, register, viewer);
-  const profile = await readProfile(context, register);
-  const { states } = profile;
-  const awaitsOffice = (state = ""): boolean => states[state]?.next !== undefined;
-  const alertWithPage = (kind: AlertKind): Alert => ({ kind, canOpenApplication: true });
-  if (mailbox.name !== undefined) {
-    const found = item.state === "registered" && (await findRecordedUnderName(context, application, mailbox.name.text));
-    if (!found) return undefined;
-    const { language } = mailbox;
-    const kind = found.kind && choiceLabel(profile, "kind", found.kind, language);
-    const party = `${profileLabelOf(profile, "entries", found.role, language)}: ${found.name}`;
-    return { ...alertWithPage("recorded"), document: { kind, party } };
-  }
-  if (isRequestEvent(item.state)) {
-    const isAsked = await mustAnswerRequest(context, application, view.viewer);
-    return isAsked && (await view.showApplicationSummary(application)) ? alertWithPage("asked") : undefined;
-  }
+  const facts = { context, mailbox, application, item, view, profile: await readProfile(context, register) };
+
+  if (mailbox.name !== undefined) return findNameAlert(facts, mailbox.name.text);
+  if (isRequestEvent(item.state)) return findRequestAlert(facts);
+
   const news = await view.showNews(item, "");
-  const feedStepKind = parseStepName(step.name).feedKind;
+  const { origin, isImported } = parseStepMeaning(step);
   // A feed's step is registered at once, so nobody could object to it.
-  if (feedStepKind !== undefined && item.state !== "registered") return undefined;
-  const isFeedChange = feedStepKind !== undefined && feedStepKind !== "entry";
+  if (origin === "feed" && item.state !== "registered") return undefined;
+  const isFeedChange = origin === "feed" && !isImported;
+
   if (mailbox.record !== undefined) return news && alertWithPage(isFeedChange ? "changed" : news.type);
-  if (news?.type === "lodged") {
-    if (mailbox.parties.includes(step.applicant) && signersOf(application.approvals).includes(step.applicant))
-      return undefined;
+  return findKeyAlert(facts, news?.type, isFeedChange);
+}
+
+async function findNameAlert(facts: AlertFacts, name: string): Promise<Alert | undefined> {
+  const { context, mailbox, application, item, profile } = facts;
+  const found = item.state === "registered" && (await findRecordedUnderName(context, application, name));
+  if (!found) return undefined;
+
+  const kind = found.kind && choiceLabel(profile, "kind", found.kind, mailbox.language);
+  const party = `${profileLabelOf(profile, "entries", found.role, mailbox.language)}: ${found.name}`;
+  return { ...alertWithPage("recorded"), document: { kind, party } };
+}
+
+async function findRequestAlert({ context, application, view }: AlertFacts): Promise<Alert | undefined> {
+  const isAsked = await mustAnswerRequest(context, application, view.viewer);
+  return isAsked && (await view.showApplicationSummary(application)) ? alertWithPage("asked") : undefined;
+}
+
+/** For a subscriber who follows their own keys. @param event undefined if they may not see the application */
+async function findKeyAlert(facts: AlertFacts, event: NewsType, isFeedChange: boolean): Promise<Alert | undefined> {
+  const { mailbox, application, view, profile } = facts;
+  const { step, approvals } = application;
+
+  if (event === "lodged") {
+    if (mailbox.parties.includes(step.applicant) && signersOf(approvals).includes(step.applicant)) return undefined;
     if (await awaitsViewer(view, application)) return alertWithPage("approval");
     // People expect the step that follows their own, such as the registration of a birth, so they are not warned of it.
-    if (view.rules.steps[step.name]?.from.every((state) => awaitsOffice(state))) return undefined;
+    if (view.rules.steps[step.name]?.from.every((state) => awaitsOffice(profile, state))) return undefined;
   }
-  if (news?.type === "refused" && hasSignedAsCourt(view, application)) return alertWithPage("refused");
-  // Other events go only to the people whom the step names, or who now have a right in its records. So officials get
-  // only requests for approval, and a former owner gets no more mail about the title.
+  if (event === "refused" && hasSignedAsCourt(view, application)) return alertWithPage("refused");
+
+  return findPartyAlert(facts, event, isFeedChange);
+}
+
+/**
+ * Other events go only to the people whom the step names, or who now have a right in its records. So officials get
+ * only requests for approval, and a former owner gets no more mail about the title.
+ */
+async function findPartyAlert(facts: AlertFacts, event: NewsType, isFeedChange: boolean): Promise<Alert | undefined> {
+  const { context, mailbox, application, item, view } = facts;
+  const { register, step } = application;
   const isNamedInStep = namesAnyParty(step, mailbox.parties);
   const records = isNamedInStep ? [] : await context.reader.readRecords(register, recordsOf(step));
   if (!isNamedInStep && !isRecordParty(mailbox, records)) return undefined;
-  const registeredKind = isFeedChange ? "changed" : registeredKindOf(view.rules, step, awaitsOffice);
-  if (news !== undefined) return alertWithPage(news.type === "registered" ? registeredKind : news.type);
+
+  if (event === "registered") return alertWithPage(isFeedChange ? "changed" : registeredKindOf(facts));
+  if (event !== undefined) return alertWithPage(event);
+
   // A record's party who may not see the application is still told of a step that they see in the record's history.
   const isInHistory =
     item.state === "registered" && isGranted(viewerGrantsOf(view.rules, view.viewer, records), "step", step.name);
@@ -85,10 +130,12 @@ function hasSignedAsCourt({ rules, viewer }: RegisterView, { approvals }: Regist
   return holdsOffice(rules, viewer, "court") && signersOf(approvals).some((party) => viewer.parties.includes(party));
 }
 
-function registeredKindOf(rules: Rules, { name }: Step, awaitsOffice: (state?: string) => boolean): AlertKind {
-  if (certificateKindsOf(rules, name).length > 0) return "ready";
-  return awaitsOffice(rules.steps[name]?.to) ? "accepted" : "registered";
+function registeredKindOf({ view: { rules }, application: { step }, profile }: AlertFacts): AlertKind {
+  if (certificateKindsOf(rules, step.name).length > 0) return "ready";
+  return awaitsOffice(profile, rules.steps[step.name]?.to) ? "accepted" : "registered";
 }
+
+const awaitsOffice = ({ states }: Profile, state = ""): boolean => states[state]?.next !== undefined;
 
 async function awaitsViewer(view: RegisterView, application: RegisterApplication): Promise<boolean> {
   const { missing = [] } = (await view.showApplicationSummary(application)) ?? {};

@@ -50,58 +50,75 @@ export function createDeathMatcher(context: RegisterContext, store: RegisterStor
   const openDeaths = new Set<string>();
   let isClosed = false;
 
+  /** If an index is not ready, it ends early, and the next run goes on. Each step returns false in that case. */
+  async function run(logSize: number): Promise<void> {
+    const [birthRegisters, deathRegisters] = [listRegisters(canMarkDeaths), listRegisters(recordsDeaths)];
+    if (birthRegisters.length === 0 || deathRegisters.length === 0) return;
+
+    if (!(await runWhileTrue([...birthRegisters, ...deathRegisters], dueRecords.catchUp))) return;
+    if (matchedLogSize === logSize) return;
+
+    if (!(await runWhileTrue(birthRegisters, (register) => addDeathsOfChangedBirths(register, deathRegisters)))) return;
+    if (!(await context.searchIndex.catchUp())) return;
+
+    if (!(await runWhileTrue(deathRegisters, (register) => settleDueDeaths(register, birthRegisters)))) return;
+    matchedLogSize = logSize;
+  }
+
+  function listRegisters(fits: typeof recordsDeaths): string[] {
+    return ruleBook.registers.filter((name) => ruleBook.history(name).length > 0 && fits(ruleBook.current(name).rules));
+  }
+
   /** A birth may come after its death, by an import or a correction. The first pass over all deaths covers the rest. */
   async function addDeathsOfChangedBirths(register: string, deathRegisters: readonly string[]): Promise<boolean> {
     const numbers = dueRecords.currentIndexOf(register);
     if (!scannedBirthRegisters.has(register)) numbers.clear();
     scannedBirthRegisters.add(register);
+
     for (const number of numbers.keys()) {
       if (isClosed) return false;
-      for (const birth of await reader.readIntactRecords(register, [number]))
-        for (const deathRegister of deathRegisters) {
-          const found = await findSamePerson(context, deathRegister, birth).catch(skipMismatch(undefined));
-          for (const death of found?.records ?? [])
-            dueRecords.currentIndexOf(deathRegister).set(death.number, death.version);
-        }
+      for (const birth of await reader.readIntactRecords(register, [number])) await addDeathsOf(birth, deathRegisters);
       numbers.delete(number);
       await yieldToRequests();
     }
     return true;
   }
 
-  /** If an index is not ready, it ends early, and the next run goes on. */
-  async function run(logSize: number): Promise<void> {
-    const listRegisters = (fits: typeof recordsDeaths): string[] =>
-      ruleBook.registers.filter((name) => ruleBook.history(name).length > 0 && fits(ruleBook.current(name).rules));
-    const [birthRegisters, deathRegisters] = [listRegisters(canMarkDeaths), listRegisters(recordsDeaths)];
-    if (birthRegisters.length === 0 || deathRegisters.length === 0) return;
-    for (const register of [...birthRegisters, ...deathRegisters]) if (!(await dueRecords.catchUp(register))) return;
-    if (matchedLogSize === logSize) return;
-    for (const register of birthRegisters) if (!(await addDeathsOfChangedBirths(register, deathRegisters))) return;
-    if (!(await context.searchIndex.catchUp())) return;
+  async function addDeathsOf(birth: RecordState, deathRegisters: readonly string[]): Promise<void> {
     for (const register of deathRegisters) {
-      const numbers = dueRecords.currentIndexOf(register);
-      const isWaiting = (number: string): boolean => openDeaths.has(`${register}/${number}`);
-      const { waiting = [], other = [] } = Object.groupBy(numbers.keys(), (number) =>
-        isWaiting(number) ? "waiting" : "other",
-      );
-      for (const number of [...waiting, ...other]) {
-        if (isClosed) return;
-        // A death that is registered with its first step was imported. Only imported deaths wait for room, so today's
-        // deaths are never held up by them.
-        if (numbers.get(number) === 1 && openDeaths.size >= maxOpenDeaths && !isWaiting(number)) continue;
-        const [death] = await reader.readIntactRecords(register, [number]);
-        const outcome = death && (await settleDeath(context, birthRegisters, death).catch(skipMismatch(undefined)));
-        if (outcome === "unknown") return;
-        if (outcome === "open") openDeaths.add(`${register}/${number}`);
-        else {
-          openDeaths.delete(`${register}/${number}`);
-          numbers.delete(number);
-        }
-        await yieldToRequests();
-      }
+      const found = await findSamePerson(context, register, birth).catch(skipMismatch(undefined));
+      for (const death of found?.records ?? []) dueRecords.currentIndexOf(register).set(death.number, death.version);
     }
-    matchedLogSize = logSize;
+  }
+
+  /** The deaths that wait for a registrar come first, since a decided one makes room for another. */
+  function settleDueDeaths(register: string, birthRegisters: readonly string[]): Promise<boolean> {
+    const { waiting = [], other = [] } = Object.groupBy(dueRecords.currentIndexOf(register).keys(), (number) =>
+      openDeaths.has(`${register}/${number}`) ? "waiting" : "other",
+    );
+    return runWhileTrue([...waiting, ...other], (number) => settleDueDeath(register, number, birthRegisters));
+  }
+
+  async function settleDueDeath(register: string, number: string, birthRegisters: readonly string[]): Promise<boolean> {
+    if (isClosed) return false;
+    const versions = dueRecords.currentIndexOf(register);
+    const key = `${register}/${number}`;
+
+    // A death that is registered with its first step was imported. Only imported deaths wait for room, so today's
+    // deaths are never held up by them.
+    if (versions.get(number) === 1 && openDeaths.size >= maxOpenDeaths && !openDeaths.has(key)) return true;
+
+    const [death] = await reader.readIntactRecords(register, [number]);
+    const outcome = death && (await settleDeath(context, birthRegisters, death).catch(skipMismatch(undefined)));
+    if (outcome === "unknown") return false;
+
+    if (outcome === "open") openDeaths.add(key);
+    else {
+      openDeaths.delete(key);
+      versions.delete(number);
+    }
+    await yieldToRequests();
+    return true;
   }
 
   return {
@@ -111,6 +128,12 @@ export function createDeathMatcher(context: RegisterContext, store: RegisterStor
       return dueRecords.close();
     },
   };
+}
+
+/** Runs `step` for one item after another. Returns false as soon as a step does. */
+async function runWhileTrue(items: readonly string[], step: (item: string) => Promise<boolean>): Promise<boolean> {
+  for (const item of items) if (!(await step(item))) return false;
+  return true;
 }
 
 /** `unknown` while a register of births cannot be searched completely. */

@@ -17,7 +17,7 @@ import { dayField, findSetDigest, kindField, listMentions, type Mention } from "
 import { documentKey, indexKeyOf, linkKey, timeKey, valueKey } from "../store/index/index-keys.ts";
 import { encodeEntries, type IndexItem } from "../store/index/segment.ts";
 import type { RegisterStore } from "../store/register-store.ts";
-import type { Secrets } from "../store/secrets/secrets.ts";
+import type { OpeningLookup, Secrets } from "../store/secrets/secrets.ts";
 import { emptyIfThrows } from "../store/state/index-updater.ts";
 import { readItems } from "../store/tables/item-kinds.ts";
 import { readHistories } from "../store/tables/step-queries.ts";
@@ -62,32 +62,53 @@ export async function addStepKeys(
   for (const [register, registerSteps] of Map.groupBy(steps, ({ parsedStep }) => parsedStep.register)) {
     await yieldToRequests(isAwaited);
     const changedRecords = await readChangedRecords(store, register, registerSteps);
-    const hashes = changedRecords.flatMap(({ mentions }) => mentions.flatMap((mention) => mention.hashes));
-    hashes.push(...registerSteps.flatMap(({ parsedStep }) => findSetDigest(parsedStep, kindField) ?? []));
+
     await yieldToRequests(isAwaited);
-    const findOpening = await secrets.decryptAll(hashes.filter((hash) => /^[0-9a-f]{64}$/.test(hash)));
-    const createTextReader =
-      (entry: number): TextOf =>
-      (hash, field) => {
-        const [opening] = hash === undefined ? [] : emptyIfThrows(() => [findOpening(hash)]);
-        if (hash === undefined || opening === undefined || (field ?? opening.field) !== opening.field) return undefined;
-        add(valueKey(hash), entry);
-        return opening.value;
-      };
+    const findOpening = await secrets.decryptAll(listIndexedHashes(registerSteps, changedRecords));
+    const textReaderOf = (entry: number): TextOf => createTextReader(findOpening, (hash) => add(valueKey(hash), entry));
+
     for (const step of registerSteps)
-      for (const key of keysOfStep(step, createTextReader(step.entry))) add(key, step.entry);
+      for (const key of keysOfStep(step, textReaderOf(step.entry))) add(key, step.entry);
+
     for (const changedRecord of changedRecords) {
       await yieldToRequests(isAwaited);
-      const lastStep = changedRecord.history.at(-1) as HistoryStep;
-      for (const key of emptyIfThrows(() => [
-        ...keysOfRecord(register, changedRecord, createTextReader(lastStep.entry)),
-      ]))
-        add(key, lastStep.entry);
-      // A step that touches several records may still be the newest of another.
-      for (const { entry, parsedStep } of changedRecord.history.slice(0, -1))
-        if (recordsOf(parsedStep).length === 1) add(indexKeyOf(register, "past"), entry);
+      addRecordKeys(register, changedRecord, textReaderOf, add);
     }
   }
+}
+
+function listIndexedHashes(steps: readonly HistoryStep[], changedRecords: readonly ChangedRecord[]): string[] {
+  const mentionHashes = changedRecords.flatMap(({ mentions }) => mentions.flatMap(({ hashes }) => hashes));
+  const kindHashes = steps.flatMap(({ parsedStep }) => findSetDigest(parsedStep, kindField) ?? []);
+  return [...mentionHashes, ...kindHashes].filter((hash) => /^[0-9a-f]{64}$/.test(hash));
+}
+
+/** @param onRead gets each hash whose value is returned, so that an erasure can find the keys that were made of it */
+function createTextReader(findOpening: OpeningLookup, onRead: (hash: string) => void): TextOf {
+  return (hash, field) => {
+    if (hash === undefined) return undefined;
+    const [opening] = emptyIfThrows(() => [findOpening(hash)]);
+    if (opening === undefined || (field ?? opening.field) !== opening.field) return undefined;
+
+    onRead(hash);
+    return opening.value;
+  };
+}
+
+/** Gives the record's keys to its last step, and marks its earlier steps as past. */
+function addRecordKeys(
+  register: string,
+  changedRecord: ChangedRecord,
+  textReaderOf: (entry: number) => TextOf,
+  add: AddKey,
+): void {
+  const lastStep = changedRecord.history.at(-1) as HistoryStep;
+  const keys = emptyIfThrows(() => [...keysOfRecord(register, changedRecord, textReaderOf(lastStep.entry))]);
+  for (const key of keys) add(key, lastStep.entry);
+
+  // A step that touches several records may still be the newest of another.
+  for (const { entry, parsedStep } of changedRecord.history.slice(0, -1))
+    if (recordsOf(parsedStep).length === 1) add(indexKeyOf(register, "past"), entry);
 }
 
 async function readChangedRecords(
@@ -109,14 +130,17 @@ async function readChangedRecords(
   });
 }
 
-function* keysOfStep({ parsedStep, registeredStep }: HistoryStep, textOf: TextOf): Generator<string> {
-  const { register, name, instruments, change } = parsedStep;
+function* keysOfStep(
+  { sources, documents, parsedStep, registeredStep }: HistoryStep,
+  textOf: TextOf,
+): Generator<string> {
+  const { register, name, change } = parsedStep;
   yield timeKey(register, {
     time: registeredStep.entered,
     name,
     kind: textOf(findSetDigest(parsedStep, kindField), kindField),
   });
-  yield* instruments.map((hash) => documentKey(register, hash));
+  yield* [...sources, ...documents].map((hash) => documentKey(register, hash));
   // A link names a record of the step's own register, or `REGISTER/NUMBER`. Numbers may have slashes too.
   for (const operation of change)
     if (operation.verb === "link" && operation.record !== undefined)
@@ -129,29 +153,49 @@ function* keysOfRecord(
   textOf: TextOf,
 ): Generator<string> {
   yield indexKeyOf(register, "state", record.state);
-  for (const number of [
-    record.number,
-    ...record.parcels.flatMap(({ number }) => [number, ...shortParcelNumbersOf(number)]),
-  ])
+
+  const parcelNumbers = record.parcels.flatMap(({ number }) => [number, ...shortParcelNumbersOf(number)]);
+  for (const number of [record.number, ...parcelNumbers])
     for (const word of numberWordsOf(number)) yield indexKeyOf(register, "number", word);
+
   for (const { party } of record.entries) if (party && !isByName(party)) yield indexKeyOf(register, "key", party);
-  for (const { source, role, hashes } of mentions) {
-    const isPrivate = isLocationField(role) && record.parcels.length === 0;
-    const section = source === "field" ? (`${isPrivate ? "private" : "field"} ${role}` as const) : "name";
-    if (source !== "field") yield indexKeyOf(register, "role", role);
-    const values = hashes.flatMap((hash) => textOf(hash) ?? []);
-    for (const text of source === "field" ? values.flatMap((value) => splitFieldValue(role, value)) : values) {
-      const words = searchableWordsOf(text).slice(0, maxWordsPerValue);
-      const mayBeName = source !== "field" || (words.length <= maxNameFieldWords && !isDay(text.slice(0, 10)));
-      for (const word of mayBeName ? [...words, ...nameKeysOf(text, parseName(text))] : words)
-        yield indexKeyOf(register, section, word);
-    }
+
+  for (const mention of mentions) {
+    const values = mention.hashes.flatMap((hash) => textOf(hash) ?? []);
+    if (mention.source === "field") yield* keysOfField(register, record, mention.role, values);
+    else yield* keysOfParty(register, mention.role, values);
   }
-  for (const { parsedStep, registeredStep } of history) {
-    const day = new Date(registeredStep.entered * 1000).toISOString();
-    for (const kind of [parsedStep.name, textOf(findSetDigest(parsedStep, kindField))])
-      if (kind) yield indexKeyOf(register, "kind", kind);
-    for (const date of [day, textOf(findSetDigest(parsedStep, dayField))])
-      if (date) yield indexKeyOf(register, "day", date.slice(0, 10));
+
+  for (const step of history) yield* keysOfKindsAndDays(register, step, textOf);
+}
+
+function* keysOfParty(register: string, role: string, names: readonly string[]): Generator<string> {
+  yield indexKeyOf(register, "role", role);
+  for (const name of names)
+    for (const word of withNameKeys(indexedWordsOf(name), name)) yield indexKeyOf(register, "name", word);
+}
+
+function* keysOfField(register: string, record: RecordState, field: string, values: string[]): Generator<string> {
+  const isPrivate = isLocationField(field) && record.parcels.length === 0;
+  const section = `${isPrivate ? "private" : "field"} ${field}` as const;
+
+  for (const text of values.flatMap((value) => splitFieldValue(field, value))) {
+    const words = indexedWordsOf(text);
+    const mayBeName = words.length <= maxNameFieldWords && !isDay(text.slice(0, 10));
+    for (const word of mayBeName ? withNameKeys(words, text) : words) yield indexKeyOf(register, section, word);
   }
+}
+
+const indexedWordsOf = (text: string): string[] => searchableWordsOf(text).slice(0, maxWordsPerValue);
+const withNameKeys = (words: string[], text: string): string[] => [...words, ...nameKeysOf(text, parseName(text))];
+
+/** A step is found by its name and the day of its registration, and by the kind and the day that it sets. */
+function* keysOfKindsAndDays(register: string, step: HistoryStep, textOf: TextOf): Generator<string> {
+  const { parsedStep, registeredStep } = step;
+  const day = new Date(registeredStep.entered * 1000).toISOString();
+
+  for (const kind of [parsedStep.name, textOf(findSetDigest(parsedStep, kindField))])
+    if (kind) yield indexKeyOf(register, "kind", kind);
+  for (const date of [day, textOf(findSetDigest(parsedStep, dayField))])
+    if (date) yield indexKeyOf(register, "day", date.slice(0, 10));
 }

@@ -6,7 +6,6 @@ import {
   hasPublicCopies,
   kindFields,
   parcelRole,
-  parseStepName,
   publishableGrantsOf,
   removedState,
   withoutProofsOnly,
@@ -92,7 +91,7 @@ export async function mayConceal(
   const searchedFields = await readSearchedFields(context, rules.register);
   const former = findHiddenValues(context, record, history, grants);
   const respelledRoles = listMentions(record, history).flatMap(({ role, hashes }) =>
-    hashes.some((hash) => parseStepName(former.get(hash) ?? "").feedKind === "correction") ? role : [],
+    hashes.some((hash) => former.get(hash)?.feedKind === "correction") ? role : [],
   );
   return differences.some(({ part, name = part, before, after = "" }) => {
     if (part === "reference") return rules.kind === "recorder" && isGranted(grants, "links");

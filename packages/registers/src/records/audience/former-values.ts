@@ -10,8 +10,8 @@ import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { changesOn } from "../mentions.ts";
 
-/** By the hash of each value, the name of the step that replaced it. */
-export type FormerValues = ReadonlyMap<Hash, string>;
+/** By the hash of each value, the step that replaced it. */
+export type FormerValues = ReadonlyMap<Hash, HistoryStep>;
 
 /** Whether the grants are those of staff: they show every field, and are not merely the public's. */
 function seesFormerValues({ visibility }: Rules, grants: Grants): boolean {
@@ -27,7 +27,7 @@ export function findHiddenValues(
 ): FormerValues {
   const { rules } = context.ruleBook.current(record.register);
   const kind = context.kindOf(record.register);
-  const hidden = new Map<Hash, string>();
+  const hidden = new Map<Hash, HistoryStep>();
   if (history.length < 2 || seesFormerValues(rules, grants)) return hidden;
   const fields = new Map<string, Hash | undefined>();
   const entries = new Map<string, (Hash | undefined)[]>();
@@ -44,7 +44,7 @@ export function findHiddenValues(
         fields.set(change.field, change.digest);
       }
     }
-    if (kind.isCorrection(step)) for (const hash of replaced) if (hash !== undefined) hidden.set(hash, parsedStep.name);
+    if (kind.isCorrection(step)) for (const hash of replaced) if (hash !== undefined) hidden.set(hash, step);
   }
   for (const { party = "" } of [...record.holders, ...record.entries]) hidden.delete(party);
   for (const { digest = "" } of [...record.fields, ...record.entries]) hidden.delete(digest);
