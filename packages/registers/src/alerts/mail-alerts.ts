@@ -9,10 +9,9 @@ import { AttestryError } from "@attestry/core";
 import type { MailSubscription } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
-import { isMailAddress, type PublicMail } from "@attestry/notary/internal/notices";
+import { isMailAddress } from "@attestry/notary/internal/notices";
 import { createRateLimiter } from "@attestry/platform/internal/http";
 import { countRows } from "@attestry/platform/internal/sql";
-import type { Logger } from "pino";
 import { findKnownParty } from "../applications/stranger-applications.ts";
 import { normalizeName } from "../fields/normalize-name.ts";
 import type { Viewer } from "../model/viewer.ts";
@@ -22,14 +21,14 @@ import { findRecordsOfParties } from "../records/find-own-records.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { readActingRules } from "../store/state/agreed-rules.ts";
 import { readProfile } from "../store/state/profile-store.ts";
-import { type RegisterContext, recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
+import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
 import { wholeRegisterTarget } from "../store/state/subscriptions.ts";
 import { partyTargetOf } from "../store/tables/stored-types.ts";
 import { checkSeesAllNews } from "../views/list-queries.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import { alertMailTexts } from "./alert-mail-texts.ts";
 import { hasEndedAlerts } from "./ended-alerts.ts";
-import { createMailDelivery, type MailDelivery, pageUrlOf } from "./mail-delivery.ts";
+import { createMailDelivery, type MailDelivery, type MailDeliveryDeps, pageUrlOf } from "./mail-delivery.ts";
 import { decryptMailbox, encryptMailbox, isMailbox, type Mailbox, subscriptionIdOf } from "./mailbox.ts";
 import { nameTargetOf } from "./name-alerts.ts";
 
@@ -67,13 +66,8 @@ export interface MailAlerts {
   deliver: MailDelivery;
 }
 
-export interface MailAlertDeps {
-  readonly context: RegisterContext;
+export interface MailAlertDeps extends MailDeliveryDeps {
   readonly store: RegisterStore;
-  readonly mail: PublicMail | undefined;
-  /** The notary's public address. */
-  readonly baseUrl: () => string;
-  readonly logger: Logger;
 }
 
 /** How long a confirmation link is valid. */

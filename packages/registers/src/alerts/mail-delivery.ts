@@ -24,9 +24,10 @@ export type MailDelivery = (
   signal: AbortSignal,
 ) => Promise<number>;
 
-interface MailDeliveryDeps {
+export interface MailDeliveryDeps {
   readonly context: RegisterContext;
   readonly mail: PublicMail | undefined;
+  /** The notary's public address. */
   readonly baseUrl: () => string;
   readonly logger: Logger;
 }

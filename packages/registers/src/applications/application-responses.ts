@@ -38,86 +38,87 @@ export interface SignedResponse {
   readonly isByRegistrar?: boolean;
 }
 
+type Respond = (
+  context: RegisterContext,
+  register: string,
+  number: number,
+  response: SignedResponse,
+) => Promise<ApplicationOutcome>;
+
+/** `act` runs under the write lock, once the application is known to be undecided and the signature is checked. */
+function defineResponse(
+  kind: AnswerKind,
+  act: (
+    tx: WriteLock,
+    application: RegisterApplication,
+    signer: RegisterParty,
+    response: SignedResponse,
+  ) => Promise<ApplicationOutcome>,
+): Respond {
+  return (context, register, number, response) =>
+    context.transact(async (tx) => {
+      const application = await requireUndecided(tx, register, number);
+
+      const approval = readApproval(response.signed);
+      const { page: passkeyOrigin } = tx.ruleBook.current(register).rules;
+      const checkSignature = (stepHash: Hash): Promise<unknown> =>
+        checkApprovals(answerHash({ kind, about: stepHash, reason: response.reason }), [approval], passkeyOrigin);
+      await checkSignature(stepHashOf(application)).catch(() => checkSignature(placeholderStepHash(application.step))); // harmless: probe
+
+      return act(tx, application, partyOf(approval.key), response);
+    });
+}
+
 /**
  * Objects to an application. It then waits until the objection is withdrawn, dismissed by a registrar, or overruled by
  * a court.
  * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it is already decided, POLICY_FORBIDDEN
  * when the signer may not object, POLICY_TOO_LARGE when strangers' objections have reached the limit
  */
-export function fileObjection(
-  context: RegisterContext,
-  register: string,
-  number: number,
-  response: SignedResponse,
-): Promise<ApplicationOutcome> {
-  return context.transact(async (tx) => {
-    const application = await requireUndecided(tx, register, number);
-    const party = await checkResponse(tx, application, "objection", response);
-    await checkMayObject(tx, application, party);
-    if (application.state === "received")
-      throw new AttestryError(
-        "POLICY_FORBIDDEN",
-        "The application is not listed yet, so there is nothing to object to.",
-      );
-    const { now } = tx;
-    const strangerObjections = await listStrangersObjections(tx, application, party);
-    const pendingObjections = strangerObjections?.filter(({ settled }) => settled === undefined) ?? [];
-    if (pendingObjections.some((objection) => objection.party === party)) return advanceApplication(tx, application);
-    // An objection over the limit is refused only if another objection is open. The open one still blocks the
-    // application, and at this limit only a registrar can end it.
-    if (
-      strangerObjections !== undefined &&
-      !isWithinObjectionLimits(tx, application, strangerObjections, response) &&
-      pendingObjections.length > 0
-    )
-      throw new AttestryError(
-        "POLICY_TOO_LARGE",
-        "Many have objected already. The application waits until a registrar has decided. Ask the registrar to file yours.",
-      );
-    const { reason, signed } = response;
-    await tx.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
-    return advanceApplication(tx, application);
-  });
-}
+export const fileObjection: Respond = defineResponse("objection", async (tx, application, party, response) => {
+  await checkMayObject(tx, application, party);
+  if (application.state === "received")
+    throw new AttestryError("POLICY_FORBIDDEN", "The application is not listed yet, so there is nothing to object to.");
+  const { register, number } = application;
+  const strangerObjections = await listStrangersObjections(tx, application, party);
+  const pendingObjections = strangerObjections?.filter(({ settled }) => settled === undefined) ?? [];
+  if (pendingObjections.some((objection) => objection.party === party)) return advanceApplication(tx, application);
+  // An objection over the limit is refused only if another objection is open. The open one still blocks the
+  // application, and at this limit only a registrar can end it.
+  if (
+    strangerObjections !== undefined &&
+    !isWithinObjectionLimits(tx, application, strangerObjections, response) &&
+    pendingObjections.length > 0
+  )
+    throw new AttestryError(
+      "POLICY_TOO_LARGE",
+      "Many have objected already. The application waits until a registrar has decided. Ask the registrar to file yours.",
+    );
+  const { reason, signed } = response;
+  await tx.putObjection({ register, application: number, party, reason, time: tx.now(), signed, settled: undefined });
+  return advanceApplication(tx, application);
+});
 
 /**
  * A required approver refuses the application, which ends it.
  * @throws as `fileObjection`
  */
-export function refuseAsParty(
-  context: RegisterContext,
-  register: string,
-  number: number,
-  response: SignedResponse,
-): Promise<ApplicationOutcome> {
-  return context.transact(async (tx) => {
-    const application = await requireUndecided(tx, register, number);
-    const party = await checkResponse(tx, application, "refusal", response);
-    const { rules } = tx.ruleBook.current(register);
-    const decision = await createEvaluator(tx, rules).evaluate(application.step, signersOf(application.approvals));
-    if (decision.decision !== "wait" || !canApprove(party, decision.missing, await withoutRemovedOfficials(tx, rules)))
-      throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
-    const reason = (await shouldStoreText(tx, application, party)) ? response.reason : "A party has refused it.";
-    return endApplication(tx, application, "REFUSED_BY_PARTY", reason);
-  });
-}
+export const refuseAsParty: Respond = defineResponse("refusal", async (tx, application, party, response) => {
+  const { rules } = tx.ruleBook.current(application.register);
+  const decision = await createEvaluator(tx, rules).evaluate(application.step, signersOf(application.approvals));
+  if (decision.decision !== "wait" || !canApprove(party, decision.missing, await withoutRemovedOfficials(tx, rules)))
+    throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
+  const reason = (await shouldStoreText(tx, application, party)) ? response.reason : "A party has refused it.";
+  return endApplication(tx, application, "REFUSED_BY_PARTY", reason);
+});
 
 /** Withdraws an application (by its applicant) or an objection (by its author). @throws as `fileObjection` */
-export function withdrawAsParty(
-  context: RegisterContext,
-  register: string,
-  number: number,
-  response: SignedResponse,
-): Promise<ApplicationOutcome> {
-  return context.transact(async (tx) => {
-    const application = await requireUndecided(tx, register, number);
-    const party = await checkResponse(tx, application, "withdrawal", response);
-    if (party === application.step.applicant) return withdrawApplication(tx, application, response.reason);
-    await checkMayWithdraw(tx, application, party, response);
-    if (await resolveObjection(tx, application, party, response.reason)) return advanceApplication(tx, application);
-    throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
-  });
-}
+export const withdrawAsParty: Respond = defineResponse("withdrawal", async (tx, application, party, response) => {
+  if (party === application.step.applicant) return withdrawApplication(tx, application, response.reason);
+  await checkMayWithdraw(tx, application, party, response);
+  if (await resolveObjection(tx, application, party, response.reason)) return advanceApplication(tx, application);
+  throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
+});
 
 async function withdrawApplication(
   tx: WriteLock,
@@ -223,21 +224,6 @@ export function dismissObjection(
     await resolveObjection(tx, application, party, reason);
     return advanceApplication(tx, application);
   });
-}
-
-/** Checks the response's signature, and returns its signer. */
-async function checkResponse(
-  { ruleBook }: ReadContext,
-  application: RegisterApplication,
-  kind: AnswerKind,
-  { reason, signed }: SignedResponse,
-): Promise<RegisterParty> {
-  const approval = readApproval(signed);
-  const { page: passkeyOrigin } = ruleBook.current(application.register).rules;
-  const checkSignature = (stepHash: Hash): Promise<unknown> =>
-    checkApprovals(answerHash({ kind, about: stepHash, reason }), [approval], passkeyOrigin);
-  await checkSignature(stepHashOf(application)).catch(() => checkSignature(placeholderStepHash(application.step))); // harmless: probe
-  return partyOf(approval.key);
 }
 
 /**

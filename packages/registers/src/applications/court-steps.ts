@@ -29,6 +29,7 @@ import {
 import {
   type ApplicationStatus,
   createApplication,
+  type ReasonCode,
   type RegisterApplication,
   stepHashOf,
 } from "../store/state/application-state.ts";
@@ -110,12 +111,7 @@ async function keepFreeze(tx: WriteLock, order: RecordState, record: RecordState
   const { register, number } = record;
   const isFrozen = freezesBy(order, record).length > 0;
   const releases = isFrozen ? await listFreezeApplications(tx, order, record) : [];
-  for (const application of releases.filter((release) => !isSent(release)))
-    await tx.putApplication(application, {
-      state: "refused",
-      code: "WITHDRAWN",
-      message: `The order ${order.number} was reinstated.`,
-    });
+  await refuseUnsent(tx, releases, "WITHDRAWN", `The order ${order.number} was reinstated.`);
   const sentRelease = releases.find(isSent);
   let result = isFrozen ? "stays frozen." : "is not frozen. To freeze it again, name it in an amendment of the order.";
   if (sentRelease !== undefined)
@@ -126,6 +122,11 @@ async function keepFreeze(tx: WriteLock, order: RecordState, record: RecordState
 /** The ledger may have such a step already. If it were refused or replaced here, the record would differ there for good. */
 function isSent({ state }: RegisterApplication): boolean {
   return state === "submitted";
+}
+
+async function refuseUnsent(tx: WriteLock, pending: RegisterApplication[], code: ReasonCode, message: string) {
+  for (const application of pending)
+    if (!isSent(application)) await tx.putApplication(application, { state: "refused", code, message });
 }
 
 function describeSent({ number }: RegisterApplication): string {
@@ -146,12 +147,7 @@ async function listFreezeApplications(
 async function refuseFreezes(tx: WriteLock, order: RecordState, record: RecordState): Promise<CourtEffect[]> {
   const { register, number } = record;
   const waiting = await listFreezeApplications(tx, order, record);
-  for (const application of waiting.filter((freeze) => !isSent(freeze)))
-    await tx.putApplication(application, {
-      state: "refused",
-      code: "ORDER_ENDED",
-      message: `The order ${order.number} has ended.`,
-    });
+  await refuseUnsent(tx, waiting, "ORDER_ENDED", `The order ${order.number} has ended.`);
   return waiting.map((application) => {
     const result = isSent(application)
       ? `will be frozen: ${describeSent(application)} Once it is registered, release the record with attestry register order.`

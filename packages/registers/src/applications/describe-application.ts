@@ -16,16 +16,8 @@ import { createEvaluator } from "./evaluator.ts";
 import { answersOf } from "./questions.ts";
 
 /** The fields of an application's status that do not depend on the current time. */
-function toApplicationState({
-  number,
-  record,
-  time,
-  state,
-  message,
-  step,
-  bytes,
-  approvals,
-}: RegisterApplication): ApplicationState {
+function toApplicationState(application: RegisterApplication): ApplicationState {
+  const { number, record, time, state, message, step, bytes, approvals } = application;
   return {
     application: number,
     record,
@@ -35,6 +27,7 @@ function toApplicationState({
     lodgedAt: toIsoTime(time),
     step: encodeBase64Url(bytes),
     ...(state === "received" && signersOf(approvals).includes(step.applicant) && { signedByApplicant: true }),
+    ...answersOf(application),
   };
 }
 
@@ -43,11 +36,7 @@ export function describeOutcome(
   rules: Rules,
   { application, decision }: ApplicationOutcome,
 ): ApplicationState {
-  const state = {
-    ...toApplicationState(application),
-    ...answersOf(application),
-    ...(decision && describeDecision(decision)),
-  };
+  const state = { ...toApplicationState(application), ...(decision && describeDecision(decision)) };
   return isDecided(application) ? state : { ...state, ...describeLedgerWait(context, rules, application, state) };
 }
 
@@ -72,7 +61,7 @@ export type DescribeApplication = (
 export function createDescriber(context: ReadContext, rules: Rules): DescribeApplication {
   const evaluator = createEvaluator(context, rules);
   return async (application, warningCodes = []) => {
-    const state = { ...toApplicationState(application), ...answersOf(application) };
+    const state = toApplicationState(application);
     if (isDecided(application))
       return warningCodes.includes("DUPLICATE")
         ? { ...state, ...(await findDeclarationWarnings(context, application)) }

@@ -1,5 +1,5 @@
 /** Parses the steps of stored applications. Each approval reads and writes the same step several times. */
-import { parseStep, type Step } from "@attestry/core/register";
+import { parseStep, recordsOf, type Step } from "@attestry/core/register";
 import { createBoundedCache } from "@attestry/platform/internal/system";
 
 const maxCachedSteps = 1024;
@@ -15,4 +15,10 @@ export function parseStoredStep(bytes: Uint8Array): Step {
   const step = steps.get(key) ?? parseStep(bytes);
   steps.set(key, step);
   return step;
+}
+
+/** The other records that a step touches, under which its application is indexed too. @param step from `encodeStep` */
+export function otherRecordsOf(step: Uint8Array): string[] {
+  const [ownRecord, ...otherRecords] = recordsOf(parseStoredStep(step));
+  return [...new Set(otherRecords)].filter((record) => record !== ownRecord);
 }

@@ -4,7 +4,7 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import type { OldRecord } from "@attestry/core/client";
+import type { ImportAnswer, OldRecord } from "@attestry/core/client";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { readComparisons } from "../applications/compare-dates.ts";
@@ -29,18 +29,7 @@ export interface ImportOptions {
   readonly onBeforeCommit?: BeforeCommitHook | undefined;
 }
 
-export interface ImportResult {
-  readonly imported: number;
-  /** The number of records that are already in the register with the same content. */
-  readonly unchanged: number;
-  readonly refused: readonly RefusedRecord[];
-}
-
-export interface RefusedRecord extends ImportRefusal {
-  /** The record's position in the input. */
-  readonly at: number;
-  readonly number: string;
-}
+export type ImportResult = ImportAnswer;
 
 /** Records that are read and encrypted together. */
 const chunkSize = 125;
@@ -79,7 +68,7 @@ export async function importRecords(
       lastApplicationNumber,
     });
     const chunks = await prepareChunks(evaluator, secrets, records);
-    const outcome = { imported: 0, unchanged: 0, refused: [] as RefusedRecord[] };
+    const outcome = { imported: 0, unchanged: 0, refused: [] as ImportResult["refused"][number][] };
 
     async function decideChunk({ startIndex, namesOf, pendingEncryptors }: ImportChunk): Promise<ImportedStep[]> {
       const encryptorOf = await pendingEncryptors;

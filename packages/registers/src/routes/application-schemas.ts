@@ -1,8 +1,7 @@
 /** JSON schemas of applications and court orders. */
 
 import { defineResource, oneOf } from "@attestry/platform/internal/http";
-import type { Static } from "typebox";
-import { type TSchema, Type } from "typebox";
+import { type Static, type TSchema, Type } from "typebox";
 import type { StoredApproval } from "../store/register-store.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
 import {
@@ -10,6 +9,8 @@ import {
   fieldValueSchema,
   hashSchema,
   nameSchema,
+  optionalFlag,
+  optionalText,
   positiveIntSchema,
   recordNumberSchema,
   strict,
@@ -102,7 +103,7 @@ const summaryProperties = {
     }),
   ),
   state: oneOf(["received", "waiting", "registered", "refused"]),
-  reason: Type.Optional(Type.String({ description: "Why it waits or was refused: a code that never changes" })),
+  reason: optionalText("Why it waits or was refused: a code that never changes"),
   message: Type.String({ description: "The same for people" }),
   missing: Type.Optional(
     Type.Array(
@@ -110,7 +111,7 @@ const summaryProperties = {
         as: Type.String(),
         party: Type.Optional(hashSchema),
         entry: Type.Optional(Type.String()),
-        name: Type.Optional(Type.String({ description: "In lists: the party's name, if the caller may see it" })),
+        name: optionalText("In lists: the party's name, if the caller may see it"),
       }),
     ),
   ),
@@ -130,21 +131,14 @@ const summaryProperties = {
     ),
   ),
   ledgerWait: Type.Optional(ledgerWaitSchema),
-  officesTurn: Type.Optional(
-    Type.Boolean({ description: "The requests for more are answered, and an official has yet to approve" }),
-  ),
+  officesTurn: optionalFlag("The requests for more are answered, and an official has yet to approve"),
   until: Type.Optional({ ...timeSchema, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: timeSchema,
-  signedByApplicant: Type.Optional(
-    Type.Boolean({
-      description: "The applicant has signed, but it stays `received` until an official or a holder signs too",
-    }),
+  signedByApplicant: optionalFlag(
+    "The applicant has signed, but it stays `received` until an official or a holder signs too",
   ),
-  withheld: Type.Optional(
-    Type.Boolean({
-      description:
-        "No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved",
-    }),
+  withheld: optionalFlag(
+    "No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved",
   ),
   warnings: Type.Optional(
     Type.Array(
@@ -214,11 +208,8 @@ export const applicationSchema = defineResource("ApplicationState", "An applicat
         "Which names in its records a party is shown while it is pending. affected: of those whose rights change. after-owner, after-official: the others follow once an owner, or an official who decides it, has signed. none: the rules show none",
     }),
   ),
-  buildsOn: Type.Optional(
-    Type.String({
-      description:
-        "On a ledger, for a new application that completes a hidden record: the hash of that record's first step, which is needed to check the commitment",
-    }),
+  buildsOn: optionalText(
+    "On a ledger, for a new application that completes a hidden record: the hash of that record's first step, which is needed to check the commitment",
   ),
   values: Type.Optional(
     Type.Array(
@@ -237,11 +228,11 @@ export const applicationSchema = defineResource("ApplicationState", "An applicat
 export const orderSchema = defineResource("CourtOrder", "A court's order; `hash` is what was signed", {
   number: recordNumberSchema,
   hash: hashSchema,
-  order: Type.Optional(Type.String({ description: "The order's bytes, base64url; for the office court" })),
+  order: optionalText("The order's bytes, base64url; for the office court"),
   state: oneOf(["in force", "stayed", "ended"]),
   records: Type.Array(Type.String()),
   until: Type.Optional(timeSchema),
-  reason: Type.Optional(Type.String({ description: "Why it ended" })),
+  reason: optionalText("Why it ended"),
   resting: Type.Array(Type.String(), {
     description: "Records that still depend on the order although it is no longer in force",
   }),
@@ -264,10 +255,8 @@ export const applicationsQuery = defineResource(
       ...positiveIntSchema,
       description: "Only pending applications that one officer has lodged with this one, to identify the same person",
     }),
-    own: Type.Optional(
-      Type.Boolean({
-        description: "Only pending applications that name a key of the caller's pass, or await its answer to a request",
-      }),
+    own: optionalFlag(
+      "Only pending applications that name a key of the caller's pass, or await its answer to a request",
     ),
     q: Type.Optional({ ...textSchema, description: "Only pending applications with these words in `about`" }),
     before: Type.Optional({ ...positiveIntSchema, description: "`next` of the previous page" }),

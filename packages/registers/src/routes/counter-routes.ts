@@ -2,25 +2,27 @@
 
 import { AttestryError } from "@attestry/core";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
+import { labelOf } from "@attestry/notary/internal/access";
 import { requestOriginOf } from "@attestry/notary/internal/routes";
 import { isLoopback } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { Type } from "typebox";
-import type { Counter } from "../counter/counter.ts";
-import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
+import { type Static, type TSchema, Type } from "typebox";
+import type { Counter, CounterRequest } from "../counter/counter.ts";
 import {
   counterResponse,
+  feeCorrectionSchema,
   imageReleaseSchema,
   indexCorrectionSchema,
+  instrumentVersionsSchema,
   newInstrumentSchema,
   newRejectionSchema,
+  rescanSchema,
   scanResponse,
   shieldingSchema,
   turnsSchema,
   unshieldedResponse,
   unshieldedSearchSchema,
 } from "./counter-schemas.ts";
-import { addInstrumentVersionRoutes } from "./instrument-version-routes.ts";
 import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { addStoredScanRoutes } from "./stored-scan-routes.ts";
@@ -48,6 +50,25 @@ const paperRoutes = [
   ["certified", "certified-copy", "Issue a certified copy of what is public of an instrument"],
 ] as const;
 
+function toCounterRequest(request: FastifyRequest<{ Params: RegisterParams }>): CounterRequest {
+  return {
+    register: request.params.register,
+    viewer: accountViewerOf(request),
+    accountName: request.principal && labelOf(request.principal),
+  };
+}
+
+function clerkRouteOptions<Params extends TSchema, Body extends TSchema, Reply extends TSchema>(
+  summary: string,
+  description: string,
+  params: Params,
+  body: Body,
+  responseSchema: Reply,
+) {
+  const schema = { summary, description, params, body, response: { 200: responseSchema } };
+  return { config, bodyLimit: 1024 * 1024, schema };
+}
+
 /** The client chooses the Host header, and the agency must not seal a stranger's link to another site. */
 function trustedOriginOf(request: FastifyRequest<{ Params: RegisterParams }>): string | undefined {
   const origin = requestOriginOf(request);
@@ -60,6 +81,20 @@ export async function addCounterRoutes(
   counter: Counter,
   publicUrl: string | undefined,
 ): Promise<void> {
+  /** Adds a route by which a clerk changes a recorded instrument. */
+  function addChangeRoute<Body extends TSchema>(
+    path: string,
+    body: Body,
+    change: (request: CounterRequest, number: string, body: Static<Body>) => Promise<unknown>,
+    { summary, description }: { readonly summary: string; readonly description: string },
+  ): void {
+    app.post(`${registerPath}/records/:number/${path}`, {
+      ...clerkRouteOptions(summary, description, recordParams, body as TSchema, Type.Object({})),
+      handler: (request) =>
+        change(toCounterRequest(request), request.params.number, request.body as Static<Body>).then(() => ({})),
+    });
+  }
+
   app.addHook("onClose", () => counter.close());
   app.post(`${registerPath}/instruments`, {
     ...clerkRouteOptions(
@@ -83,16 +118,9 @@ export async function addCounterRoutes(
     handler: (request) => counter.reject(toCounterRequest(request), request.body),
   });
 
-  app.post(`${registerPath}/records/:number/corrections`, {
-    ...clerkRouteOptions(
-      "Correct an instrument's index",
-      "The wrong lines stay visible.",
-      recordParams,
-      indexCorrectionSchema,
-      Type.Object({}),
-    ),
-    handler: (request) =>
-      counter.correctIndex(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
+  addChangeRoute("corrections", indexCorrectionSchema, counter.correctIndex, {
+    summary: "Correct an instrument's index",
+    description: "The wrong lines stay visible.",
   });
 
   app.post(`${registerPath}/unshielded`, {
@@ -106,28 +134,15 @@ export async function addCounterRoutes(
     handler: (request) => counter.findUnshielded(toCounterRequest(request), request.body.names),
   });
 
-  app.post(`${registerPath}/records/:number/shielding`, {
-    ...clerkRouteOptions(
-      "Shield names, or black out parts of an instrument",
+  addChangeRoute("shielding", shieldingSchema, counter.shieldNames, {
+    summary: "Shield names, or black out parts of an instrument",
+    description:
       "A newly protected name withholds the image until it is released. If only a part was saved, the error has the fault `half_shielded`: send the request again.",
-      recordParams,
-      shieldingSchema,
-      Type.Object({}),
-    ),
-    handler: (request) =>
-      counter.shieldNames(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
   });
 
-  app.post(`${registerPath}/records/:number/release`, {
-    ...clerkRouteOptions(
-      "Release a withheld image",
-      "The public then gets a copy with the black areas.",
-      recordParams,
-      imageReleaseSchema,
-      Type.Object({}),
-    ),
-    handler: (request) =>
-      counter.releaseImage(toCounterRequest(request), request.params.number, request.body).then(() => ({})),
+  addChangeRoute("release", imageReleaseSchema, counter.releaseImage, {
+    summary: "Release a withheld image",
+    description: "The public then gets a copy with the black areas.",
   });
 
   for (const [kind, path, summary] of paperRoutes)
@@ -179,7 +194,29 @@ export async function addCounterRoutes(
     },
   });
 
-  addInstrumentVersionRoutes(app, counter);
+  addChangeRoute("rescans", rescanSchema, counter.rescan, {
+    summary: "Replace an instrument's scan",
+    description:
+      "The earlier scan is kept, and earlier copies are superseded. If anything was hidden, the image is withheld until it is released.",
+  });
+
+  addChangeRoute("fee-corrections", feeCorrectionSchema, counter.correctFee, {
+    summary: "Correct an instrument's price or exemptions",
+    description: "Only the fees that depend on them change. The earlier bill is kept.",
+  });
+
+  app.get(`${registerPath}/records/:number/scans-and-bills`, {
+    config,
+    schema: {
+      summary: "The scans and bills that an instrument has had",
+      params: recordParams,
+      response: { 200: instrumentVersionsSchema },
+    },
+    handler: async (request) => ({
+      versions: await counter.listVersions(toCounterRequest(request), request.params.number),
+    }),
+  });
+
   addStoredScanRoutes(app, counter.storedScans);
   await app.register(async (scope) => addScanUploadRoute(scope, counter));
 }

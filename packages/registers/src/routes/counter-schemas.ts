@@ -6,6 +6,8 @@ import { maxShieldedTogether } from "../counter/find-unshielded.ts";
 import {
   hashSchema,
   nameSchema,
+  optionalFlag,
+  optionalText,
   positiveIntSchema,
   recordNumberSchema,
   strict,
@@ -42,7 +44,7 @@ const indexLineSchema = defineResource(
   {
     role: { ...nameSchema, description: "A kind of entry of the rules, such as `grantor`" },
     name: textSchema,
-    isProtected: Type.Optional(Type.Boolean({ description: "Only staff see the name" })),
+    isProtected: optionalFlag("Only staff see the name"),
   },
   strict,
 );
@@ -56,10 +58,8 @@ const referenceProperties = {
   refers: Type.Optional(
     Type.Array(recordNumberSchema, { maxItems: 100, description: "The earlier instruments that it names" }),
   ),
-  refersOutside: Type.Optional(Type.Boolean({ description: "Accepts numbers in `refers` that the index lacks" })),
-  refersMustMatch: Type.Optional(
-    Type.Boolean({ description: "Refuses a number in `refers` whose instrument shares neither a party nor a parcel" }),
-  ),
+  refersOutside: optionalFlag("Accepts numbers in `refers` that the index lacks"),
+  refersMustMatch: optionalFlag("Refuses a number in `refers` whose instrument shares neither a party nor a parcel"),
 };
 
 const publicNames = Type.Optional(
@@ -68,7 +68,7 @@ const publicNames = Type.Optional(
     description: "Names and values that may be public, although they are like protected ones",
   }),
 );
-const isWithheld = Type.Optional(Type.Boolean({ description: "The public gets no image until a clerk releases it" }));
+const isWithheld = optionalFlag("The public gets no image until a clerk releases it");
 const seenVersion = { ...positiveIntSchema, description: "The version of the record that the clerk has looked at" };
 
 const keptPages = Type.Optional(
@@ -101,7 +101,7 @@ const chargeProperties = {
 export const scanResponse = defineResource("ScanAnswer", "A scan that the counter has stored", {
   scan: hashSchema,
   pages: positiveIntSchema,
-  number: Type.Optional(Type.String({ description: "The instrument that it is recorded as already" })),
+  number: optionalText("The instrument that it is recorded as already"),
   lost: Type.Optional(
     Type.Object(
       {
@@ -226,7 +226,7 @@ const unshieldedTextSchema = defineResource(
   "A line of an index, or a value that is like a sought name",
   {
     text: Type.String(),
-    role: Type.Optional(Type.String({ description: "The kind of line" })),
+    role: optionalText("The kind of line"),
     field: Type.Optional(Type.String()),
     like: Type.Array(Type.String(), { description: "The sought names by which a search finds it" }),
     sameAs: Type.Array(Type.String(), { description: "Those of them that differ at most in spelling or initials" }),

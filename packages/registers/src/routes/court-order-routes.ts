@@ -1,12 +1,20 @@
-/** Court orders about records. The court's signature authenticates them, so no account is needed. */
-import { decodeBase64Url } from "@attestry/core";
+/**
+ * Court orders about records, and their certified copies. The court's signature authenticates an order, so only a copy
+ * needs an account.
+ */
+import { decodeBase64Url, encodeBase64 } from "@attestry/core";
+import { labelOf } from "@attestry/notary/internal/access";
+import { requestOriginOf } from "@attestry/notary/internal/routes";
 import { commonLimits } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import type { Court } from "../kinds/court/court.ts";
 import type { Registers } from "../registers.ts";
 import { orderBody, orderParams, orderSchema, signedResponseBody } from "./application-schemas.ts";
+import { languageSchema } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
-import { viewerOf } from "./request-viewer.ts";
-import { registerParams } from "./value-schemas.ts";
+import { accountViewerOf, viewerOf } from "./request-viewer.ts";
+import { hashSchema, recordParams, registerParams, strict } from "./value-schemas.ts";
 
 export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers): void {
   app.post("/v1/registers/:register/orders", {
@@ -51,6 +59,29 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
     async handler({ params, body }) {
       const { reason, ...signed } = body;
       return registers.endOrder(params.register, params.number, { reason, signed });
+    },
+  });
+}
+
+const documentSchema = { ...hashSchema, description: "SHA-256 of one of the order's documents. Default: the newest" };
+
+export function addOrderCopyRoute(app: FastifyInstance, court: Court, publicUrl: string | undefined): void {
+  app.addHook("onClose", () => court.close());
+  app.post("/v1/registers/:register/records/:number/order-copy", {
+    config: { permission: "register:decide" },
+    schema: {
+      summary: "Issue a certified copy of a court's order",
+      description: "The judge's stored document, behind a certificate whose QR code says whether the order holds.",
+      params: recordParams,
+      body: Type.Object({ language: languageSchema, document: Type.Optional(documentSchema) }, strict),
+      response: { 200: Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" }) },
+    },
+    async handler(request) {
+      const { language = "en", document } = request.body;
+      const baseUrl = publicUrl ?? requestOriginOf(request);
+      const clerk = request.principal === undefined ? "" : labelOf(request.principal);
+      const copy = { ...request.params, document, language, baseUrl, clerk };
+      return { pdf: encodeBase64(await court.issueCopy(copy, accountViewerOf(request))) };
     },
   });
 }

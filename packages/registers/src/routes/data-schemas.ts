@@ -3,6 +3,7 @@ import { Type } from "typebox";
 import {
   behindSchema,
   hashSchema,
+  optionalFlag,
   parcelSchema,
   positiveIntSchema,
   recordNumberSchema,
@@ -69,9 +70,7 @@ export const oldRecordSchema = defineResource(
 export const exportQuery = Type.Object(
   {
     after: Type.Optional(recordNumberSchema),
-    skipDamaged: Type.Optional(
-      Type.Boolean({ description: "List the records that differ from the log, instead of refusing the page" }),
-    ),
+    skipDamaged: optionalFlag("List the records that differ from the log, instead of refusing the page"),
   },
   strict,
 );

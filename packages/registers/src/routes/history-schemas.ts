@@ -2,8 +2,7 @@
 
 import { endReasons } from "@attestry/core/internal/proofs";
 import { defineResource, oneOf } from "@attestry/platform/internal/http";
-import type { TBoolean, TOptional, TString } from "typebox";
-import { Type } from "typebox";
+import { type TOptional, type TString, Type } from "typebox";
 import { nameMatches } from "../fields/names/compare-names.ts";
 import { billSchema } from "./counter-schemas.ts";
 import {
@@ -11,6 +10,8 @@ import {
   hashSchema,
   incompleteSchema,
   nameSchema,
+  optionalFlag,
+  optionalText,
   parcelSchema,
   strict,
   textSchema,
@@ -24,8 +25,6 @@ const daySchema = Type.String({
   description: "A day in the agency's time zone: 2026-12-31",
 });
 const dayRangeProperties = { from: Type.Optional(daySchema), to: Type.Optional(daySchema) };
-const optionalText = (description: string): TOptional<TString> => Type.Optional(Type.String({ description }));
-const optionalFlag = (description: string): TOptional<TBoolean> => Type.Optional(Type.Boolean({ description }));
 
 const filterProperties = {
   role: Type.Optional({ ...nameSchema, description: "`holder`, a kind of entry, or a searchable field" }),
@@ -226,7 +225,7 @@ export const dayBookSchema = defineResource("DayBook", "The registered steps of 
       bill: Type.Optional(billSchema),
       previousBill: Type.Optional(billSchema),
       isUnderReview: underReviewSchema,
-      previousFee: Type.Optional(Type.String({ description: "For a correction of the price: the fee before it" })),
+      previousFee: optionalText("For a correction of the price: the fee before it"),
     }),
   ),
   next: Type.Optional({ ...uintSchema, description: "Set if there is another page" }),

@@ -9,6 +9,8 @@ import {
   behindSchema,
   hashSchema,
   nameSchema,
+  optionalFlag,
+  optionalText,
   parcelSchema,
   positiveIntSchema,
   recordNumberSchema,
@@ -32,9 +34,7 @@ export const importBody = Type.Object(
   {
     records: Type.Array(oldRecordSchema, { maxItems: 4096 }),
     source: Type.Optional({ ...hashSchema, description: "SHA-256 of the file that the records come from" }),
-    dryRun: Type.Optional(
-      Type.Boolean({ description: "Reports the outcome for each record without changing anything" }),
-    ),
+    dryRun: optionalFlag("Reports the outcome for each record without changing anything"),
   },
   strict,
 );
@@ -47,8 +47,8 @@ export const importResponse = defineResource("ImportAnswer", "What became of imp
       number: Type.String(),
       reason: Type.String(),
       why: Type.String(),
-      field: Type.Optional(Type.String({ description: "The field whose value breaks its rule" })),
-      problem: Type.Optional(Type.String({ description: "date, time, future, number, choice or empty" })),
+      field: optionalText("The field whose value breaks its rule"),
+      problem: optionalText("date, time, future, number, choice or empty"),
     }),
   ),
 });
@@ -113,14 +113,12 @@ export const registerSummariesSchema = Type.Array(
     name: nameSchema,
     title: Type.String(),
     records: uintSchema,
-    uncounted: Type.Optional(
-      Type.Boolean({ description: "The number of records is not shown to the caller, and `records` is 0" }),
-    ),
+    uncounted: optionalFlag("The number of records is not shown to the caller, and `records` is 0"),
     rules: { ...hashSchema, description: "SHA-256 of the rule file in force, which new steps must name" },
     steps: Type.Array(Type.String()),
     offices: Type.Array(Type.String()),
     decidedBy: Type.String(),
-    mailsAlerts: Type.Optional(Type.Boolean({ description: "Whether the notary sends alerts by mail" })),
+    mailsAlerts: optionalFlag("Whether the notary sends alerts by mail"),
   }),
 );
 export const registerListSchema = Type.Object({ registers: registerSummariesSchema });
@@ -157,10 +155,10 @@ export const recordSchema = defineResource(
     since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
     state: Type.String(),
     isUnderReview: underReviewSchema,
-    expiredFrom: Type.Optional(Type.String({ description: "If `state` is expired: the state from which steps start" })),
+    expiredFrom: optionalText("If `state` is expired: the state from which steps start"),
     holders: Type.Array(
       defineResource("RegisterHolder", "A holder of a record", {
-        name: Type.Optional(Type.String({ description: "For readers with a role that allows it" })),
+        name: optionalText("For readers with a role that allows it"),
         share: Type.String({ description: "1/2" }),
         party: hashSchema,
         joint: Type.Optional(uintSchema),
@@ -172,11 +170,11 @@ export const recordSchema = defineResource(
         kind: Type.String(),
         party: Type.Optional(hashSchema),
         name: Type.Optional(Type.String()),
-        text: Type.Optional(Type.String({ description: "What it is for; shown to those who see names" })),
+        text: optionalText("What it is for; shown to those who see names"),
         rank: Type.Optional(uintSchema),
-        order: Type.Optional(Type.String({ description: "Number of the underlying court order" })),
+        order: optionalText("Number of the underlying court order"),
         amount: Type.Optional({ ...uintSchema, description: "In the smallest unit of the currency" }),
-        currency: Type.Optional(Type.String({ description: "ISO 4217" })),
+        currency: optionalText("ISO 4217"),
         until: Type.Optional(timeSchema),
       }),
     ),
@@ -187,9 +185,7 @@ export const recordSchema = defineResource(
         defineResource("RecordLink", "A related record", {
           kind: Type.String(),
           record: Type.String(),
-          frozen: Type.Optional(
-            Type.Boolean({ description: "Orders only: whether the freeze is in effect on that record" }),
-          ),
+          frozen: optionalFlag("Orders only: whether the freeze is in effect on that record"),
           application: Type.Optional({
             ...uintSchema,
             description:
@@ -247,11 +243,8 @@ export const recordSchema = defineResource(
             ...hashSchema,
             description: "The ledger's step that approvals of the next step build on",
           }),
-          encoded: Type.Optional(
-            Type.String({
-              description:
-                "For your own contract: the ABI encoding of the contract's Record, in hexadecimal after 0x. Only while it is in force there",
-            }),
+          encoded: optionalText(
+            "For your own contract: the ABI encoding of the contract's Record, in hexadecimal after 0x. Only while it is in force there",
           ),
         },
       ),

@@ -14,21 +14,19 @@ import { recordNotFoundError } from "../store/state/register-context.ts";
 import { addApplicationRoutes } from "./application-routes.ts";
 import { addCaseworkRoutes } from "./casework-routes.ts";
 import { addCounterRoutes } from "./counter-routes.ts";
-import { addCourtOrderRoutes } from "./court-order-routes.ts";
+import { addCourtOrderRoutes, addOrderCopyRoute } from "./court-order-routes.ts";
 import { addDataRoutes } from "./data-routes.ts";
 import { addMailAlertRoutes } from "./mail-alert-routes.ts";
 import { addNewsRoutes } from "./news-routes.ts";
-import { addOrderCopyRoute } from "./order-copy-route.ts";
 import { addOwnRecordRoutes } from "./own-record-routes.ts";
 import { addProfileRoutes } from "./profile-routes.ts";
-import { addRecordRoutes } from "./record-routes.ts";
+import { addRecordRoutes, addStandingRoute } from "./record-routes.ts";
 import { addHistoryRoutes } from "./register-history-routes.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { addRegistrarRoutes } from "./registrar-routes.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { addRuleRoutes } from "./rule-routes.ts";
 import { addStaleResponseHook, findAbsenceError, type StalenessDeps } from "./stale-responses.ts";
-import { addStandingRoute } from "./standing-route.ts";
 import type { RecordParams } from "./value-schemas.ts";
 
 export async function registerRoutes(app: FastifyInstance, context: RegisterRouteContext): Promise<void> {

@@ -8,8 +8,7 @@ import { compareRules, parseRules } from "@attestry/core/register";
 import { principalOf, type StaffDirectory } from "@attestry/notary/internal/access";
 import { commonLimits, defineResource } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
-import type { Static } from "typebox";
-import { Type } from "typebox";
+import { type Static, Type } from "typebox";
 import type { Registers } from "../registers.ts";
 import { approvalBody } from "./application-schemas.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
@@ -17,7 +16,7 @@ import { registerSummariesSchema, rulesSchema } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger } from "./request-viewer.ts";
-import { hashSchema, nameSchema, registerParams, strict, timeSchema } from "./value-schemas.ts";
+import { hashSchema, nameSchema, optionalText, registerParams, strict, timeSchema } from "./value-schemas.ts";
 
 const officeParams = Type.Object({ register: nameSchema, office: nameSchema }, strict);
 
@@ -41,7 +40,7 @@ const officialsBody = Type.Object(
 const textBody = Type.Object(
   {
     text: Type.String({ description: "The rule file (docs/format/register.md)" }),
-    profile: Type.Optional(Type.String({ description: "A profile for these rules; it is used at once" })),
+    profile: optionalText("A profile for these rules; it is used at once"),
   },
   strict,
 );
@@ -90,10 +89,8 @@ const updateSchema = defineResource(
     kept: Type.Array(Type.Array(Type.String()), {
       description: "The paths in the rule file where the office's own change stays in place of the template's",
     }),
-    text: Type.Optional(
-      Type.String({ description: "The next rule file. Absent if the office's own changes contradict the new rules." }),
-    ),
-    profile: Type.Optional(Type.String({ description: "The profile that will apply with those rules" })),
+    text: optionalText("The next rule file. Absent if the office's own changes contradict the new rules."),
+    profile: optionalText("The profile that will apply with those rules"),
   },
 );
 

@@ -2,10 +2,12 @@
 
 import { defineResource } from "@attestry/platform/internal/http";
 import { columnWidths } from "@attestry/platform/internal/sql";
-import type { Static } from "typebox";
-import { Type } from "typebox";
+import { type Static, type TBoolean, type TOptional, type TString, Type } from "typebox";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
+export const optionalText = (description: string): TOptional<TString> => Type.Optional(Type.String({ description }));
+export const optionalFlag = (description: string): TOptional<TBoolean> => Type.Optional(Type.Boolean({ description }));
+
 export const nameSchema = Type.String({ minLength: 1, maxLength: 64 });
 /** Forbids NUL, which some databases cannot store in text. */
 const noNulPattern = "^[^\\u0000]*$";
@@ -44,14 +46,14 @@ export const recordParams = Type.Object({ register: nameSchema, number: recordNu
 export type RecordParams = Static<typeof recordParams>;
 
 /** The member of a response that says why the notary is behind. `addStaleResponseHook` sets it. */
-export const behindSchema = Type.Optional(
-  Type.String({ description: "Why the notary may lack entries of its log; the answer may then be out of date" }),
+export const behindSchema = optionalText(
+  "Why the notary may lack entries of its log; the answer may then be out of date",
 );
 
-export const incompleteSchema = Type.Optional(
-  Type.Boolean({ description: "The notary is still indexing, so records may be missing. Ask again shortly" }),
+export const incompleteSchema = optionalFlag(
+  "The notary is still indexing, so records may be missing. Ask again shortly",
 );
 
-export const underReviewSchema = Type.Optional(
-  Type.Boolean({ description: "The office's own system differs from the record, and an officer has yet to decide" }),
+export const underReviewSchema = optionalFlag(
+  "The office's own system differs from the record, and an officer has yet to decide",
 );

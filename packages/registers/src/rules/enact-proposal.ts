@@ -13,8 +13,8 @@ import {
 import { reevaluateInOrder, reevaluatePending } from "../applications/advance-application.ts";
 import type { StoredProposal } from "../store/register-store.ts";
 import { findAgreedProposal, listRemovalsBy } from "../store/state/agreed-rules.ts";
-import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
-import { describeChange, listPendingProposals, registerExists, withLedgerWait } from "./list-proposals.ts";
+import type { RegisterContext, WriteLock } from "../store/state/register-context.ts";
+import { describeChange, findCurrentRules, listPendingProposals, withLedgerWait } from "./list-proposals.ts";
 
 /**
  * Runs `change` under the write lock. If the approved rules must first reach a ledger, waits briefly for that, so that
@@ -40,7 +40,7 @@ export async function transactChange(
  */
 export async function enactProposal(writeLock: WriteLock, proposal: StoredProposal): Promise<RulesChange> {
   const { register, id } = proposal;
-  if (!isOnLedger(writeLock, register)) return putInForce(writeLock, proposal);
+  if (findCurrentRules(writeLock, register)?.ledger === undefined) return putInForce(writeLock, proposal);
   const agreedProposal = await findAgreedProposal(writeLock, register);
   if (agreedProposal !== undefined && agreedProposal.id !== id) {
     const { version } = parseRules(agreedProposal.text);
@@ -56,10 +56,6 @@ export async function enactProposal(writeLock: WriteLock, proposal: StoredPropos
   }
   await writeLock.putProposal(proposal);
   return describeChange(writeLock, register, proposal);
-}
-
-function isOnLedger({ ruleBook }: ReadContext, register: string): boolean {
-  return registerExists({ ruleBook }, register) && ruleBook.current(register).rules.ledger !== undefined;
 }
 
 /**

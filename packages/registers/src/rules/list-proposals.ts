@@ -12,7 +12,7 @@ import { missingWithLedgerConsent } from "./ledger-consent.ts";
 export async function listProposals(context: ReadContext, register: string): Promise<RulesProposal[]> {
   const pendingProposals = await listPendingProposals(context, register);
   // The ledger's members must see the agreed version, however long they take.
-  const agreedProposal = registerExists(context, register) ? await findAgreedProposal(context, register) : undefined;
+  const agreedProposal = findCurrentRules(context, register) && (await findAgreedProposal(context, register));
   const isOpen = (proposal: StoredProposal): boolean =>
     findMissingApprovals(context.ruleBook.current(register).rules, proposal).length > 0;
   const proposals = agreedProposal ? [agreedProposal, ...pendingProposals.filter(isOpen)] : pendingProposals;
@@ -71,6 +71,8 @@ export function findMissingApprovals(currentRules: Rules, { text, approvals }: S
   return missingWithLedgerConsent(currentRules, parseRules(text), signersOf(approvals));
 }
 
-export function registerExists({ ruleBook }: Pick<ReadContext, "ruleBook">, register: string): boolean {
-  return ruleBook.history(register).length > 0 || ruleBook.registers.includes(register);
+/** Undefined if the register does not exist yet. */
+export function findCurrentRules({ ruleBook }: ReadContext, register: string): Rules | undefined {
+  const exists = ruleBook.history(register).length > 0 || ruleBook.registers.includes(register);
+  return exists ? ruleBook.current(register).rules : undefined;
 }

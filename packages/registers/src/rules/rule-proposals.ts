@@ -16,7 +16,7 @@ import type { RegisterContext, WriteLock } from "../store/state/register-context
 import type { RuleFile } from "../store/state/rule-book.ts";
 import { enactProposal, transactChange } from "./enact-proposal.ts";
 import { checkLedgerApprovers } from "./ledger-consent.ts";
-import { describeChange, findMissingApprovals, listPendingProposals, registerExists } from "./list-proposals.ts";
+import { describeChange, findCurrentRules, findMissingApprovals, listPendingProposals } from "./list-proposals.ts";
 
 /** Maximum pending proposals per register. */
 const maxProposals = 16;
@@ -41,7 +41,7 @@ export function proposeRules(
       const reason = `it does not say whose approval its next version needs; list positions, such as "amend": ["officer"]`;
       throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: amend: ${reason}.`);
     }
-    const currentRules = registerExists(writeLock, register) ? ruleBook.current(register).rules : undefined;
+    const currentRules = findCurrentRules(writeLock, register);
     // An unused register has no entries. So it takes a file that was written for an earlier version of its template.
     const isUnused = ruleBook.history(register).length === 0 && currentRules?.ledger === undefined;
     if (currentRules !== undefined) checkContinuity({ ...currentRules, ...(isUnused && { entries: {} }) }, nextRules);
@@ -112,7 +112,7 @@ async function propose(
       `${maxProposals} changes of these rules are already pending. Decide them first.`,
     );
   await announce();
-  const currentRules = registerExists(writeLock, register) ? writeLock.ruleBook.current(register).rules : undefined;
+  const currentRules = findCurrentRules(writeLock, register);
   if (currentRules === undefined || findMissingApprovals(currentRules, proposal).length === 0)
     return enactProposal(writeLock, proposal);
   await writeLock.putProposal(proposal);

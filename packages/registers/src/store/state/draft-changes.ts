@@ -1,4 +1,5 @@
 /** Computes how a step, or a change of an application, changes the items of a register. */
+
 import { encodeHex } from "@attestry/core";
 import { isEndedOrderState } from "@attestry/core/internal/register";
 import {
@@ -19,7 +20,7 @@ import { draftValueStatuses, findNewHashes, hashesOf } from "./checked-secrets.t
 import { createEndingEntry, hasEnded, type LoggedPaper, type PaperEnding, publicEndingOf } from "./paper-endings.ts";
 import type { DraftEntry } from "./register-entries.ts";
 import type { ValueStatus } from "./register-facts.ts";
-import type { RegisterDraft, RegisterProver } from "./register-prover.ts";
+import { type RegisterDraft, type RegisterProver, updateDraft } from "./register-prover.ts";
 import { draftSuccessorFollowers } from "./subscriptions.ts";
 
 /** A step that the rules allow. */
@@ -50,9 +51,7 @@ export interface DraftContext {
 /** Updates the application, its position in the queue of each of its records, and its claims on parcels. */
 export async function draftApplication(draft: RegisterDraft, application: RegisterApplication): Promise<void> {
   const { register, number, step, state } = application;
-  const item = { kind: "application", register, id: String(number) } as const;
-  await draft.load("application", register, [item.id]);
-  draft.set(item, encodeApplication(application));
+  await updateDraft(draft, { kind: "application", register, id: String(number) }, () => encodeApplication(application));
   const lists = [
     ["line", recordsOf(step), isPending(application)],
     ["claims", step.ledger === undefined ? [] : parcelsOpenedBy(step), state === "submitted"],

@@ -3,11 +3,12 @@
 import {
   createItemProver,
   type ItemDraft,
+  type ItemId,
   type ItemProver,
   type ReadScope,
 } from "@attestry/notary/internal/collections";
 import type { NotaryState } from "@attestry/notary/internal/map";
-import type { ItemValues, RegisterStore } from "../register-store.ts";
+import type { ItemKind, ItemValues, RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import type { BlindingSecret } from "./blinding.ts";
 import { toStoredItem } from "./register-facts.ts";
@@ -27,4 +28,14 @@ export function createProver(
 ): RegisterProver {
   const deps = { notaryState, waitForWrites, findFactStore: blinding.findFactStore, toStoredItem };
   return createItemProver<ItemValues>({ ...deps, readStoredValues: (...query) => readItems(store, ...query) }, scope);
+}
+
+/** Loads the item, and gives it its next value in the draft. */
+export async function updateDraft<K extends ItemKind>(
+  draft: RegisterDraft,
+  item: ItemId<K>,
+  updateValue: (value: ItemValues[K] | undefined) => ItemValues[K],
+): Promise<void> {
+  await draft.load(item.kind, item.register, [item.id]);
+  draft.set(item, updateValue(draft.get(item)));
 }

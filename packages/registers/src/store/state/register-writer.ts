@@ -51,7 +51,7 @@ import { createEndingEntry, type PaperEnding } from "./paper-endings.ts";
 import { createStateEntry, type DraftEntry } from "./register-entries.ts";
 import { registersSubject, rulesFactName } from "./register-facts.ts";
 import type { RegisterLogWriter } from "./register-log-writer.ts";
-import type { RegisterDraft, RegisterProver } from "./register-prover.ts";
+import { type RegisterDraft, type RegisterProver, updateDraft } from "./register-prover.ts";
 import type { RegisterReader } from "./register-reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
 import { draftSubscriptions, draftUnsubscribe, type FollowRequest } from "./subscriptions.ts";
@@ -182,15 +182,6 @@ export function createRegisterWriter(
     });
   }
 
-  async function update<K extends ItemKind>(
-    draft: RegisterDraft,
-    item: ItemId<K>,
-    updateValue: (value: ItemValues[K] | undefined) => ItemValues[K],
-  ): Promise<void> {
-    await draft.load(item.kind, item.register, [item.id]);
-    draft.set(item, updateValue(draft.get(item)));
-  }
-
   function withTimes(application: RegisterApplication): RegisterApplication {
     const isSigned = isPending(application) || application.state === "registered";
     const { signedAt = isSigned ? now() : undefined, decidedAt = isDecided(application) ? now() : undefined } =
@@ -220,7 +211,7 @@ export function createRegisterWriter(
   }
 
   const updateItem: RegisterWriter["updateItem"] = (item, updateValue) =>
-    writeState(item.register, (draft) => update(draft, item, updateValue));
+    writeState(item.register, (draft) => updateDraft(draft, item, updateValue));
 
   return {
     updateItem,
@@ -244,11 +235,7 @@ export function createRegisterWriter(
     },
     async addNote(application, note) {
       const nextApplication = { ...application, notes: [...(application.notes ?? []), note] };
-      await writeState(
-        nextApplication.register,
-        (draft) => draftApplication(draft, nextApplication),
-        nextApplication.number,
-      );
+      await writeState(application.register, (draft) => draftApplication(draft, nextApplication), application.number);
       return nextApplication;
     },
     async dropUnsigned(beforeTime) {
@@ -264,14 +251,14 @@ export function createRegisterWriter(
           byTime((existing) => existing.party),
         );
       const item = { kind: "objections", register, id: String(application) } as const;
-      return writeState(register, (draft) => update(draft, item, withObjection), application);
+      return writeState(register, (draft) => updateDraft(draft, item, withObjection), application);
     },
     putOrder: (order) =>
       writeState(order.register, async (draft) => {
         const { register, number } = order;
-        await update(draft, { kind: "order", register, id: number }, () => order);
+        await updateDraft(draft, { kind: "order", register, id: number }, () => order);
         for (const id of parseOrder(order.body).records)
-          await update(draft, { kind: "orders", register, id }, (orderNumbers = []) =>
+          await updateDraft(draft, { kind: "orders", register, id }, (orderNumbers = []) =>
             [...new Set([...orderNumbers, number])].sort(),
           );
       }),
@@ -297,7 +284,7 @@ export function createRegisterWriter(
       const about = { contentType: erasureContentType, subject: subjectOf(register, record) };
       const draftErasure = async (draft: RegisterDraft): Promise<DraftEntry[]> => {
         await draftValueStatuses(prover, draft, digests, () => "erased");
-        await update(draft, { kind: "erasures", register, id: record }, (erasures = []) => [...erasures, body]);
+        await updateDraft(draft, { kind: "erasures", register, id: record }, (erasures = []) => [...erasures, body]);
         return [{ kind: "erasure", register, number: 0, body, after: [], about, ...draft.takeChanges() }];
       };
       const index = await store.durably(() => write(draftErasure));
@@ -328,7 +315,7 @@ export function createRegisterWriter(
       if (firstExtract === undefined) return;
       const item = { kind: "extracts", register: firstExtract.register, id: firstExtract.record } as const;
       await write(async (draft) => {
-        await update(draft, item, (storedExtracts = []) =>
+        await updateDraft(draft, item, (storedExtracts = []) =>
           storedExtracts.filter(({ entry }) => !extracts.some((revokedExtract) => revokedExtract.entry === entry)),
         );
         const endings = extracts.map((extract) => createEndingEntry(extract, ending));

@@ -2,13 +2,14 @@
  * Subscriptions to alerts are items like any other: the log has a fact about each, and one about each record's list of
  * followers. Facts are blinded, so the log shows neither an address nor which record is followed.
  */
+
 import { decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { RecordState } from "@attestry/core/register";
 import type { Fact, Proved } from "@attestry/notary/internal/map";
 import type { Subscriber, Subscription } from "../register-store.ts";
 import { byRecord } from "../tables/stored-types.ts";
 import { parseTally, tallyFactName } from "./register-facts.ts";
-import type { RegisterDraft, RegisterProver } from "./register-prover.ts";
+import { type RegisterDraft, type RegisterProver, updateDraft } from "./register-prover.ts";
 
 /** The record number under which somebody follows a whole register. */
 export const wholeRegisterTarget = "";
@@ -113,7 +114,7 @@ export async function draftSubscriptions(
   }
   const pairs = requests.flatMap(({ follow, records }) => records.map((record) => ({ record, id: follow.id })));
   for (const [record, recordPairs] of Map.groupBy(pairs, (pair) => pair.record))
-    await changeFollowers(draft, register, record, (ids) =>
+    await updateDraft(draft, { kind: "followers", register, id: record }, (ids = []) =>
       [...new Set([...ids, ...recordPairs.map(({ id }) => id)])].sort(),
     );
   await draftNameChanges({ draft, prover }, register, pairs);
@@ -124,7 +125,9 @@ export async function draftUnsubscribe(context: SubscriptionDraftContext, regist
   const item = { kind: "subscription", register, id } as const;
   await draft.load(item.kind, register, [id]);
   for (const { record } of draft.get(item)?.followed ?? [])
-    await changeFollowers(draft, register, record, (ids) => ids.filter((followerId) => followerId !== id));
+    await updateDraft(draft, { kind: "followers", register, id: record }, (ids = []) =>
+      ids.filter((followerId) => followerId !== id),
+    );
   await draftNameChanges(context, register, draft.get(item)?.followed ?? []);
   draft.set(item, undefined);
 }
@@ -166,15 +169,4 @@ export async function draftSuccessorFollowers(
     register,
     subscriptions.map((follow) => ({ follow, records: successors })),
   );
-}
-
-async function changeFollowers(
-  draft: RegisterDraft,
-  register: string,
-  id: string,
-  updateIds: (ids: readonly string[]) => string[],
-): Promise<void> {
-  const item = { kind: "followers", register, id } as const;
-  await draft.load(item.kind, register, [id]);
-  draft.set(item, updateIds(draft.get(item) ?? []));
 }

@@ -13,8 +13,8 @@ import {
 } from "@attestry/core/register";
 import { findByIds, type ItemDefinition } from "@attestry/notary/internal/collections";
 import { comparedFieldsOf } from "../../fields/duplicate-fields.ts";
-import { otherRecordsOf } from "../../fields/other-records.ts";
 import { indexedFieldsOf } from "../../fields/place-fields.ts";
+import { otherRecordsOf } from "../../fields/stored-step.ts";
 import { listWaiting } from "./application-queries.ts";
 import { fromApplicationRow, groupNumbersById, toApplicationRow, writeApplicationEffects } from "./application-rows.ts";
 import type { RegisterTables } from "./register-schema.ts";

@@ -4,11 +4,12 @@ import { encodeUtf8 } from "@attestry/core";
 import { splitIntoBatches } from "@attestry/platform/internal/db";
 import { limitRows } from "@attestry/platform/internal/sql";
 import type { StoredStep } from "../../model/history-step.ts";
+import type { RegisterTables } from "./register-schema.ts";
 import type { RegisterSql } from "./store-types.ts";
-import type { LoggedStep, StoredEntry, StoredRules } from "./stored-types.ts";
+import type { LoggedStep, StoredEntry } from "./stored-types.ts";
 
 /** Oldest first. @param afterEntry only rule files whose log entry is later than this one */
-export function listRules({ db }: RegisterSql, afterEntry = -1): Promise<StoredRules[]> {
+export function listRules({ db }: RegisterSql, afterEntry = -1): Promise<RegisterTables["rules"][]> {
   const query = db.selectFrom("rules").select(["register", "text as text", "entry"]);
   return query.where("entry", ">", afterEntry).orderBy("entry").execute();
 }

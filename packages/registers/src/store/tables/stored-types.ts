@@ -1,7 +1,14 @@
 /** The types that the store of registers takes and returns. */
 
-import type { Hash, RecordState, RegisterParty, Step, WrittenApproval } from "@attestry/core/register";
-import { parcelsIn, partiesIn } from "@attestry/core/register";
+import {
+  type Hash,
+  parcelsIn,
+  partiesIn,
+  type RecordState,
+  type RegisterParty,
+  type Step,
+  type WrittenApproval,
+} from "@attestry/core/register";
 import type { StoredStep } from "../../model/history-step.ts";
 
 /** A stored record. */
@@ -20,12 +27,6 @@ export interface StoredEntry {
 /** A step that is in the log. */
 export interface LoggedStep extends StoredStep {
   readonly register: string;
-}
-
-export interface StoredRules {
-  readonly register: string;
-  readonly text: string;
-  readonly entry: number;
 }
 
 export interface StoredApplication {
