@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { parseProfile, removedState } from "@attestry/core/internal/register";
 import { parseRules, type RecordState, type Rules } from "@attestry/core/register";
 import { createLocalPrincipal, type Role } from "../../../../../packages/notary/src/access/roles.ts";
+import { registerKinds } from "../../../../../packages/registers/src/kinds/register-kinds.ts";
 import type { Registers } from "../../../../../packages/registers/src/registers.ts";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
 import { stubStep } from "../../../../../packages/registers/test-kit/history-step.ts";
@@ -36,6 +37,7 @@ function setUp({ roles = ["registrar"], grants = ["all"], steps = ["feed-entry"]
     keeper: {
       context: {
         ruleBook: { registers: [register], current: () => ({ rules }) },
+        kindOf: () => registerKinds[rules.kind],
         reader: {
           readRecords: async () => records,
           scanRecords: async () => ({ records }),
@@ -155,6 +157,7 @@ function openCounter(parcels: readonly { number: string }[] = []) {
   const context: Stub<Registers["keeper"]["context"]> = {
     now: () => 0,
     ruleBook: { current: () => ({ rules }), history: () => [] },
+    kindOf: () => registerKinds[rules.kind],
     profiles: { readParsed: async () => parseProfile(instruments.profile) },
     loadSecrets: async () => ({ decryptAll: async () => (value) => ({ value }) }),
     searchIndex: { catchUpFully: async () => {}, find: () => [1], readLoggedStepsAt: async () => steps },

@@ -3,6 +3,7 @@ import type { OldRecord } from "@attestry/core/client";
 import { parseProfile, referenceLinkKind, removedState } from "@attestry/core/internal/register";
 import { parseRules, partyOf, type RecordState, type Step } from "@attestry/core/register";
 import { testSigner } from "../../../../../packages/core/test-kit/log.ts";
+import { registerKinds } from "../../../../../packages/registers/src/kinds/register-kinds.ts";
 import type { HistoryStep } from "../../../../../packages/registers/src/model/history-step.ts";
 import type { ReadContext } from "../../../../../packages/registers/src/store/state/register-context.ts";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
@@ -68,6 +69,7 @@ async function review({ register = births, before = { mother: "Ines" }, after = 
   const context = stub<ReadContext>({
     now: () => 0,
     ruleBook: { current: () => ({ rules }), history: () => [{ rules }] },
+    kindOf: () => registerKinds[rules.kind],
     profiles: { readParsed: async () => profile },
     loadSecrets: async () => ({
       decryptAll: async () => (value) => (value === given.erasedValue ? undefined : { value }),

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { FeedDifference } from "@attestry/core/client";
 import { feedStepNameOf, parseProfile, removedState, withProofsOnly } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
+import { registerKinds } from "../../../../../packages/registers/src/kinds/register-kinds.ts";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
 import { stubStep } from "../../../../../packages/registers/test-kit/history-step.ts";
 import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
@@ -86,7 +87,11 @@ testCases(
   "a search may miss the record",
   ({ isPublic = true, ...difference }: FeedDifference & { isPublic?: boolean }) =>
     mayConceal(
-      stub({ profiles: { readParsed: async () => ({ fields: {} }) } }),
+      stub({
+        ruleBook: { current: () => ({ rules: instruments }) },
+        kindOf: () => registerKinds.recorder,
+        profiles: { readParsed: async () => ({ fields: {} }) },
+      }),
       isPublic ? instruments : { ...instruments, visibility: { ...instruments.visibility, public: [] } },
       stub({ record: { fields: [], entries: [], holders: [] } }),
       [],

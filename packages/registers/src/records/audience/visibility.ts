@@ -73,16 +73,18 @@ export function decideVisibility(
 ): RecordVisibility & ImageVisibility {
   const secrecy = secrecyOf(rules, record, facts);
   const access = facts.values?.access ?? "entitled";
+  // A seal takes the place of a removal, so that a judge still sees the entry to end.
+  const isRemoved = facts.isRemoved && secrecy !== "sealed";
+  const withhold = (grants: Grants): Grants => (isRemoved ? toNumberOnly(grants) : restrictTo(access, grants));
 
   // Staff are those whose own role or right shows every field. Only a seal takes anything from them.
   const ownGrants = viewerGrantsOf(rules, viewer, [record]);
   const isStaff = isGranted(ownGrants, "field");
-  const withhold = (grants: Grants): Grants => (facts.isRemoved ? toNumberOnly(grants) : restrictTo(access, grants));
   const publicGrants = secrecy === "none" ? withhold(rules.visibility.public) : toSecretGrants(rules, secrecy);
   const allGrants = [...publicGrants, ...(isStaff ? ownGrants : withhold(ownGrants))];
   const grants = isGranted(allGrants, "record") ? allGrants : [];
-
   const usualGrants = [...rules.visibility.public, ...viewerGrantsOf(rules, viewer)];
+
   const { copy, isUnderReview = true, awaitsRelease = true } = facts.image ?? {};
   const isWithdrawnFromPublic = facts.isRemoved || isUnderReview || awaitsRelease;
   const isImageWithdrawn = isStaff ? awaitsRelease : isWithdrawnFromPublic;
@@ -94,7 +96,7 @@ export function decideVisibility(
     secrecy,
     access,
     isSealedAway: isSealed(rules, record) && !seesSealed(ownGrants),
-    isNumberOnly: facts.isRemoved && !isStaff,
+    isNumberOnly: isRemoved && !isStaff,
     hidesNames: isGranted(usualGrants, "names") && !isGranted(grants, "names"),
     seesAllValues: grantsAllValues(ownGrants),
     image: imageOf(access, isImageWithdrawn, viewer.roles.includes("officers") && isGranted(grants, "field")),
