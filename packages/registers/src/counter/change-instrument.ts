@@ -14,20 +14,20 @@ import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/p
 import { readFieldValues } from "../records/field-values.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
 import { checkRelated, readKnownLines } from "./check-related.ts";
-import { readIndexedNames, registerCounterStep } from "./counter-steps.ts";
+import { readIndexedNames, registerCounterStep, type StepHeader } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
 
-/** Runs `apply` on the record under the write lock. @throws NOT_FOUND */
+/** Runs `apply` on the record under the write lock, with the header for its next step. @throws NOT_FOUND */
 export async function changeRecord(
-  { context, register }: CounterContext,
+  { context, register, clerk }: CounterContext,
   number: string,
-  apply: (tx: WriteLock, record: RecordState) => Promise<void>,
+  apply: (tx: WriteLock, record: RecordState, header: StepHeader) => Promise<void>,
 ): Promise<void> {
   await evictUnlisted(context);
   await context.transact(async (tx) => {
     const record = await tx.reader.readRecord(register, number);
     if (record === undefined) throw recordNotFoundError(register, number);
-    await apply(tx, record);
+    await apply(tx, record, { register, record: number, version: record.version, clerk });
   });
 }
 
@@ -53,7 +53,7 @@ export async function correctIndex(
   number: string,
   correction: IndexCorrection,
 ): Promise<void> {
-  const { register, clerk } = counter;
+  const { register } = counter;
   const {
     version,
     note,
@@ -65,7 +65,7 @@ export async function correctIndex(
     voidedBy,
   } = correction;
   await counter.protectedNames.checkNoneExposed(register, correction);
-  return changeRecord(counter, number, async (tx, record) => {
+  return changeRecord(counter, number, async (tx, record, header) => {
     checkVersion(record, version);
     checkIndexInput(correction);
     if (tidyText(note) === "") throw counterRefusalError("A correction needs a reason.", "reason");
@@ -91,7 +91,6 @@ export async function correctIndex(
     const wrongField = previousWrongNumbers.length + wrongNumbers.length > 0 && {
       "counter-wrong": JSON.stringify(wrongNumbers),
     };
-    const stepHeader = { register, record: number, clerk };
     const newNames = indexLines.flatMap(({ name, isProtected }) => (isProtected ? toProtectedName(name) : []));
     // The rules let no one step do both. If the second fails, too much is hidden, and not too little.
     if (newNames.length > 0) {
@@ -100,13 +99,13 @@ export async function correctIndex(
         protected: [...names].join(nameSeparator),
         copy: storedValues["counter-scan"] && "withheld",
       };
-      await registerCounterStep(tx, { ...stepHeader, version, name: "shield", fieldValues });
+      await registerCounterStep(tx, { ...header, name: "shield", fieldValues });
     }
     const addedReferences = refers.filter((referencedNumber) => !isLinked(referencedNumber, referenceLinkKind));
     const isRestricted = accessOfRecord(counter.profile, { ...storedValues, ...values }) === "entitled";
     const showsNames = !isRestricted && accessOfRecord(counter.profile, storedValues) === "entitled";
     await registerCounterStep(tx, {
-      ...stepHeader,
+      ...header,
       version: newNames.length > 0 ? version + 1 : version,
       name: "correct-index",
       endedEntryIds,

@@ -1,6 +1,5 @@
 /** Corrects the price or the exemptions of a recorded instrument. The earlier bill stays in the record's history. */
 
-import { AttestryError } from "@attestry/core";
 import type { FeeCorrection } from "@attestry/core/client";
 import { correctedBillFor, feeCorrectionStepName, parseBill, referencesOf } from "@attestry/core/internal/register";
 import { writeMoney } from "@attestry/core/register";
@@ -15,9 +14,9 @@ import { type CounterContext, counterRefusalError, encodeBasis } from "./record-
  * @throws MALFORMED_REQUEST; CONFLICT_EXISTS if the record has changed
  */
 export function correctFee(counter: CounterContext, number: string, correction: FeeCorrection): Promise<void> {
-  const { register, profile, clerk } = counter;
+  const { register, profile } = counter;
   const { version, note, price, exemptions, expectedTotal } = correction;
-  return changeRecord(counter, number, async (tx, record) => {
+  return changeRecord(counter, number, async (tx, record, header) => {
     checkCorrection(counter, feeCorrectionStepName, note);
     const values = await readFieldValues(tx, record);
     const { recorded, "counter-bill": chargedJson } = values;
@@ -51,17 +50,8 @@ export function correctFee(counter: CounterContext, number: string, correction: 
       throw counterRefusalError("The correction changes nothing.", "unchanged");
     const fee = writeMoney({ amount: bill.total, currency: bill.currency });
     if ((expectedTotal ?? bill.total) !== bill.total)
-      throw new AttestryError("MALFORMED_REQUEST", `The fees come to ${fee}, so nothing was corrected.`, {
-        data: { fault: "other_total", day },
-      });
+      throw counterRefusalError(`The fees come to ${fee}, so nothing was corrected.`, "other_total", { day });
     const fieldValues = { fee, "counter-bill": billJson, "counter-basis": basis, note };
-    await registerCounterStep(tx, {
-      register,
-      record: number,
-      version,
-      name: feeCorrectionStepName,
-      clerk,
-      fieldValues,
-    });
+    await registerCounterStep(tx, { ...header, name: feeCorrectionStepName, fieldValues });
   });
 }

@@ -17,15 +17,20 @@ import type { IndexLine } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
 import { referenceLinkKind, voidLinkKind } from "@attestry/core/internal/register";
 import { formatLocalTime } from "@attestry/core/internal/time-zone";
-import { type Change, type Hash, partyField, type RecordState, type Step, valuesIn } from "@attestry/core/register";
+import { type Change, type Hash, partyField, type RecordState, type Step } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
-import { readFieldValues } from "../records/field-values.ts";
+import { fieldsSetBy, readFieldValues } from "../records/field-values.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext, WriteLock } from "../store/state/register-context.ts";
+import { logNumberReservation } from "./instrument-numbers.ts";
 
-export interface CounterStep extends Pick<Step, "register" | "record" | "version" | "name"> {
+/** Who changes which version of which record. */
+export interface StepHeader extends Pick<Step, "register" | "record" | "version"> {
   readonly clerk: string;
+}
+
+export interface CounterStep extends StepHeader, Pick<Step, "name"> {
   readonly fieldValues: Readonly<Record<string, string | undefined>>;
   readonly indexLines?: readonly IndexLine[] | undefined;
   /** The ids of the entries that end. */
@@ -37,7 +42,8 @@ export interface CounterStep extends Pick<Step, "register" | "record" | "version
   readonly isRestricted?: boolean | undefined;
   /** Names that it has already, and whose followers are alerted of this step. */
   readonly alertedNames?: readonly string[];
-  readonly instruments?: readonly Hash[];
+  /** What the request is recognized by. It is the step's instrument, and is logged first for `findReservedNumber`. */
+  readonly idempotencyKey?: Hash;
 }
 
 /** The clock in the agency's zone, with its offset: 2026-12-28T22:04:00-08:00. */
@@ -52,11 +58,7 @@ function toIndexChange(draft: ChangeDraft, { role, name, isProtected }: IndexLin
   return { verb: "add", kind: role, ...(!isProtected && { party: draft.hashValue(partyField, name) }) };
 }
 
-/**
- * Registers the step.
- * @param beforeRegistering is called with the application's number
- * @throws MALFORMED_REQUEST if the rules do not allow it
- */
+/** @throws MALFORMED_REQUEST if the rules do not allow the step */
 export async function registerCounterStep(
   tx: WriteLock,
   {
@@ -68,10 +70,9 @@ export async function registerCounterStep(
     voidedBy,
     isRestricted = false,
     alertedNames = [],
-    instruments = [],
+    idempotencyKey,
     ...stepHeader
   }: CounterStep,
-  beforeRegistering?: (applicationNumber: number) => Promise<void>,
 ): Promise<void> {
   const { rules } = await tx.beginRegister(stepHeader.register);
   if (rules.ledger !== undefined)
@@ -94,7 +95,7 @@ export async function registerCounterStep(
     ...stepHeader,
     rules: rules.hash,
     change,
-    instruments,
+    instruments: idempotencyKey === undefined ? [] : [idempotencyKey],
     applicant: tx.notaryParty,
     at: { number: 1, time: 0 },
   };
@@ -106,7 +107,8 @@ export async function registerCounterStep(
   const scan = fieldValues["counter-scan"];
   const claims = scan === undefined ? [] : [{ paper: { subject: scanSubjectOf(register, scan) }, register, number }];
   const { application } = await applyAsNotary(tx, step, draft.values, async (received) => {
-    await Promise.all([beforeRegistering?.(received.number), tx.vaultPapers?.claim(claims)]);
+    const reservation = idempotencyKey && logNumberReservation(tx, register, idempotencyKey, received.number);
+    await Promise.all([reservation, tx.vaultPapers?.claim(claims)]);
     return followedTargets.length === 0
       ? received
       : { ...received, notes: [{ kind: "names", followed: followedTargets, time: received.time }] };
@@ -115,10 +117,6 @@ export async function registerCounterStep(
     throw new AttestryError("MALFORMED_REQUEST", `The register's rules do not allow this. ${application.message}`);
 }
 
-/**
- * The values of a record's fields, whoever may see them. Erased ones are undefined.
- * @param fields by default, as they are now
- */
 /** The values before any correction. Shielding and erasure remove every version of a value, so these too. */
 export async function readRecordedValues(
   context: ReadContext,
@@ -126,11 +124,7 @@ export async function readRecordedValues(
 ): Promise<Record<string, string | undefined>> {
   const [firstStep] = await context.reader.readSteps(record.register, record.number);
   if (firstStep === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
-  return readFieldValues(
-    context,
-    record,
-    valuesIn(firstStep.parsedStep.change).filter(({ of }) => of === "field"),
-  );
+  return readFieldValues(context, record, fieldsSetBy([firstStep]));
 }
 
 export async function readIndexedNames(context: ReadContext, record: RecordState): Promise<string[]> {

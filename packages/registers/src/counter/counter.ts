@@ -32,9 +32,7 @@ import { readImageVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { readFieldValues, readNamedValues } from "../records/field-values.ts";
-import { readProfile } from "../store/state/profile-store.ts";
-import type { ReadContext } from "../store/state/register-context.ts";
-import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
+import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
 import { correctFee } from "./correct-fee.ts";
@@ -136,7 +134,7 @@ export function createCounter(
     register,
     accountName = "a member of the public",
   }: CounterRequest): Promise<CounterContext> {
-    const profile = await readProfile(context, register);
+    const profile = await context.profiles.readParsed(register);
     if (hasCounter(profile)) return { context, register, profile, clerk: accountName, protectedNames, sharesNumbers };
     const message = `The register "${register}" has no recording desk, since its profile lacks a stamp or fees.`;
     throw new AttestryError("NOT_FOUND", message);
@@ -144,13 +142,10 @@ export function createCounter(
 
   async function asStaff<T>(request: CounterRequest, action: (counter: CounterContext) => Promise<T>): Promise<T> {
     const counter = await loadCounterContext(request);
-    const { result } = await createRegisterView(context, request.register, request.viewer).readWholeRecords(
-      async () => ({
-        result: await action(counter),
-      }),
-    );
-    return result;
+    return createRegisterView(context, request.register, request.viewer).readWholeRecords(() => action(counter));
   }
+
+  const loadScan = ({ register, clerk }: CounterContext, id: Hash) => scans.load(register, id, clerk, staffWorker);
 
   /** Draws something of a record, for whoever may have that kind of paper. */
   async function drawRecord(
@@ -223,15 +218,15 @@ export function createCounter(
         return { scan: id, pages, ...(number !== undefined && { number }) };
       }),
     renderPage: (request, scan, page, turns) =>
-      asStaff(request, async ({ register, clerk }) => {
-        const { pdf } = await scans.load(register, scan, clerk, staffWorker);
+      asStaff(request, async (counter) => {
+        const { pdf } = await loadScan(counter, scan);
         const png = await staffWorker.run("picture", pdf, page, turns);
         if (png === undefined) throw new AttestryError("NOT_FOUND", `The scan has no page ${page}.`);
         return png;
       }),
     recordInstrument: (request, instrument) =>
       asStaff(request, async (counter) => {
-        const scan = await scans.load(counter.register, instrument.scan, counter.clerk, staffWorker);
+        const scan = await loadScan(counter, instrument.scan);
         const { lostTicket } = instrument;
         return lostTicket === undefined
           ? recordInstrument(counter, instrument, scan)
@@ -242,12 +237,7 @@ export function createCounter(
       asStaff(request, (counter) => correctIndex(counter, number, correction)),
     rescan: (request, number, rescan) =>
       asStaff(request, async (counter) =>
-        rescanInstrument(
-          counter,
-          number,
-          rescan,
-          await scans.load(counter.register, rescan.scan, counter.clerk, staffWorker),
-        ),
+        rescanInstrument(counter, number, rescan, await loadScan(counter, rescan.scan)),
       ),
     correctFee: (request, number, correction) => asStaff(request, (counter) => correctFee(counter, number, correction)),
     listVersions: (request, number) =>

@@ -96,18 +96,12 @@ export function describeReceipt(
 }
 
 function partyRows({ profile, language }: PaperInput, parties: readonly IndexLine[]): LabeledRow[] {
-  return Array.from(
-    Map.groupBy(
-      parties.filter(({ name }) => name !== undefined),
-      ({ kind }) => kind,
-    ),
-    ([role, lines]) => ({
-      label: profileLabelOf(profile, "entries", role, language),
-      value: [...lines.slice(0, maxNames).map(({ name }) => name), ...(lines.length > maxNames ? ["…"] : [])].join(
-        "; ",
-      ),
-    }),
-  );
+  const namedLines = parties.filter(({ name }) => name !== undefined);
+  return [...Map.groupBy(namedLines, ({ kind }) => kind)].map(([role, lines]) => {
+    const names = lines.slice(0, maxNames).map(({ name }) => name);
+    if (lines.length > maxNames) names.push("…");
+    return { label: profileLabelOf(profile, "entries", role, language), value: names.join("; ") };
+  });
 }
 
 function feeRows(bill: Bill, language: CertificateLanguage): LabeledRow[] {

@@ -45,9 +45,9 @@ export function fieldRows(input: PaperInput, fields: readonly string[]): Labeled
   });
 }
 
-/** The address of one of the instrument's pages in the portal. */
+/** The address of one of the record's pages in the portal. */
 export function portalLinkOf(
-  { baseUrl, rules, number, language }: PaperInput,
+  { baseUrl, rules, number, language }: Pick<PaperInput, "baseUrl" | "rules" | "number" | "language">,
   page: "records" | "copies",
   parameters: Readonly<Record<string, string>> = {},
 ): { readonly link: string } | undefined {

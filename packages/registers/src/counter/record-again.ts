@@ -3,8 +3,7 @@
 import { AttestryError, decodeBase64Url, encodeBase64Url, parseTrustFile } from "@attestry/core";
 import type { CounterAnswer, NewInstrument, ScanAnswer } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { FeeSchedule } from "@attestry/core/internal/register";
-import { findLostRange } from "@attestry/core/internal/register";
+import { type FeeSchedule, findLostRange } from "@attestry/core/internal/register";
 import { type Schema, tryParseJson, v } from "@attestry/core/internal/schema";
 import { type Hash, writeMoney } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
@@ -13,7 +12,6 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { checkStampedCopy, peekStampFacts, type StampedCopy } from "./check-stamped-copy.ts";
 import { readRecordedValues, registerCounterStep } from "./counter-steps.ts";
 import { stampFormatMark } from "./describe-stamp.ts";
-import { logNumberReservation } from "./instrument-numbers.ts";
 import { buildRecordStep, type CounterContext, counterRefusalError } from "./record-instrument.ts";
 import { checkRepeated } from "./repeated-step.ts";
 import type { Scan } from "./scan-store.ts";
@@ -127,9 +125,7 @@ export async function recordAgain(
     // entry comes first, so that no crash leaves the record without it. A key that was replaced registers nothing.
     await tx.issuer.submit(decodeBase64Url(statement)).catch(fallbackIf(hasCode("POLICY_ISSUER_REVOKED"), undefined));
     const firstStep = { ...step, register, record: number, version: 0, clerk, fieldValues };
-    await registerCounterStep(tx, { ...firstStep, instruments: [scan.saltedHash] }, (application) =>
-      logNumberReservation(tx, register, scan.saltedHash, application),
-    );
+    await registerCounterStep(tx, { ...firstStep, idempotencyKey: scan.saltedHash });
     return false;
   });
   return { number, isRepeated };

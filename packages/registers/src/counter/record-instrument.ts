@@ -20,7 +20,7 @@ import type { ReadContext, RegisterContext } from "../store/state/register-conte
 import { checkRelated } from "./check-related.ts";
 import { registerCounterStep, toLocalTimeText } from "./counter-steps.ts";
 import { stampFormatMark } from "./describe-stamp.ts";
-import { findNextInstrumentNumber, findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
+import { findNextInstrumentNumber, findReservedNumber } from "./instrument-numbers.ts";
 import type { ProtectedNames } from "./protected-names.ts";
 import { checkRepeated, type FirstStep } from "./repeated-step.ts";
 import type { Scan } from "./scan-store.ts";
@@ -38,8 +38,8 @@ export interface CounterContext {
   readonly sharesNumbers: SharesNumbers;
 }
 
-export function counterRefusalError(message: string, fault: string): AttestryError {
-  return new AttestryError("MALFORMED_REQUEST", message, { data: { fault } });
+export function counterRefusalError(message: string, fault: string, details: object = {}): AttestryError {
+  return new AttestryError("MALFORMED_REQUEST", message, { data: { fault, ...details } });
 }
 
 /** @throws MALFORMED_REQUEST */
@@ -126,9 +126,7 @@ function feeValuesOf(
   const bill = billFor(profile, { day, pages, lines, refers, fieldValues, price, exemptions });
   const fee = writeMoney({ amount: bill.total, currency: bill.currency });
   if ((expectedTotal ?? bill.total) !== bill.total)
-    throw new AttestryError("MALFORMED_REQUEST", `The fees come to ${fee}, so nothing was recorded.`, {
-      data: { fault: "fee_changed", day },
-    });
+    throw counterRefusalError(`The fees come to ${fee}, so nothing was recorded.`, "fee_changed", { day });
   return { fee, "counter-bill": JSON.stringify({ ...bill, ...stampFormatMark }) };
 }
 
@@ -164,10 +162,7 @@ async function createNextRecord(
     const now = tx.now();
     const record = await findNextInstrumentNumber(tx, register, now, await tx.readGaps(register));
     const fieldValues = { ...step.fieldValues, ...valuesAt?.(now), recorded: toLocalTimeText(now, tx.timeZone) };
-    const firstStep = { ...step, register, record, version: 0, clerk, fieldValues, instruments: [idempotencyKey] };
-    await registerCounterStep(tx, firstStep, (application) =>
-      logNumberReservation(tx, register, idempotencyKey, application),
-    );
+    await registerCounterStep(tx, { ...step, register, record, version: 0, clerk, fieldValues, idempotencyKey });
     return { number: record, isRepeated: false };
   });
 }

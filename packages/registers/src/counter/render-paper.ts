@@ -135,14 +135,14 @@ async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise
   const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
   const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker, number);
   const scan = await arrangeAsRecorded(request, scanId, receivedScan);
-  const redraw = () =>
-    request.redrawnScans.redraw(
-      `${recordKeyOf(register, number)}${scanId} ${fieldValues["counter-pages"]}`,
-      scan,
-      hiddenAreas,
-      pdfWorker,
-    );
+  const redraw = () => redrawScan(request, `${scanId} ${fieldValues["counter-pages"]}`, scan, hiddenAreas);
   return { receivedScan, scan, hiddenAreas, redraw };
+}
+
+/** @param key names the scan and its pages within the record */
+function redrawScan(request: PaperRequest, key: string, scan: ParsedScan, hiddenAreas: readonly HiddenArea[]) {
+  const { redrawnScans, register, number, pdfWorker } = request;
+  return redrawnScans.redraw(recordKeyOf(register, number) + key, scan, hiddenAreas, pdfWorker);
 }
 
 /** The receipt for an instrument of three pages, under the stamp that the instrument would get. It is not signed. */
@@ -183,7 +183,7 @@ function hiddenAreasOf({ number, fieldValues }: PaperRequest): HiddenArea[] {
 
 /** The pages that the clerk has kept, turned as they were recorded. The vault has the scan as it arrived. */
 async function arrangeAsRecorded(request: PaperRequest, scanId: string, scan: ParsedScan): Promise<ParsedScan> {
-  const { register, number, fieldValues, pdfWorker, redrawnScans } = request;
+  const { number, fieldValues, pdfWorker } = request;
   const pagesJson = fieldValues["counter-pages"];
   if (pagesJson === undefined) {
     if (Object.hasOwn(fieldValues, "counter-pages"))
@@ -193,11 +193,6 @@ async function arrangeAsRecorded(request: PaperRequest, scanId: string, scan: Pa
   const keptPages = parseKeptPages(pagesJson, number);
   const pdf = await pdfWorker.run("arrangePages", scan, keptPages);
   if (pdf !== undefined) return { pdf, pages: keptPages.length, hasSeparatePages: scan.hasSeparatePages };
-  const redrawnPdf = await redrawnScans.redraw(
-    `${recordKeyOf(register, number)}${scanId} as received`,
-    scan,
-    [],
-    pdfWorker,
-  );
+  const redrawnPdf = await redrawScan(request, `${scanId} as received`, scan, []);
   return arrangeAsRecorded(request, scanId, { pdf: redrawnPdf, pages: scan.pages, hasSeparatePages: true });
 }

@@ -13,7 +13,7 @@ import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
 import { readIndexedNames, registerCounterStep } from "./counter-steps.ts";
-import { findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
+import { findReservedNumber } from "./instrument-numbers.ts";
 import { allPagesOf } from "./instrument-versions.ts";
 import {
   type CounterContext,
@@ -43,9 +43,9 @@ async function hasHiddenParts(context: ReadContext, record: RecordState): Promis
  * @throws MALFORMED_REQUEST; CONFLICT_EXISTS if the record has changed, or the scan is another instrument's
  */
 export function rescanInstrument(counter: CounterContext, number: string, rescan: Rescan, scan: Scan): Promise<void> {
-  const { register, clerk } = counter;
+  const { register } = counter;
   const { version, note, hidden: hiddenAreas = [] } = rescan;
-  return changeRecord(counter, number, async (tx, record) => {
+  return changeRecord(counter, number, async (tx, record, header) => {
     checkCorrection(counter, rescanStepName, note);
     const keptPages = encodeKeptPages(rescan.pages, scan.pages);
     const pageCount = rescan.pages?.length ?? scan.pages;
@@ -80,20 +80,13 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
     const isAlerted =
       Object.hasOwn(values, "counter-scan") &&
       (await readVisibility(tx, anonymousViewer, record)).access !== "entitled";
-    await registerCounterStep(
-      tx,
-      {
-        register,
-        record: number,
-        version,
-        name: rescanStepName,
-        clerk,
-        fieldValues,
-        instruments: [scan.saltedHash],
-        alertedNames: isAlerted ? await readIndexedNames(tx, record) : [],
-      },
+    await registerCounterStep(tx, {
+      ...header,
+      name: rescanStepName,
+      fieldValues,
       // Logs the new scan's hash, so that the file is not recorded a second time under a number of its own.
-      (application) => logNumberReservation(tx, register, scan.saltedHash, application),
-    );
+      idempotencyKey: scan.saltedHash,
+      alertedNames: isAlerted ? await readIndexedNames(tx, record) : [],
+    });
   });
 }

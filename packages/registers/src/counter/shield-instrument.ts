@@ -78,15 +78,6 @@ function checkStepAllowed(counter: CounterContext, record: RecordState, version 
       );
 }
 
-function setPublicFields(
-  tx: WriteLock,
-  { register, clerk }: CounterContext,
-  { number, version }: RecordState,
-  fieldValues: FieldValues,
-): Promise<void> {
-  return registerCounterStep(tx, { register, record: number, version, name: "shield", clerk, fieldValues });
-}
-
 function copyAfterShielding(values: FieldValues, areas: readonly HiddenArea[], protectsMore: boolean): string {
   const mayUncover = values["protected"] !== undefined && areasMissingFrom(areas, storedAreasOf(values)).length > 0;
   const wasPublic = values["copy"] === "whole" || values["copy"] === "redacted";
@@ -149,9 +140,10 @@ function shieldUpTo(
 ): Promise<void> {
   const { register } = counter;
   const { number } = shielding;
-  return changeRecord(counter, number, async (tx, record) => {
+  return changeRecord(counter, number, async (tx, record, header) => {
     const { fieldValues, digests } = await planShielding(tx, counter, record, shielding);
-    if (stage !== "check" && fieldValues !== undefined) await setPublicFields(tx, counter, record, fieldValues);
+    if (stage !== "check" && fieldValues !== undefined)
+      await registerCounterStep(tx, { ...header, name: "shield", fieldValues });
     if (stage !== "erase" || digests.length === 0) return;
     const order = encodeHex(sha256((await tx.reader.readSteps(register, number)).at(-1)?.step ?? new Uint8Array()));
     await tx.eraseValues(encodeErasure({ register, record: number, digests, order, time: tx.now() }));
@@ -208,7 +200,7 @@ export function releaseImage(
   number: string,
   { version, hidden }: ImageRelease,
 ): Promise<void> {
-  return changeRecord(counter, number, async (tx, record) => {
+  return changeRecord(counter, number, async (tx, record, header) => {
     const values = await readShownValues(tx, record);
     if (values["counter-scan"] === undefined) throw counterRefusalError(`${number} has no image.`, "no_image");
     const areas = hidden ?? storedAreasOf(values);
@@ -221,6 +213,6 @@ export function releaseImage(
     const fieldValues = { copy, "counter-hidden": encodeAreas(areas) };
     if (hasValues(values, fieldValues)) return;
     checkStepAllowed(counter, record, version);
-    await setPublicFields(tx, counter, record, fieldValues);
+    await registerCounterStep(tx, { ...header, name: "shield", fieldValues });
   });
 }

@@ -6,7 +6,6 @@ import type { Paper } from "@attestry/vault/internal/papers";
 import type { Actor } from "@attestry/vault/internal/vault";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
 import type { Viewer } from "../model/viewer.ts";
-import { readProfile } from "../store/state/profile-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
@@ -47,7 +46,7 @@ export function createStoredScans(
   return {
     async findInstrument(ref, viewer, language) {
       for (const { register, number } of await vault.papers.requireOwner().listRecords(await readScan(ref))) {
-        const profile = await readProfile(context, register);
+        const profile = await context.profiles.readParsed(register);
         const view = createRegisterView(context, register, viewer);
         const record = await view.readRecord(number);
         const fields = record && (await view.showRecord(record))?.fields;

@@ -21,19 +21,7 @@ import {
   unbundlePages,
 } from "@attestry/notary/internal/scans";
 
-export interface PdfJobs {
-  /** The scan as a PDF. */
-  read(file: Uint8Array): Promise<ParsedScan>;
-  /** Draws nothing, so it also counts pages that cannot be drawn. */
-  countPages(file: Uint8Array): Promise<number>;
-  picture: typeof renderPagePng;
-  arrangePages: typeof arrangePages;
-  redrawPage: typeof redrawPage;
-  replacePages: typeof replacePages;
-  /** Undefined for a file that can be shown but not added to, such as a signed one. It must be redrawn first. */
-  stamp(pdf: Uint8Array, endorsement: Endorsement, certificate?: CopyCertificate): Uint8Array | undefined;
-  paper: typeof createPaper;
-}
+export type PdfJobs = typeof jobs;
 
 /** Undefined for a PDF. @throws MALFORMED_REQUEST */
 function listTiffs(file: Uint8Array): Uint8Array[] | undefined {
@@ -43,12 +31,14 @@ function listTiffs(file: Uint8Array): Uint8Array[] | undefined {
   return undefined;
 }
 
-const jobs: PdfJobs = {
-  async read(file) {
+const jobs = {
+  /** The scan as a PDF. */
+  async read(file: Uint8Array): Promise<ParsedScan> {
     const tiffs = listTiffs(file);
     return tiffs ? convertTiffsToPdf(tiffs) : { pdf: file, pages: await countPages(file), hasSeparatePages: false };
   },
-  async countPages(file) {
+  /** Draws nothing, so it also counts pages that cannot be drawn. */
+  async countPages(file: Uint8Array): Promise<number> {
     const tiffs = listTiffs(file);
     if (tiffs === undefined) return countPages(file);
     const count = countTiffPages(tiffs);
@@ -59,7 +49,8 @@ const jobs: PdfJobs = {
   arrangePages,
   redrawPage,
   replacePages,
-  stamp(pdf, endorsement, certificate) {
+  /** Undefined for a file that can be shown but not added to, such as a signed one. It must be redrawn first. */
+  stamp(pdf: Uint8Array, endorsement: Endorsement, certificate?: CopyCertificate): Uint8Array | undefined {
     try {
       return certificate === undefined
         ? stampEndorsement(pdf, endorsement)
