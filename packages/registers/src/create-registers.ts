@@ -1,4 +1,4 @@
-/** Implements `Registers`: each operation runs in its own module, and its result passes through the viewer's `RegisterView`. */
+/** Implements `RegisterOperations`: each runs in its own module, and its result passes through the viewer's `RegisterView`. */
 
 import { AttestryError } from "@attestry/core";
 import type { CourtOrder } from "@attestry/core/client";
@@ -53,7 +53,7 @@ import { listLostNumbers } from "./records/lost-numbers.ts";
 import { describeRecovery } from "./records/recovery/read-recoveries.ts";
 import { findByHolder } from "./records/search-records.ts";
 import { createRegisterArchive } from "./register-archive.ts";
-import type { ApplicationResponder, ApplicationResult, Registers } from "./registers.ts";
+import type { ApplicationResponder, ApplicationResult, RegisterOperations } from "./registers.ts";
 import { approveRules } from "./rules/approve-proposal.ts";
 import { listProposals } from "./rules/list-proposals.ts";
 import { findRulesUpdate, proposeRulesUpdate } from "./rules/offer-update.ts";
@@ -80,23 +80,7 @@ export function createRegisters(
   context: RegisterContext,
   notary: IssueExtractOptions["notary"] & Pick<Notary, "restrictedMode">,
   { follow, unfollow }: WebhookAlerts,
-): Omit<
-  Registers,
-  | "close"
-  | "setListenUrl"
-  | "connectLedger"
-  | "listLedgerWaits"
-  | "readLedgerConditions"
-  | "mailAlerts"
-  | "createCounter"
-  | "createCourt"
-  | "revokeExpired"
-  | "numberGaps"
-  | "expunger"
-  | "finishErasures"
-  | "papers"
-  | "keeper"
-> {
+): RegisterOperations {
   const { reader, ruleBook } = context;
   const protectedNames = createProtectedNames(context);
   const viewOf = (register: string, viewer: Viewer): RegisterView => createRegisterView(context, register, viewer);
@@ -225,28 +209,16 @@ export function createRegisters(
     showStanding: (register, number, viewer, readScanHash) =>
       showRecordStanding(context, viewOf(register, viewer), number, readScanHash),
     findRecordNumbers: async (register, criterion, viewer) =>
-      viewOf(register, viewer).readWholeRecords(() =>
-        "parcel" in criterion
-          ? reader
-              .findRecords(register, [`parcel:${criterion.parcel}`], maxFound)
-              .then(({ knownItems }) => [...knownItems])
-          : findByHolder(context, register, criterion.holder, maxFound).then((records) =>
-              records.map(({ number }) => number),
-            ),
-      ),
+      viewOf(register, viewer).readWholeRecords(async () => {
+        if ("parcel" in criterion)
+          return [...(await reader.findRecords(register, [`parcel:${criterion.parcel}`], maxFound)).knownItems];
+        return (await findByHolder(context, register, criterion.holder, maxFound)).map(({ number }) => number);
+      }),
 
     createCasework: (vault) => createCasework(context, vault),
-    async lodge(register, draft, values, viewer = anonymousViewer, clientIp, shouldAssignNumbers) {
+    async lodge(register, draft, values, viewer = anonymousViewer, ...options) {
       const requestContext = context.startRequest();
-      const outcome = await lodgeApplication(
-        requestContext,
-        register,
-        draft,
-        values,
-        viewer,
-        clientIp,
-        shouldAssignNumbers,
-      );
+      const outcome = await lodgeApplication(requestContext, register, draft, values, viewer, ...options);
       return createRegisterView(requestContext, register, viewer).showOutcome(outcome, "step");
     },
     async getApplication(register, number, viewer) {

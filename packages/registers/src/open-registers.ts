@@ -250,22 +250,18 @@ export async function openRegisters({
     await checkSettings(context, { passkeyOrigin: passkeyOriginOf(publicUrl), ledgerRegisters });
   await reevaluateAll();
   const { peers } = notary;
-  const reevaluateIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || reevaluateAll();
-  resources.defer(runEvery("processing applications", reevaluateIntervalMs, reevaluateIfLeader, { logger }).stop);
+  const isLeader = (): boolean => peers?.hasDuty(leaderDuty) !== false;
+  const scheduleOnLeader = (name: string, intervalMs: number, task: () => unknown): void =>
+    resources.defer(runEvery(name, intervalMs, () => isLeader() && task(), { logger }).stop);
+  scheduleOnLeader("processing applications", reevaluateIntervalMs, reevaluateAll);
   const revokeExpired = createExpiryTask(context, store);
-  const expireIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || revokeExpired();
   await revokeExpired().catch((error: unknown) => logger.error({ err: error }, "expired papers could not be revoked"));
-  resources.defer(runEvery("revoking expired papers", expiryIntervalMs, expireIfLeader, { logger }).stop);
-  const proposeForOrders = createOrderProposer(context);
-  const proposeIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || proposeForOrders();
-  resources.defer(runEvery("proposing steps for court orders", expiryIntervalMs, proposeIfLeader, { logger }).stop);
+  scheduleOnLeader("revoking expired papers", expiryIntervalMs, revokeExpired);
+  scheduleOnLeader("proposing steps for court orders", expiryIntervalMs, createOrderProposer(context));
   const deathMatcher = createDeathMatcher(context, store);
-  const matchIfLeader = (): unknown =>
-    peers?.hasDuty(leaderDuty) === false || deathMatcher.run(notary.status.head.size);
-  resources.defer(runEvery("matching deaths with births", deathsIntervalMs, matchIfLeader, { logger }).stop);
+  scheduleOnLeader("matching deaths with births", deathsIntervalMs, () => deathMatcher.run(notary.status.head.size));
   resources.defer(deathMatcher.close);
-  const maySend = async (): Promise<boolean> =>
-    peers?.hasDuty(leaderDuty) !== false && (await notary.restrictedMode.check()) === undefined;
+  const maySend = async (): Promise<boolean> => isLeader() && (await notary.restrictedMode.check()) === undefined;
   const tellSubscribers = createEndedAlertsTask({ context, store, mail, maySend, logger });
   resources.defer(
     runEvery("telling subscribers of ended alerts", endedAlertsIntervalMs, tellSubscribers, { logger }).stop,
@@ -333,7 +329,7 @@ export async function openRegisters({
         sharesNumbers = condition;
       },
     },
-    createCourt: (vault) => createCourt(context, { notary, vault }),
+    createCourt: (vault) => createCourt(context, notary, vault),
     revokeExpired,
     listLedgerWaits: context.ledgers.listWaits,
     readLedgerConditions: () =>

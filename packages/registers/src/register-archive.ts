@@ -19,7 +19,6 @@ import { findRecordedScan } from "./records/record-scans.ts";
 import { scanSubjectOf } from "./records/scan-hashes.ts";
 import type { ValueOpening } from "./store/secrets/secrets.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
-import { readProfile } from "./store/state/profile-store.ts";
 import type { LoggedErasure } from "./store/state/prove-history.ts";
 import type { RegisterContext } from "./store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "./views/register-view.ts";
@@ -95,7 +94,7 @@ export function createRegisterArchive(context: RegisterContext): RegisterArchive
           .flatMap(({ rules, text, entryIndex }) =>
             entryIndex === undefined ? [] : { version: rules.version, text, entryIndex },
           ),
-        profile: await readProfile(context, register),
+        profile: await context.profiles.readParsed(register),
         missingCount: await reader.countMissingRecords(register),
       })),
     async *readRecords(register, viewer, after) {

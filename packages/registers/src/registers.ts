@@ -89,7 +89,7 @@ export type ApplicationResponder = (
  * Those that change a register also throw the errors of `RegisterContext.transact`. For a signed request, the signer's
  * key is added to the viewer's keys.
  */
-export interface Registers extends OwnRecordService {
+export interface RegisterOperations extends OwnRecordService {
   /**
    * The account's viewer, with the keys that are proved to be the caller's. A pass takes the place of the session's
    * key, so that a citizen who subscribes to alerts at a clerk's desk does not get the clerk's alerts.
@@ -153,25 +153,8 @@ export interface Registers extends OwnRecordService {
 
   /** @param vault where the documents of applications are stored */
   createCasework(vault: DocumentVault): Casework;
-  readonly numberGaps: NumberGaps;
   /** The numbers that restores have lost; none for a viewer from whom records are hidden. */
   listLostNumbers(register: string, viewer: Viewer): Promise<LostNumbers[]>;
-  /** @param vault where scans are stored */
-  createCounter(vault: DocumentVault): Counter;
-  /** @param vault undefined if the notary stores no documents */
-  createCourt(vault: DocumentVault | undefined): Court;
-  readonly expunger: Omit<Expunger, "close">;
-  /** Tries to complete the erasures of values that have begun, and returns those that still fail. */
-  finishErasures(): Promise<UnfinishedErasure[]>;
-  /** Undefined if the notary stores no documents. */
-  readonly papers: RegisterPapers | undefined;
-  /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */
-  readonly keeper: {
-    readonly context: RegisterContext;
-    readonly recordChanges: RecordChanges;
-    /** Sets what a counter asks before it gives out a number. */
-    closeCountersIf(sharesNumbers: SharesNumbers): void;
-  };
 
   /**
    * @param shouldAssignNumbers whether the office numbers the records that the draft calls `new`
@@ -228,7 +211,6 @@ export interface Registers extends OwnRecordService {
   listNews(register: string, query: NewsQuery, baseUrl: string, viewer: Viewer): Promise<Shown<RegisterNews>[]>;
   follow: WebhookAlerts["follow"];
   unfollow: WebhookAlerts["unfollow"];
-  readonly mailAlerts: Omit<MailAlerts, "deliver">;
 
   /** @param file SHA-256 of an extract */
   extractStatus(file: string, viewer: Viewer): Promise<Shown<VersionStatus> & ExtractStatus>;
@@ -258,9 +240,6 @@ export interface Registers extends OwnRecordService {
   readonly archive: RegisterArchive;
   importRecords(register: string, options: ImportOptions): Promise<ImportResult>;
   erase(register: string, number: string, request: EraseValuesRequest): Promise<ErasureAnswer>;
-
-  /** Resolves once the papers of records that expired before today are revoked. */
-  revokeExpired(): Promise<void>;
 
   /** The rule file in force, or the last one before that version. Rules and proposals are public. @throws NOT_FOUND */
   getRules(register: string, beforeVersion?: number): RegisterRules;
@@ -307,6 +286,30 @@ export interface Registers extends OwnRecordService {
   ): Promise<RegisterRecovery>;
   /** @throws VERIFY_SIGNATURE, POLICY_FORBIDDEN */
   approveRules(register: string, id: string, approval: WrittenApproval): Promise<RulesChange>;
+}
+
+/** The operations, with the parts that `openRegisters` starts and closes. */
+export interface Registers extends RegisterOperations {
+  readonly numberGaps: NumberGaps;
+  /** @param vault where scans are stored */
+  createCounter(vault: DocumentVault): Counter;
+  /** @param vault undefined if the notary stores no documents */
+  createCourt(vault: DocumentVault | undefined): Court;
+  readonly expunger: Omit<Expunger, "close">;
+  /** Tries to complete the erasures of values that have begun, and returns those that still fail. */
+  finishErasures(): Promise<UnfinishedErasure[]>;
+  /** Undefined if the notary stores no documents. */
+  readonly papers: RegisterPapers | undefined;
+  /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */
+  readonly keeper: {
+    readonly context: RegisterContext;
+    readonly recordChanges: RecordChanges;
+    /** Sets what a counter asks before it gives out a number. */
+    closeCountersIf(sharesNumbers: SharesNumbers): void;
+  };
+  readonly mailAlerts: Omit<MailAlerts, "deliver">;
+  /** Resolves once the papers of records that expired before today are revoked. */
+  revokeExpired(): Promise<void>;
 
   /**
    * Sets the address that the notary listens on. Passkeys are bound to it, unless the notary has a public address.

@@ -15,13 +15,8 @@ export interface Court {
   close(): Promise<void>;
 }
 
-interface CourtDeps {
-  readonly notary: PaperNotary;
-  /** Undefined if the notary stores no documents. */
-  readonly vault: DocumentVault | undefined;
-}
-
-export function createCourt(context: RegisterContext, { notary, vault }: CourtDeps): Court {
+/** @param vault undefined if the notary stores no documents */
+export function createCourt(context: RegisterContext, notary: PaperNotary, vault: DocumentVault | undefined): Court {
   const pdfWorker = createPdfWorker(32);
   return {
     issueCopy: async (request, viewer) =>
