@@ -72,7 +72,7 @@ const messagesByLanguage = {
   },
 } as const;
 
-interface OrderCopyFacts extends TimeStyle, Pick<Paper, "agency" | "officer" | "issuedAt"> {
+interface OrderCopyFacts extends TimeStyle, Pick<Paper, "agency" | "officer" | "issuedAt" | "code"> {
   readonly profile: Profile;
   readonly number: string;
   readonly caption: readonly { readonly name: string; readonly value: string }[];
@@ -80,11 +80,10 @@ interface OrderCopyFacts extends TimeStyle, Pick<Paper, "agency" | "officer" | "
   readonly isAncillary?: boolean;
   readonly isUnderReview: boolean;
   readonly pages: number;
-  readonly link: string;
 }
 
 export function describeOrderCopy(facts: OrderCopyFacts): { readonly cover: Paper; readonly footersByPage: string[] } {
-  const { profile, number, caption, outcome, pages, link, language, timeZone, agency, officer, issuedAt } = facts;
+  const { profile, number, caption, outcome, pages, code, language, timeZone, agency, officer, issuedAt } = facts;
   const messages = messagesByLanguage[language];
   const { force, status } = outcome;
   const format = (field: string, value: string): string =>
@@ -128,7 +127,7 @@ export function describeOrderCopy(facts: OrderCopyFacts): { readonly cover: Pape
       custodian: localize(profile.papers?.custodian, language),
       officer,
       issuedAt,
-      code: { link },
+      code,
       isCover: true,
     },
     footersByPage: Array.from({ length: pages }, (_, index) => messages.footer(number, day, index + 1, pages)),

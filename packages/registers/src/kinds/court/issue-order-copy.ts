@@ -13,6 +13,7 @@ import { type CertificateLanguage, officeLanguage } from "@attestry/notary/inter
 import { createScanError } from "@attestry/notary/internal/scans";
 import { type DocumentVault, documentsOf, readDocument } from "../../applications/application-documents.ts";
 import { findCopySources } from "../../counter/copy-sources.ts";
+import { portalLinkOf } from "../../counter/paper-input.ts";
 import type { PdfWorker } from "../../counter/pdf-worker.ts";
 import { drawPages } from "../../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../../counter/render-paper.ts";
@@ -62,7 +63,6 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   const { paper, hash, content } = await readOrderDocument(deps, record, request);
   const scan = await pdfWorker.run("read", content);
   const code = { hash, key: await computeOrderKey(context, register, hash, number) };
-  const page = `${baseUrl}/registers/${encodeURIComponent(register)}/copies/${encodeURIComponent(number)}`;
   const facts = {
     profile: await context.profiles.readParsed(register),
     number,
@@ -77,8 +77,8 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
     issuedAt: context.now(),
   } as const;
   const describeIn = (language: CertificateLanguage) => {
-    const query = new URLSearchParams({ order: encodeOrderCode(code), ...(language !== "en" && { lang: language }) });
-    return describeOrderCopy({ ...facts, language, link: `${page}?${query}` });
+    const link = portalLinkOf({ baseUrl, rules, number, language }, "copies", { order: encodeOrderCode(code) });
+    return describeOrderCopy({ ...facts, language, code: link });
   };
   const cover = withTranslation(request.language, (language) => describeIn(language).cover);
   const { footersByPage } = describeIn(officeLanguage);

@@ -1,13 +1,14 @@
 /** A register that does only what its rules say, such as one of land, births or licenses. */
 
-import { isGranted } from "@attestry/core/register";
+import { standingMarksOf } from "@attestry/core/internal/proofs";
+import { isGranted, type RecordState } from "@attestry/core/register";
 import type { RecordReading, RegisterKind, Standing } from "../../model/register-kind.ts";
+import { listDigestOf } from "../../records/extracts/list-digest.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { createStepDescriber, showSteps } from "../../views/document-step.ts";
 import { isLandRegister } from "../recorder/naming-instruments.ts";
-import { listParcelIndexes, readParcelIndexes } from "../recorder/parcel-instruments.ts";
+import { type ParcelLists, readParcelIndexes } from "../recorder/parcel-instruments.ts";
 import { describeStepEnding } from "./find-step-ending.ts";
-import { findInstrumentsChanged } from "./outdated-extracts.ts";
 
 export const generalKind: RegisterKind<ReadContext> = {
   describeStanding,
@@ -20,7 +21,7 @@ export const generalKind: RegisterKind<ReadContext> = {
   describeDocument: async (context, lookup, steps) => ({
     answers: await showSteps(context, lookup, steps, createStepDescriber(lookup, describeStepEnding)),
   }),
-  readExtractLists: async (context, record) => ({ parcelIndexes: await listParcelIndexes(context, record) }),
+  readExtractLists: async (context, record) => ({ parcelIndexes: (await readParcelIndexes(context, record)).indexes }),
   numbersOnRecording: false,
 
   describeSearchHit: async () => ({}),
@@ -42,4 +43,32 @@ async function describeStanding(context: ReadContext, { record, grants }: Record
   const lists = await readParcelIndexes(context, record);
   const instrumentsChanged = await findInstrumentsChanged(context, record, lists);
   return { ...(instrumentsChanged && { instrumentsChanged }), ...(!lists.isSettled && { incomplete: true }) };
+}
+
+/**
+ * The entry below which the record's extracts are replaced (docs/format/standing.md). An extract with a fingerprint of
+ * its list is compared with today's list. For any other, each later change among the instruments counts.
+ */
+async function findInstrumentsChanged(
+  { reader, issuer }: ReadContext,
+  { register, number }: RecordState,
+  { indexes, lastChange, formerSpans, isSettled }: ParcelLists,
+): Promise<Standing["instrumentsChanged"]> {
+  if (indexes.length === 0) return undefined;
+  const digest = listDigestOf(indexes);
+  let oldestCurrent = Number.POSITIVE_INFINITY;
+  for (const { entry } of ((await reader.readItem("extracts", register, number)) ?? []).toReversed()) {
+    const { statement } = await issuer.notaryState.log.readEntry(entry);
+    if (statement.extract === undefined) continue;
+    const { list } = standingMarksOf(statement);
+    const isChangedSince = entry < (lastChange?.entryIndex ?? 0);
+    const mayListFormer = formerSpans.some(({ from, to }) => from < entry && entry < to);
+    // While the list is in doubt, the answer says so, and calls no extract replaced by that alone.
+    const isOutdated = list === undefined ? isChangedSince || mayListFormer : isSettled && list !== digest;
+    if (!isOutdated) oldestCurrent = entry;
+    else if (lastChange && isChangedSince && lastChange.entryIndex <= oldestCurrent) return lastChange;
+    // The time of the change would point to an instrument that the public no longer finds on this land.
+    else return { entryIndex: entry + 1 };
+  }
+  return lastChange && lastChange.entryIndex > oldestCurrent ? { entryIndex: oldestCurrent } : lastChange;
 }

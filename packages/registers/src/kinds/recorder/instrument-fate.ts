@@ -13,8 +13,7 @@ import { findVoidingStep, readVoidingOrder } from "../../records/voiding-order.t
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
 import type { StepInRecord, StepOutcome } from "../../views/document-step.ts";
-import type { RegisterView } from "../../views/register-view.ts";
-import { createRegisterView } from "../../views/register-view.ts";
+import { createRegisterView, type RegisterView } from "../../views/register-view.ts";
 import { findDispute } from "./find-dispute.ts";
 import {
   describeLaterInstruments,

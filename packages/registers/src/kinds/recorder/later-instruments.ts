@@ -13,10 +13,8 @@ import { dayField, kindField } from "../../records/mentions.ts";
 import { decryptRecordTexts } from "../../records/record-texts.ts";
 import { readVoidingOrder } from "../../records/voiding-order.ts";
 import { exactRange, linkKey } from "../../store/index/index-keys.ts";
-import { readProfile } from "../../store/state/profile-store.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
-import type { RegisterView } from "../../views/register-view.ts";
-import { createRegisterView } from "../../views/register-view.ts";
+import { createRegisterView, type RegisterView } from "../../views/register-view.ts";
 
 interface ReadInstrument extends IndexedInstrument {
   readonly isUnderReview?: boolean;
@@ -137,7 +135,7 @@ export async function describeLaterInstruments(
   { instrument, later }: Pick<LaterInstruments, "instrument" | "later">,
 ): Promise<LaterInstrument[]> {
   if (later.length === 0) return [];
-  const profile = await readProfile(context, view.rules.register);
+  const profile = await context.profiles.readParsed(view.rules.register);
   const showsParties = instrument.lines.every(({ name }) => name !== undefined);
   return later.map(({ number, kind, recorded, lines, refers, isUnderReview }) => {
     const parties = lines.flatMap(({ role, name }) =>
@@ -166,11 +164,9 @@ export async function listLaterInstruments(
   const described = await view.describeRecord(record, async ({ grants }) => {
     if (!isGranted(grants, "links")) return undefined;
     await context.searchIndex.catchUp();
-    return {
-      list: await describeLaterInstruments(context, view, await findLaterInstruments(context, view, record, grants)),
-    };
+    return describeLaterInstruments(context, view, await findLaterInstruments(context, view, record, grants));
   });
-  return described?.list ?? [];
+  return described ?? [];
 }
 
 /** What a paper lists. It is passed on, so it has only what the public may see. */

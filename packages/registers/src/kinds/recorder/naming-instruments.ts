@@ -8,7 +8,6 @@ import type { RecordVisibility } from "../../records/audience/visibility.ts";
 import { findCandidates } from "../../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
 import type { KeyCondition } from "../../store/index/segment-list.ts";
-import { readProfile } from "../../store/state/profile-store.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
 import type { RegisterView } from "../../views/register-view.ts";
@@ -49,7 +48,7 @@ export function listInstrumentRegisters({ ruleBook }: ReadContext): string[] {
 
 export async function isLandRegister(context: ReadContext, register: string): Promise<boolean> {
   if (context.ruleBook.current(register).rules.kind === "recorder") return false;
-  return (await readProfile(context, register)).parts["parcels"] !== undefined;
+  return (await context.profiles.readParsed(register)).parts["parcels"] !== undefined;
 }
 
 /** Where a land register has no numbers of parcels, its records' numbers stand for them. */

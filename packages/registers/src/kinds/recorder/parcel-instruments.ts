@@ -20,7 +20,6 @@ import { isUnderReview } from "../../records/audience/withdrawals.ts";
 import { listLostNumbers } from "../../records/lost-numbers.ts";
 import { dayField, kindField } from "../../records/mentions.ts";
 import { decryptMentions } from "../../records/record-history.ts";
-import { readProfile } from "../../store/state/profile-store.ts";
 import { type ReadContext, recordNotFoundError } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
 import { createRegisterView, type RegisterView } from "../../views/register-view.ts";
@@ -121,11 +120,6 @@ async function findClosing({ ruleBook, issuer }: ReadContext, register: string):
  * One list for each recorder's index of the office, the oldest instrument first. There is none for a record that is not of
  * land. The caller's viewer must be granted the record's parcels.
  */
-export async function listParcelIndexes(context: ReadContext, record: LandRecord): Promise<ParcelIndex[]> {
-  return (await readParcelIndexes(context, record)).indexes;
-}
-
-/** As `listParcelIndexes`, with what tells whether an extract still says the same. */
 export async function readParcelIndexes(context: ReadContext, record: LandRecord): Promise<ParcelLists> {
   const { searchIndex } = context;
   const registers = listInstrumentRegisters(context);
@@ -137,7 +131,7 @@ export async function readParcelIndexes(context: ReadContext, record: LandRecord
   let isSettled = true;
   const indexes = await Array.fromAsync(registers, async (register): Promise<ParcelIndex> => {
     const view = createRegisterView(context, register, anonymousViewer);
-    const profile = await readProfile(context, register);
+    const profile = await context.profiles.readParsed(register);
     const title = inBothLanguages((language) => localize(profile.title, language) ?? view.rules.title);
     if (!seesIndexLines(view)) {
       changes.push(await findClosing(context, register));
@@ -187,7 +181,7 @@ export async function showParcelInstruments(
     record &&
     (await view.describeRecord(record, async ({ grants }) => {
       if (!isGranted(grants, "record")) return undefined;
-      return { indexes: isGranted(grants, "parcels") ? await listParcelIndexes(context, record) : [] };
+      return { indexes: isGranted(grants, "parcels") ? (await readParcelIndexes(context, record)).indexes : [] };
     }));
   if (answer === undefined) throw recordNotFoundError(view.rules.register, number);
   return answer;

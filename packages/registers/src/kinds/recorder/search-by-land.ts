@@ -7,8 +7,7 @@ import { anonymousViewer } from "../../records/audience/viewer.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { createRegisterView } from "../../views/register-view.ts";
 import { searchRegister } from "../../views/search-register.ts";
-import type { Land } from "./naming-instruments.ts";
-import { findNamingInstruments, isLandRegister, parcelNumbersOf } from "./naming-instruments.ts";
+import { findNamingInstruments, isLandRegister, type Land, parcelNumbersOf } from "./naming-instruments.ts";
 
 /** The most records of land whose instruments one search finds. */
 const maxLandRecords = 10;
