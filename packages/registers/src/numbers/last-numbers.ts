@@ -6,7 +6,6 @@ import type { UnconfirmedRestore } from "@attestry/platform/internal/folder";
 import { findHighestCount, maxInstrumentCount } from "../counter/instrument-numbers.ts";
 import type { NumberGap, SkippedRange, YearSeries } from "../store/state/gap-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { parseBareCount, parseWholeNumber } from "./parse-last-number.ts";
 import { highestProvedCount } from "./plan-gap.ts";
 
 /** An audit reads every application number up to the highest, so a mistyped one must not be far off. */
@@ -53,6 +52,28 @@ export function describeQuestion(register: string, range: AskedRange): LastNumbe
     next: formatSeriesNumber(range, to + 1),
     isAnswered: isExact,
   };
+}
+
+const compact = (text: string): string => text.toLowerCase().replace(/[^a-z0-9]/g, "");
+
+/** Without a label such as "No." or "#", and with ordinary digits. */
+const withoutLabel = (text: string): string =>
+  text
+    .normalize("NFKC")
+    .trim()
+    .replace(/^(?:(?:instrument|document|application|number|no|nr)\b\.?\s*)*#?\s*/i, "");
+
+/** A count by itself, such as "57", "000057" or "1,204". */
+function parseBareCount(text: string): number | undefined {
+  const digits = withoutLabel(text);
+  return /^(?:\d{1,7}|\d{1,3}(?:,\d{3}){1,2})$/.test(digits) ? Number(digits.replaceAll(",", "")) : undefined;
+}
+
+/** The count in a whole number of the series. Case, separators and leading zeros do not matter. */
+function parseWholeNumber({ pattern }: YearSeries, text: string): number | undefined {
+  const source = pattern.split("{application}").map(compact).join("(\\d{1,9})");
+  const digits = new RegExp(`^${source}$`).exec(compact(withoutLabel(text)))?.[1];
+  return digits === undefined ? undefined : Number(digits);
 }
 
 function refuse(message: string, fault: string): never {

@@ -6,7 +6,7 @@ import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { createOauthError } from "./oauth-error.ts";
 import type { CredentialOffer } from "./tickets.ts";
 
-const detailsType = "openid_credential";
+export const detailsType = "openid_credential";
 
 const identifierOf = ({ register, number }: CredentialOffer): string => `${register}/${number}`;
 
@@ -30,8 +30,6 @@ export function grantAuthorizationDetails(parameter: unknown, offer: CredentialO
     );
   return [{ ...offered, credential_identifiers: [identifierOf(offer)] }];
 }
-
-export const authorizationDetailsTypes: readonly string[] = [detailsType];
 
 /** The members of a credential request that name the credential (§8.2). */
 export interface RequestedCredential {

@@ -2,7 +2,7 @@
 
 import { type Profile, profileLabelOf } from "@attestry/core/internal/register";
 import { ageClaimName } from "../records/extracts/age-claims.ts";
-import { authorizationDetailsTypes } from "./authorization-details.ts";
+import { detailsType } from "./authorization-details.ts";
 
 export const preAuthorizedGrant = "urn:ietf:params:oauth:grant-type:pre-authorized_code";
 
@@ -45,7 +45,7 @@ export function buildAuthorizationMetadata(baseUrl: string): object {
     issuer: baseUrl,
     token_endpoint: `${baseUrl}/wallet/token`,
     grant_types_supported: [preAuthorizedGrant],
-    authorization_details_types_supported: authorizationDetailsTypes,
+    authorization_details_types_supported: [detailsType],
     token_endpoint_auth_methods_supported: ["none"],
     "pre-authorized_grant_anonymous_access_supported": true,
   };

@@ -56,12 +56,8 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
           "UNAVAILABLE_KEYS",
           "Wallets need the notary's public address. Its operator sets --public-url.",
         );
-      return wallets.createOffer(
-        baseUrl,
-        request.params.register,
-        request.params.number,
-        await viewerOf(registers, request),
-      );
+      const { register, number } = request.params;
+      return wallets.createOffer(baseUrl, register, number, await viewerOf(registers, request));
     },
   });
 
