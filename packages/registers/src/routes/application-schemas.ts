@@ -89,8 +89,6 @@ export const objectionParams = Type.Object(
   strict,
 );
 
-export const orderParams = Type.Object({ register: nameSchema, number: recordNumberSchema }, strict);
-
 export const reasonBody = Type.Object({ reason: textSchema }, strict);
 
 const summaryProperties = {

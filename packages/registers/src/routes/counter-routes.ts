@@ -29,6 +29,7 @@ import { addStoredScanRoutes } from "./stored-scan-routes.ts";
 import {
   hashSchema,
   nameSchema,
+  optionalLanguage,
   positiveIntSchema,
   type RegisterParams,
   recordNumberSchema,
@@ -39,10 +40,6 @@ import {
 
 const registerPath = "/v1/registers/:register";
 const config = { permission: "register:decide" } as const;
-const languageBody = Type.Object(
-  { language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")])) },
-  strict,
-);
 
 const paperRoutes = [
   ["stamped", "stamped-copy", "Issue the whole instrument, stamped and sealed"],
@@ -152,7 +149,7 @@ export async function addCounterRoutes(
         summary,
         produces: ["application/pdf"],
         params: recordParams,
-        body: languageBody,
+        body: Type.Object({ language: optionalLanguage }, strict),
       },
       async handler(request, reply) {
         const pdf = await counter.renderPaper(

@@ -10,8 +10,8 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Court } from "../kinds/court/court.ts";
 import type { Registers } from "../registers.ts";
-import { orderBody, orderParams, orderSchema, signedResponseBody } from "./application-schemas.ts";
-import { languageSchema } from "./record-schemas.ts";
+import { orderBody, orderSchema, signedResponseBody } from "./application-schemas.ts";
+import { languageSchema, pdfResponse } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
 import { hashSchema, recordParams, registerParams, strict } from "./value-schemas.ts";
@@ -39,7 +39,7 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
     config: { limit: commonLimits.general },
     schema: {
       summary: "A court order and whether it is in force",
-      params: orderParams,
+      params: recordParams,
       response: { 200: orderSchema },
     },
     handler: async (request) =>
@@ -52,7 +52,7 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
       summary: "End a court order",
       description:
         "Signed by the court. Changes made under the order remain; the response lists the records that depend on it.",
-      params: orderParams,
+      params: recordParams,
       body: signedResponseBody,
       response: { 200: orderSchema },
     },
@@ -74,7 +74,7 @@ export function addOrderCopyRoute(app: FastifyInstance, court: Court, publicUrl:
       description: "The judge's stored document, behind a certificate whose QR code says whether the order holds.",
       params: recordParams,
       body: Type.Object({ language: languageSchema, document: Type.Optional(documentSchema) }, strict),
-      response: { 200: Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" }) },
+      response: { 200: pdfResponse },
     },
     async handler(request) {
       const { language = "en", document } = request.body;

@@ -7,7 +7,6 @@ import { nameMatches } from "../fields/names/compare-names.ts";
 import { billSchema } from "./counter-schemas.ts";
 import {
   behindSchema,
-  hashSchema,
   incompleteSchema,
   nameSchema,
   optionalFlag,
@@ -152,12 +151,7 @@ export const parcelInstrumentsResponse = Type.Object({
           kind: Type.Optional(Type.String()),
           kindLabel: Type.Optional(bilingualSchema),
           day: optionalText("The day of recording"),
-          standing: Type.Union([
-            Type.Literal("recorded"),
-            Type.Literal("released"),
-            Type.Literal("void"),
-            Type.Literal("unknown"),
-          ]),
+          standing: oneOf(["recorded", "released", "void", "unknown"]),
           isUnderReview: underReviewSchema,
           endedBy: optionalText("The number of the release, or of the court's order"),
           laterInstruments: laterInstrumentsSchema,
@@ -307,7 +301,6 @@ export const recordStandingSchema = defineResource("RecordStanding", "What has b
 
 const registeredStepFields = { application: uintSchema, name: Type.String(), registeredAt: timeSchema, day: daySchema };
 
-export const paperParams = Type.Object({ sha256: hashSchema }, strict);
 export const paperQuery = Type.Object({
   key: Type.Optional(
     Type.String({ pattern: "^[0-9a-f]{32}$", description: "32 hexadecimal digits, from an order's certified copy" }),

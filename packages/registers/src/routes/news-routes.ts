@@ -3,8 +3,7 @@
 import { requestOriginOf } from "@attestry/notary/internal/routes";
 import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Static } from "typebox";
-import { Type } from "typebox";
+import { type Static, Type } from "typebox";
 import { renderAtomFeed } from "../alerts/atom-feed.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";

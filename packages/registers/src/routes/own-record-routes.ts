@@ -5,13 +5,11 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Registers } from "../registers.ts";
 import { searchResponse } from "./history-schemas.ts";
-import { extractBody, languageSchema } from "./record-schemas.ts";
+import { extractBody, languageSchema, pdfResponse } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { viewerOf } from "./request-viewer.ts";
 import { nameSchema, recordParams, registerParams, strict } from "./value-schemas.ts";
-
-const pdfResponse = Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" });
 
 const certificateBody = Type.Object(
   {

@@ -9,7 +9,6 @@ import type { Registers } from "../registers.ts";
 import { recordStandingSchema } from "./history-schemas.ts";
 import {
   extractBody,
-  extractParams,
   extractResponse,
   extractStatusSchema,
   findQuerySchema,
@@ -26,7 +25,7 @@ import {
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
-import { recordParams, registerParams } from "./value-schemas.ts";
+import { fileParams, recordParams, registerParams } from "./value-schemas.ts";
 
 export function addRecordRoutes(app: FastifyInstance, registers: Registers, { publicUrl }: RegisterRouteContext): void {
   app.get("/v1/registers", {
@@ -104,7 +103,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
       summary: "An extract's current status",
       description:
         "Takes the file's SHA-256. Returns whether the extract is current and what has been registered since, without personal data.",
-      params: extractParams,
+      params: fileParams,
       response: { 200: extractStatusSchema },
     },
     handler: async (request) => registers.extractStatus(request.params.sha256, accountViewerOf(request)),

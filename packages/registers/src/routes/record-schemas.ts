@@ -60,12 +60,12 @@ export const languageSchema = Type.Optional(
   }),
 );
 export const extractBody = Type.Object({ language: languageSchema }, strict);
+export const pdfResponse = Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" });
 export const extractResponse = Type.Object(
   { pdf: Type.String(), proof: Type.String() },
   { description: "The extract and its proof file, base64" },
 );
 
-export const extractParams = Type.Object({ sha256: hashSchema }, strict);
 const standingSchema = oneOf(["current", "outdated", "revoked", "expired", "unknown"], {
   description: "unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger",
 });

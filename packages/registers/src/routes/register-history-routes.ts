@@ -9,7 +9,7 @@ import type { Registers } from "../registers.ts";
 import * as schemas from "./history-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
-import { recordParams, registerParams } from "./value-schemas.ts";
+import { fileParams, recordParams, registerParams } from "./value-schemas.ts";
 
 const audienceNote = "For those who may see every record and step of the register.";
 
@@ -126,7 +126,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
     schema: {
       summary: "The registered steps behind which a paper stands",
       description: "Takes the file's SHA-256. At most 8 steps, of those that the caller may see.",
-      params: schemas.paperParams,
+      params: fileParams,
       querystring: schemas.paperQuery,
       response: { 200: schemas.paperResponse },
     },

@@ -5,7 +5,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { StoredScans } from "../counter/stored-scans.ts";
 import { accountViewerOf } from "./request-viewer.ts";
-import { positiveIntSchema, strict } from "./value-schemas.ts";
+import { optionalLanguage, positiveIntSchema, strict } from "./value-schemas.ts";
 
 const config = { permission: "object:read" } as const;
 
@@ -23,10 +23,7 @@ export function addStoredScanRoutes(app: FastifyInstance, scans: StoredScans): v
       summary: "The instrument that a counter's scan was recorded as",
       description: "Absent if the scan was not recorded, or you may not see its record.",
       params: refParams,
-      querystring: Type.Object(
-        { language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")])) },
-        strict,
-      ),
+      querystring: Type.Object({ language: optionalLanguage }, strict),
       response: { 200: Type.Object({ instrument: Type.Optional(instrumentSchema) }) },
     },
     async handler(request) {

@@ -1,6 +1,6 @@
 /** Shared value schemas and route parameters of the register API. */
 
-import { defineResource } from "@attestry/platform/internal/http";
+import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import { columnWidths } from "@attestry/platform/internal/sql";
 import { type Static, type TBoolean, type TOptional, type TString, Type } from "typebox";
 
@@ -29,6 +29,7 @@ export const textSchema = Type.String({
   pattern: noNulPattern,
   description: "1 to 512 characters, without NUL",
 });
+export const optionalLanguage = Type.Optional(oneOf(["en", "es"]));
 export const timeSchema = Type.String({ description: "ISO 8601" });
 /** A field's value. The limit is high, since a parcel's outline can be long. */
 export const fieldValueSchema = Type.String({ minLength: 1, maxLength: 65_536 });
@@ -44,6 +45,8 @@ export type RegisterParams = Static<typeof registerParams>;
 
 export const recordParams = Type.Object({ register: nameSchema, number: recordNumberSchema }, strict);
 export type RecordParams = Static<typeof recordParams>;
+
+export const fileParams = Type.Object({ sha256: hashSchema }, strict);
 
 /** The member of a response that says why the notary is behind. `addStaleResponseHook` sets it. */
 export const behindSchema = optionalText(
