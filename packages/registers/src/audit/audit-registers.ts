@@ -7,7 +7,7 @@ import { isAttestryError } from "@attestry/core";
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
-import { type AuditBookmarks, type AuditFinding, reasonOf, runBookmarked } from "@attestry/notary/internal/audit";
+import { type AuditFinding, reasonOf, runBookmarked } from "@attestry/notary/internal/audit";
 import { auditCollections } from "@attestry/notary/internal/collections";
 import type { NotaryState } from "@attestry/notary/internal/map";
 import type { Storage } from "@attestry/platform/internal/db";
@@ -24,7 +24,7 @@ import { readWrappedKey } from "../store/tables/secret-queries.ts";
 import { listRules } from "../store/tables/step-queries.ts";
 import { auditAmendments } from "./audit-amendments.ts";
 import { findMissingRecords, repairHint } from "./check-record-range.ts";
-import { checkRecords, type StorageLocation } from "./check-records.ts";
+import { type CheckRecordsOptions, checkRecords } from "./check-records.ts";
 import {
   documentCollections,
   historyCollection,
@@ -42,19 +42,14 @@ export interface RegistersAuditSummary {
   readonly limits: readonly AuditLimit[];
 }
 
-export interface RegistersAuditOptions {
+export interface RegistersAuditOptions extends Omit<CheckRecordsOptions, "store"> {
   readonly storage: Storage;
-  /** Where the store is, so that worker threads can open it. */
-  readonly location: StorageLocation;
   /** It must have the events of all the registers' content types. */
   readonly notaryState: NotaryState;
   /** Whether the log has passed its audit. If not, its facts may be incomplete. */
   readonly isLogIntact: boolean;
   readonly upgrade: RegistersUpgrade;
   readonly passphrase?: string | undefined;
-  readonly bookmarks?: AuditBookmarks | undefined;
-  /** Called now and then with the number of records replayed. */
-  readonly onProgress?: ((replayedCount: number) => void) | undefined;
 }
 
 type FindingStream<Result> = AsyncGenerator<AuditFinding, Result>;
@@ -104,24 +99,17 @@ async function* auditStore(
   store: RegisterStore,
   options: RegistersAuditOptions,
 ): FindingStream<RegistersAuditSummary | undefined> {
-  const { storage, notaryState, location, bookmarks, onProgress } = options;
+  const { storage, notaryState, bookmarks } = options;
   const { folder } = storage;
   await notaryState.log.refresh();
   const blinding = createBlinding({ store, notaryState, path: folder.registersBlinding, readOnly: true });
-  const deps = {
-    store,
-    notaryState,
-    blinding,
-    registers: [],
-    legacyFormats: undefined,
-    canUnwrapKey: async () => true,
-  };
+  const deps = { store, notaryState, blinding, registers: [], canUnwrapKey: async () => true };
   yield* runBookmarked(bookmarks, "documents", () => auditCollections(documentCollections, createInspector(deps)));
   const ruleFiles = await listRules(store);
   const storedRegisters = new Set(ruleFiles.map(({ register }) => String(register)));
   const recoveries = yield* auditAmendments(store, storedRegisters, options);
   const recordCount = yield* runBookmarked(bookmarks, "records", () =>
-    checkRecords({ location, store, bookmarks, onProgress }, storedRegisters),
+    checkRecords({ ...options, store }, storedRegisters),
   );
   yield* findMissingRecords(store);
   yield* runBookmarked(bookmarks, "histories", () => auditCollections([historyCollection], createInspector(deps)));

@@ -10,8 +10,7 @@ import { parseRules, type RecordState } from "@attestry/core/register";
 import type { AuditFinding } from "@attestry/notary/internal/audit";
 import { selectRows } from "@attestry/platform/internal/sql";
 import type { JoinBuilder } from "kysely";
-import type { HistoryStep, StoredStep } from "../model/history-step.ts";
-import { parseHistoryStep } from "../model/history-step.ts";
+import { type HistoryStep, parseHistoryStep, type StoredStep } from "../model/history-step.ts";
 import { listDifferingParts, parseStoredRecord } from "../records/compare-records.ts";
 import { type RulesInForce, replayRecord } from "../records/replay-record.ts";
 import type { RegisterStore } from "../store/register-store.ts";
@@ -35,6 +34,9 @@ export interface CheckedRange {
 export const recordsPerRange = 20;
 export const repairHint = "Save the audit's report first. Then stop the notary, and run attestry repair.";
 
+/** By record, the steps that were read ahead, because each round trip to a database is slow. */
+type Histories = ReadonlyMap<string, readonly StoredStep[]>;
+
 /** @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
 type CheckRange = (range: RecordRange) => Promise<CheckedRange>;
 
@@ -48,25 +50,20 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   }
 
   async function checkWithRetry(
-    readPrefetched: ReadSteps,
+    histories: Histories,
     register: string,
     record: string,
     state: string,
   ): Promise<AuditFinding[]> {
     const recordRef = { register, number: record };
-    let problem = await checkRecord(readPrefetched, recordRef, state, await rulesOf(register));
+    let problem = await checkRecord(store, histories, recordRef, state, await rulesOf(register));
     const mayHaveChanged = problem !== undefined && tryParseJson(state, v.unknown()) !== undefined;
     const currentState = mayHaveChanged
       ? (await selectRows(store, "records", { register, record }))[0]?.state
       : undefined;
     if (currentState !== undefined && currentState !== state) {
       rulesCache.delete(register); // the record changed while its steps were read, perhaps under newer rules
-      problem = await checkRecord(
-        (...query) => readSteps(store, ...query),
-        recordRef,
-        currentState,
-        await rulesOf(register),
-      );
+      problem = await checkRecord(store, new Map(), recordRef, currentState, await rulesOf(register));
     }
     return problem === undefined ? [] : [{ record: "record", at: { register, record }, ...problem }];
   }
@@ -79,7 +76,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
       // The end of the range is found with ===, not <, since the database may sort differently from JavaScript.
       const endIndex = scanned.findIndex(({ record }) => record === to);
       const page = endIndex < 0 ? scanned : scanned.slice(0, endIndex + 1);
-      const readPrefetched = await prefetchSteps(
+      const histories = await readHistories(
         store,
         register,
         page.map(({ record }) => record),
@@ -87,7 +84,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
       // Checking the records concurrently makes them pass through each phase (parsing, signatures, rules) together,
       // which uses the processor's caches better.
       const pageFindings = await Promise.all(
-        page.map(({ record, state }) => checkWithRetry(readPrefetched, register, record, state)),
+        page.map(({ record, state }) => checkWithRetry(histories, register, record, state)),
       );
       findings.push(...pageFindings.flat());
       recordCount += page.length;
@@ -96,14 +93,6 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
       cursor = lastRow.record;
     }
   };
-}
-
-type ReadSteps = (register: string, record: string) => Promise<readonly StoredStep[]>;
-
-/** Prefetches the steps of these records, because each round trip to a database is slow. */
-async function prefetchSteps(store: RegisterStore, register: string, records: readonly string[]): Promise<ReadSteps> {
-  const histories = await readHistories(store, register, records);
-  return async (stepRegister, record) => histories.get(record) ?? readSteps(store, stepRegister, record);
 }
 
 /** The replay starts from the records, so by itself it would miss one that was deleted. */
@@ -123,14 +112,15 @@ async function readRules(store: RegisterStore, register: string): Promise<RulesI
 }
 
 async function checkRecord(
-  readRecordSteps: ReadSteps,
+  store: RegisterStore,
+  histories: Histories,
   recordRef: { readonly register: string; readonly number: string },
   storedState: string,
   files: RulesInForce,
 ): Promise<(CodedAuditFinding & Pick<AuditFinding, "problem" | "message" | "differences">) | undefined> {
   const name = `Record ${recordRef.number} of the register "${recordRef.register}"`;
   const readHistory = async (register: string, record: string): Promise<HistoryStep[]> =>
-    (await readRecordSteps(register, record)).map(parseHistoryStep);
+    (histories.get(record) ?? (await readSteps(store, register, record))).map(parseHistoryStep);
   let derived: RecordState | undefined;
   try {
     derived = await replayRecord({ readSteps: readHistory }, recordRef, files);

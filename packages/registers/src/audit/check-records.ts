@@ -14,7 +14,7 @@ export interface StorageLocation {
 }
 
 export interface CheckRecordsOptions {
-  /** Where `store` is. */
+  /** Where the store is, so that worker threads can open it. */
   readonly location: StorageLocation;
   readonly store: RegisterStore;
   readonly bookmarks?: AuditBookmarks | undefined;

@@ -13,8 +13,7 @@ import type { NotaryState, StoredItem } from "@attestry/notary/internal/map";
 import { selectMax } from "@attestry/platform/internal/sql";
 import { definePageSize, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import type { HistoryStep, StoredStep } from "../model/history-step.ts";
-import { parseHistoryStep } from "../model/history-step.ts";
+import { type HistoryStep, parseHistoryStep, type StoredStep } from "../model/history-step.ts";
 import { exactRange, lostRowKey, valueKey } from "../store/index/index-keys.ts";
 import type { IndexItem } from "../store/index/segment.ts";
 import {

@@ -16,8 +16,8 @@ import type { RegisterStore } from "./tables/store-types.ts";
 import { checkWritePrivilege, createSharedWriteLock } from "./tables/write-lock.ts";
 
 export { isRequestEvent, requestEventsOf, timeOfEvent } from "./tables/application-events.ts";
-export type { NewPendingEntry, PendingEntry } from "./tables/apply-logged-entries.ts";
 export type { ItemKind, ItemValues, RegisterItemChange } from "./tables/item-kinds.ts";
+export type { NewPendingEntry, PendingEntry } from "./tables/pending-entries.ts";
 export type { RegisterStore } from "./tables/store-types.ts";
 export * from "./tables/stored-types.ts";
 

@@ -19,7 +19,7 @@ import {
   newsOf,
 } from "../../store/state/due-alerts.ts";
 import { describeItem } from "../../store/state/register-facts.ts";
-import { createSubscriptionReader } from "../../store/state/subscriptions.ts";
+import { createSubscriptionReader, followsAny } from "../../store/state/subscriptions.ts";
 import { readNews } from "../../store/tables/news-queries.ts";
 import { nextId, queuedDeliveryState } from "../../store/tables/news-rows.ts";
 import type { RegisterTables } from "../../store/tables/register-schema.ts";
@@ -104,8 +104,7 @@ export const deliveriesCollection: ItemCollection<RegisterTables["deliveries"], 
     if (stored !== undefined) {
       const subscription = (await inspector.readItems("subscription", event.register, [follow])).get(follow);
       if (subscription === unproved) return { status: "any" };
-      const records = followTargetsOf(application);
-      return subscription?.followed.some(({ record }) => records.includes(record)) ? { status: "any" } : unexpectedRow;
+      return subscription && followsAny(subscription, followTargetsOf(application)) ? { status: "any" } : unexpectedRow;
     }
     if (
       !(await findUnqueuedAlerts(inspector, application)).some(

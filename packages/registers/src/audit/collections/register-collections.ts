@@ -17,6 +17,7 @@ import {
   defineItemCollections,
   findByIds,
   type ItemDefinition,
+  isLogged,
   parseOwnStatement,
   type ScannedCollections,
   unaccountedFinding,
@@ -27,7 +28,6 @@ import type { AnyTables, Sql } from "@attestry/platform/internal/db";
 import { hasRows, readPages, selectRows } from "@attestry/platform/internal/sql";
 import { parseHistoryStep } from "../../model/history-step.ts";
 import { emptyIfThrows } from "../../store/state/index-updater.ts";
-import { isLogged } from "../../store/state/prove-history.ts";
 import { itemKinds } from "../../store/tables/item-kinds.ts";
 import { type RegisterTables, registersSchema } from "../../store/tables/register-schema.ts";
 import { readWrappedKey } from "../../store/tables/secret-queries.ts";

@@ -23,8 +23,7 @@ import {
   unsignedSealContentOf,
 } from "../../store/state/application-state.ts";
 import type { BlindingSecret } from "../../store/state/blinding.ts";
-import { parseTally, tallyFactName } from "../../store/state/register-facts.ts";
-import { createProver, type RegisterProver } from "../../store/state/register-prover.ts";
+import { createProver, type RegisterProver, readTally } from "../../store/state/register-prover.ts";
 import type { LegacyFormats } from "../../store/state/start-registers.ts";
 import { fromApplicationRow } from "../../store/tables/application-rows.ts";
 import { readItems } from "../../store/tables/item-kinds.ts";
@@ -40,7 +39,7 @@ export interface InspectorDeps {
   readonly notaryState: NotaryState;
   readonly registers: readonly string[];
   readonly blinding: BlindingSecret;
-  readonly legacyFormats: LegacyFormats | undefined;
+  readonly legacyFormats?: LegacyFormats | undefined;
   /** Undefined without the keyring's passphrase. */
   readonly secrets?: KeyedSecrets | undefined;
   /** False if that key of the names is damaged. */
@@ -173,7 +172,7 @@ export function createInspector(deps: InspectorDeps): RegisterInspector {
       const touchedTable = { table: "touched", key: ["record", "number"], where: { register } } as const;
       for await (const page of readPages(store as unknown as Sql<AnyTables>, touchedTable))
         yield ["record", page.map((row) => String(row["record"]))];
-      const { lastApplicationNumber } = parseTally((await prover.readFacts([tallyFactName(register)]))[0] as Fact);
+      const { lastApplicationNumber } = await readTally(prover, register);
       const maxNumber = Math.max(
         lastApplicationNumber,
         Math.min(await selectMax(store, "applications", "number", { register }), lastApplicationNumber + 100_000),

@@ -2,19 +2,21 @@
  * Names and values as collections: those of records and registered steps, and those of pending applications.
  * Their encryption binds each to its hash, and the log says which must exist and which were erased.
  */
-import { decodeHex, encodeHex, equalBytes } from "@attestry/core";
-import type { Hash, RecordState } from "@attestry/core/register";
-import { nameFieldOf } from "@attestry/core/register";
+import { decodeHex, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
+import { type Hash, nameFieldOf, type RecordState, stepContentType } from "@attestry/core/register";
 import {
   type ItemCollection,
   type ItemId,
   type ItemPage,
+  isLogged,
   type RowExpectation,
   unaccountedFinding,
   unproved,
 } from "@attestry/notary/internal/collections";
 import { selectRows } from "@attestry/platform/internal/sql";
+import { parseHistoryStep } from "../../model/history-step.ts";
 import type { StoredApplication } from "../../store/register-store.ts";
+import { importedHashesOf } from "../../store/state/imported-step.ts";
 import {
   describeItem,
   hashesWithValues,
@@ -26,8 +28,8 @@ import {
 } from "../../store/state/register-facts.ts";
 import type { RegisterTables } from "../../store/tables/register-schema.ts";
 import { readSecrets } from "../../store/tables/secret-queries.ts";
+import { readSteps } from "../../store/tables/step-queries.ts";
 import { declareTable } from "./declare-table.ts";
-import { listImportedHashes } from "./list-imported-hashes.ts";
 import type { RegisterInspector } from "./register-inspector.ts";
 
 type SecretRow = RegisterTables["secrets"];
@@ -101,6 +103,27 @@ async function findLostValues(...query: Parameters<typeof findAbsentValues>): Pr
   return [...(await findAbsentValues(...query))].flatMap(([hash, status]) =>
     status === "usual" || status === "stored" ? hash : [],
   );
+}
+
+/**
+ * The hashes of the names and values that an import stored for a record. An import has no application that would list
+ * them, but it supplies every value that its step names, even those that a later step has replaced in the record.
+ * Empty if the record was not imported, or if its import step is damaged.
+ */
+async function listImportedHashes(inspector: RegisterInspector, { register, number }: RecordState): Promise<Hash[]> {
+  const [row] = await readSteps(inspector.store, register, number);
+  if (row === undefined) return [];
+  try {
+    const { isImported, parsedStep } = parseHistoryStep(row);
+    const { record, change, at } = parsedStep;
+    if (!isImported || record !== number || (await inspector.readApplication(register, at.number)) !== undefined)
+      return [];
+    if (!(await isLogged(inspector.notaryState, row.entry, stepContentType, row.step))) return [];
+    return importedHashesOf(change);
+  } catch (error) {
+    if (isAttestryError(error) && error.code.startsWith("MALFORMED_")) return [];
+    throw error;
+  }
 }
 
 async function findLostOfRecords(

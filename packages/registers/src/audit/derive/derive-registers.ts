@@ -102,16 +102,13 @@ export async function deriveRegisters({
     const knownRecords = [...new Set([...touchedNumbers, ...overlappingTitles])].flatMap(
       (number) => replayStore.readRecord(register, number) ?? [],
     );
-    const files = rules.get(register);
-    const rulesInForce = files === "damaged" ? undefined : files?.findLast((file) => file.entryIndex < entryIndex);
+    const loggedFiles = rules.get(register) ?? [];
+    const files = loggedFiles === "damaged" ? [] : loggedFiles;
+    const rulesInForce = files.findLast((file) => file.entryIndex < entryIndex);
     let updatedRecords: RecordState[] = [];
     try {
       if (rulesInForce === undefined) throw new ReplayError("Its rules are missing.");
-      if (
-        knownRecords.some(
-          (derivedRecord) => derivedRecord.state === undefined && touchedNumbers.includes(derivedRecord.number),
-        )
-      )
+      if (knownRecords.some(({ state, number }) => state === undefined && touchedNumbers.includes(number)))
         throw new ReplayError("An earlier step of its records is broken.");
       if (replayStore.readStep(register, at.number) !== undefined)
         throw new ReplayError("Another step has its number.");
@@ -119,7 +116,7 @@ export async function deriveRegisters({
         .flatMap((derivedRecord) => derivedRecord.state ?? [])
         .sort((a, b) => a.changed.number - b.changed.number);
       const replay = createReplay(
-        (files as Exclude<typeof files, "damaged" | undefined>).map((file) => file.rules),
+        files.map((file) => file.rules),
         states,
       );
       await replay.addParsed(registeredStep, parsedStep, rulesInForce.rules);

@@ -93,7 +93,6 @@ export async function repairRegisters(deps: RepairRegistersDeps): Promise<Regist
     backup,
     notaryState,
     registers: [],
-    legacyFormats: undefined,
     blinding: createBlinding({ store, backup, notaryState, path: blindingPath }),
     canUnwrapKey: async (wrappedKey) => (await loadSecrets(wrappedKey)) !== undefined,
   };

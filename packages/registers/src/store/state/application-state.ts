@@ -1,12 +1,12 @@
 /** An application as a state machine: its states, the transitions between them, and the reasons for them. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import type { Hash, RefusalReason, Step, WaitReason, WrittenApproval } from "@attestry/core/register";
+import type { Hash, RefusalReason, Step, WaitReason } from "@attestry/core/register";
 import { digestOf } from "@attestry/notary/internal/collections";
 import type { SealedContent } from "@attestry/platform/internal/keys";
 import { parseStoredStep } from "../../fields/stored-step.ts";
 import type { StoredApplication } from "../register-store.ts";
 
-export type ApplicationPhase = "received" | "waiting" | "submitted" | "registered" | "refused";
+export type ApplicationPhase = StoredApplication["state"];
 
 /**
  * The states that may follow each state. An undecided application is evaluated again on every change, so it can
@@ -54,18 +54,13 @@ export interface ApplicationStatus {
   readonly message: string;
 }
 
+/** A stored application, with its step parsed. */
 export interface RegisterApplication
   extends ApplicationStatus,
-    Pick<StoredApplication, "supplied" | "notes" | "signedAt" | "decidedAt"> {
-  readonly register: string;
-  readonly number: number;
-  readonly record: string;
-  /** When the application arrived: seconds of Unix time. */
-  readonly time: number;
+    Omit<StoredApplication, "step" | "reason" | "reasonCode"> {
   readonly step: Step;
   /** The encoded step, whose SHA-256 the approvers sign. */
   readonly bytes: Uint8Array;
-  readonly approvals: readonly WrittenApproval[];
 }
 
 /** A new application for a step that has its number. */

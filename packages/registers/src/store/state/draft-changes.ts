@@ -4,6 +4,7 @@ import { encodeHex } from "@attestry/core";
 import { isEndedOrderState } from "@attestry/core/internal/register";
 import {
   isByName,
+  logSubjectOf,
   partiesIn,
   partiesOf,
   type RecordState,
@@ -43,8 +44,6 @@ export interface DraftContext {
   readonly draft: RegisterDraft;
   readonly prover: RegisterProver;
   readonly store: RegisterStore;
-  /** The subject under which the log has a record's steps. */
-  readonly subjectOf: (register: string, record: string) => string;
   readonly rulesOf: (register: string) => Rules;
 }
 
@@ -107,9 +106,7 @@ export async function draftSteps(
       suppliedTags ??= new Map(secrets.map(({ digest, tag }) => [encodeHex(digest), tag]));
       await draftValues(draftContext, step, recordsBefore, suppliedTags);
     }
-    const [subject = "", ...otherSubjects] = recordsAfter.map((record) =>
-      draftContext.subjectOf(register, record.number),
-    );
+    const [subject = "", ...otherSubjects] = recordsAfter.map((record) => logSubjectOf(rules, record.number));
     const also = otherSubjects.filter((otherSubject) => otherSubject !== subject);
     const about = { contentType: stepContentType, subject, ...(also.length > 0 && { also }) };
     const tallyFields = {

@@ -4,13 +4,10 @@ import { erasureContentType, type RecordState, recordsOf, stepContentType } from
 import { isLogged } from "@attestry/notary/internal/collections";
 import type { Proved } from "@attestry/notary/internal/map";
 import { selectRows } from "@attestry/platform/internal/sql";
-import type { HistoryStep } from "../../model/history-step.ts";
-import { parseHistoryStep } from "../../model/history-step.ts";
+import { type HistoryStep, parseHistoryStep } from "../../model/history-step.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { readSteps } from "../tables/step-queries.ts";
 import type { RegisterProver } from "./register-prover.ts";
-
-export { isLogged };
 
 /**
  * All steps of a record, in log order. Each step made one version, so the list is complete if it has as many distinct

@@ -7,11 +7,11 @@ import {
   type ItemProver,
   type ReadScope,
 } from "@attestry/notary/internal/collections";
-import type { NotaryState } from "@attestry/notary/internal/map";
+import type { Fact, NotaryState } from "@attestry/notary/internal/map";
 import type { ItemKind, ItemValues, RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import type { BlindingSecret } from "./blinding.ts";
-import { toStoredItem } from "./register-facts.ts";
+import { parseTally, type RegisterTally, tallyFactName, toStoredItem } from "./register-facts.ts";
 
 export type RegisterProver = ItemProver<ItemValues>;
 export type RegisterDraft = ItemDraft<ItemValues>;
@@ -28,6 +28,10 @@ export function createProver(
 ): RegisterProver {
   const deps = { notaryState, waitForWrites, findFactStore: blinding.findFactStore, toStoredItem };
   return createItemProver<ItemValues>({ ...deps, readStoredValues: (...query) => readItems(store, ...query) }, scope);
+}
+
+export async function readTally(prover: RegisterProver, register: string): Promise<RegisterTally> {
+  return parseTally((await prover.readFacts([tallyFactName(register)]))[0] as Fact);
 }
 
 /** Loads the item, and gives it its next value in the draft. */

@@ -4,7 +4,7 @@
  */
 
 import type { RecordState } from "@attestry/core/register";
-import type { Fact, Incomplete, PossiblyIncomplete, Proved } from "@attestry/notary/internal/map";
+import type { Incomplete, PossiblyIncomplete, Proved } from "@attestry/notary/internal/map";
 import type { SealCheck } from "@attestry/platform/internal/keys";
 import { countRows } from "@attestry/platform/internal/sql";
 import type { HistoryStep } from "../../model/history-step.ts";
@@ -18,6 +18,7 @@ import {
 } from "../tables/application-queries.ts";
 import { scanRecords } from "../tables/record-queries.ts";
 import {
+  isPending,
   parseApplication,
   type RegisterApplication,
   unsignedSealContentOf,
@@ -25,8 +26,7 @@ import {
 } from "./application-state.ts";
 import { type DamagedRecord, type ReplaySteps, readDamagedRecord } from "./damaged-record.ts";
 import { type LoggedErasure, proveErasures, proveSteps } from "./prove-history.ts";
-import { parseTally, type RegisterTally, tallyFactName } from "./register-facts.ts";
-import type { RegisterProver } from "./register-prover.ts";
+import { type RegisterProver, readTally } from "./register-prover.ts";
 import { createSearches, type RegisterSearches } from "./register-searches.ts";
 import { skipMismatch } from "./skip-mismatch.ts";
 import { createSubscriptionReader, type SubscriptionReader } from "./subscriptions.ts";
@@ -133,10 +133,6 @@ export function createReader(
   const isSealed = (row: ItemValues["application"], seal: string): Promise<boolean> =>
     checkSeal(unsignedSealContentOf(row), String(seal));
 
-  async function readTally(register: string): Promise<RegisterTally> {
-    return parseTally((await prover.readFacts([tallyFactName(register)]))[0] as Fact);
-  }
-
   async function readLogged(register: string, number: number): Promise<Proved<RegisterApplication> | undefined> {
     const row = await readOne("application", register, number);
     return row && parseProved(row);
@@ -173,7 +169,7 @@ export function createReader(
   async function countMissingRecords(register: string): Promise<number> {
     for (let previousCount: number | undefined; ; ) {
       const rowCount = await countRows(store, "records", { register });
-      const { recordCount } = await readTally(register);
+      const { recordCount } = await readTally(prover, register);
       if (rowCount >= recordCount) return 0;
       if (recordCount === previousCount) {
         prover.reportMismatch({ kind: "records", register });
@@ -201,13 +197,13 @@ export function createReader(
         matches.push(...records.filter(predicate));
         after = nextCursor;
       }
-      if (checkedNumbers.size === (await readTally(register)).recordCount) return matches;
+      if (checkedNumbers.size === (await readTally(prover, register)).recordCount) return matches;
       await countMissingRecords(register); // reports deleted rows
       return { knownItems: matches };
     },
     listTitles: async (register, parcels) => [...new Set((await readMany("titles", register, parcels)).flat())],
-    countRecords: async (register) => (await readTally(register)).recordCount,
-    lastApplicationNumber: async (register) => (await readTally(register)).lastApplicationNumber,
+    countRecords: async (register) => (await readTally(prover, register)).recordCount,
+    lastApplicationNumber: async (register) => (await readTally(prover, register)).lastApplicationNumber,
     async readSteps(register, number) {
       const record = await readOne("record", register, number);
       return record === undefined ? [] : proveSteps(prover, store, record);
@@ -245,7 +241,7 @@ export function createReader(
       ),
     async findWaiting(register, isThorough = false) {
       const numbers = isThorough
-        ? Array.from({ length: (await readTally(register)).lastApplicationNumber }, (_, index) => index + 1)
+        ? Array.from({ length: (await readTally(prover, register)).lastApplicationNumber }, (_, index) => index + 1)
         : (await listWaiting(store, register)).map(({ number }) => number);
       const applications: Proved<RegisterApplication>[] = [];
       for (let offset = 0; offset < numbers.length; offset += pageSize)
@@ -279,7 +275,7 @@ function parseProved(row: Proved<ItemValues["application"]>): Proved<RegisterApp
 const pageSize = 1000;
 
 const filterWaiting = <A extends RegisterApplication>(applications: readonly A[]): A[] =>
-  applications.filter((application) => listedStateOf(application) === "waiting").sort((a, b) => a.number - b.number);
+  applications.filter(isPending).sort((a, b) => a.number - b.number);
 
 function listedStateOf({ state }: RegisterApplication): RegisterApplication["state"] {
   return state === "submitted" ? "waiting" : state;

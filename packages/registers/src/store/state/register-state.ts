@@ -2,9 +2,7 @@
 import type { AttestryError } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Step } from "@attestry/core/register";
-import type { NotaryIssuer } from "@attestry/notary/internal/access";
 import type { ProvedValues, ReadScope, ReadSet } from "@attestry/notary/internal/collections";
-import type { RegisterStore } from "../register-store.ts";
 import type { SecretsKey } from "../secrets/secrets-key.ts";
 import { listRules } from "../tables/step-queries.ts";
 import { type BlindingSecret, createBlinding } from "./blinding.ts";
@@ -20,27 +18,17 @@ import {
   type RegisterWriterDeps,
   type WriteLockReads,
 } from "./register-writer.ts";
-import { loadRuleBook, type RuleBook } from "./rule-book.ts";
+import { loadRuleBook, type RuleBook, type RuleBookSettings } from "./rule-book.ts";
 import { createRuleFileReader, type RuleFiles } from "./rule-files.ts";
 
-export interface RegisterStateDeps {
-  readonly store: RegisterStore;
-  readonly issuer: NotaryIssuer;
+export interface RegisterStateDeps
+  extends RuleBookSettings,
+    Pick<RegisterWriterDeps, "store" | "issuer" | "onApplication" | "onRecordChanged" | "now"> {
   readonly secretsKey: SecretsKey;
   /** The file with the second copy of the secret that hides the registers' facts (see `blinding.ts`). */
   readonly blindingPath: string;
-  /** The notary as a party. */
-  readonly notaryParty: string;
-  /** The origin of the page on which people approve with passkeys. */
-  readonly passkeyOrigin: string | undefined;
-  /** The shipped registers that the office has chosen; default: all. */
-  readonly chosenRegisters?: readonly string[] | undefined;
   /** Default: none, for callers that give out no number. */
   readonly readGaps?: RegisterWriterDeps["readGaps"];
-  readonly onApplication?: RegisterWriterDeps["onApplicationChanged"];
-  readonly onRecordChanged?: RegisterWriterDeps["onRecordChanged"];
-  /** Whole seconds of Unix time. */
-  readonly now: () => number;
 }
 
 type ReadAccess = Pick<ReadContext, "reader" | "loadSecrets">;
@@ -73,13 +61,7 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
   const ruleFiles = await readRuleFiles((await listRules(store)).map(({ register }) => String(register)));
   const reportMismatch = (register: string): AttestryError =>
     notaryState.log.mismatches.report({ part: "registers", kind: "rules", register });
-  const ruleBookDeps = {
-    readRuleFiles,
-    reportMismatch,
-    isShared: store.isShared,
-    chosenRegisters: deps.chosenRegisters,
-  };
-  const ruleBook = await loadRuleBook(ruleBookDeps, deps.notaryParty, deps.passkeyOrigin);
+  const ruleBook = await loadRuleBook({ readRuleFiles, reportMismatch, isShared: store.isShared }, deps);
   const locks = createKeyedLock();
   let isFinishing = false;
   const logWriter = createRegisterLogWriter({
@@ -101,18 +83,14 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     },
   });
   const writerDeps = {
-    store,
+    ...deps,
     logWriter,
     blinding,
-    issuer,
     ruleBook,
     numbering: createNumbering(),
     readGaps: deps.readGaps ?? (async () => []),
     valueLocks: createKeyedLock(),
     unsignedCleanup: { deletedBefore: 0 },
-    onApplicationChanged: deps.onApplication,
-    onRecordChanged: deps.onRecordChanged,
-    now,
   };
 
   function startReading(scope?: ReadScope): ReadAccess & Pick<WriteLockReads, "prover"> {

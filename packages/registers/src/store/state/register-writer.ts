@@ -61,8 +61,6 @@ import { draftSubscriptions, draftUnsubscribe, type FollowRequest } from "./subs
  * does not match the log.
  */
 export interface RegisterWriter {
-  /** Changes an item that no other depends on (`tables/items.ts`). The write lock must cover what it belongs to. */
-  updateItem<K extends ItemKind>(item: ItemId<K>, updateValue: (value?: ItemValues[K]) => ItemValues[K]): Promise<void>;
   /** The numbers that the register must not give out, since a restore may have lost their use. */
   readGaps(register: string): Promise<readonly NumberGap[]>;
   /** The register's next application number. It is used up only by an application or step that has it. */
@@ -133,9 +131,9 @@ export interface RegisterWriterDeps {
   /** The time up to which unsigned applications have been deleted. */
   readonly unsignedCleanup: { deletedBefore: number };
   /** Called after each change of an application has been logged and stored. */
-  readonly onApplicationChanged: ((register: string, number: number) => void) | undefined;
+  readonly onApplication?: (register: string, number: number) => void;
   /** Called after each step or erasure of a record. */
-  readonly onRecordChanged: ((register: string, number: string) => void) | undefined;
+  readonly onRecordChanged?: (register: string, number: string) => void;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -153,8 +151,6 @@ export function createRegisterWriter(
 ): RegisterWriter {
   const { store, logWriter, blinding, issuer, ruleBook, numbering, valueLocks, now } = deps;
   const rulesOf = (register: string) => ruleBook.current(register).rules;
-  const subjectOf = (register: string, record: string): string =>
-    logSubjectOf(ruleBook.current(register).rules, record);
 
   async function write(
     buildEntries: (draft: RegisterDraft) => Promise<readonly DraftEntry[]>,
@@ -165,7 +161,7 @@ export function createRegisterWriter(
     const index = entries.length === 0 ? undefined : await logWriter.write({ entries, secrets });
     draft.commit();
     for (const { register, application, needsNoPadding } of entries)
-      if (application !== undefined && !needsNoPadding) deps.onApplicationChanged?.(register, application);
+      if (application !== undefined && !needsNoPadding) deps.onApplication?.(register, application);
     return index;
   }
 
@@ -210,11 +206,11 @@ export function createRegisterWriter(
     });
   }
 
-  const updateItem: RegisterWriter["updateItem"] = (item, updateValue) =>
+  /** Changes an item that no other depends on. */
+  const updateItem = <K extends ItemKind>(item: ItemId<K>, updateValue: (value?: ItemValues[K]) => ItemValues[K]) =>
     writeState(item.register, (draft) => updateDraft(draft, item, updateValue));
 
   return {
-    updateItem,
     readGaps: deps.readGaps,
     nextApplicationNumber,
     withNextNumber: (register, use) => numbering.withNumber(register, () => nextApplicationNumber(register), use),
@@ -274,14 +270,14 @@ export function createRegisterWriter(
         application: application && withTimes(transition(application, status)),
       }));
       await valueLocks.run(listValueHashesToLock(steps, secrets), () =>
-        write((draft) => draftSteps({ draft, prover, subjectOf, rulesOf, store }, registeredSteps, secrets), secrets),
+        write((draft) => draftSteps({ draft, prover, rulesOf, store }, registeredSteps, secrets), secrets),
       );
       for (const { register, number } of steps.flatMap(({ recordsAfter }) => recordsAfter))
         deps.onRecordChanged?.(register, number);
     },
     async eraseValues(body) {
       const { register, record, digests } = parseErasure(body);
-      const about = { contentType: erasureContentType, subject: subjectOf(register, record) };
+      const about = { contentType: erasureContentType, subject: logSubjectOf(rulesOf(register), record) };
       const draftErasure = async (draft: RegisterDraft): Promise<DraftEntry[]> => {
         await draftValueStatuses(prover, draft, digests, () => "erased");
         await updateDraft(draft, { kind: "erasures", register, id: record }, (erasures = []) => [...erasures, body]);
@@ -304,10 +300,8 @@ export function createRegisterWriter(
 
     addExtract(extract) {
       const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
-      const withoutThisEntry = (extracts: readonly StoredExtract[]): StoredExtract[] =>
-        extracts.filter(({ entry }) => entry !== extract.entry);
       return updateItem(item, (extracts = []) =>
-        [...withoutThisEntry(extracts), extract].sort((a, b) => a.entry - b.entry),
+        [...extracts.filter(({ entry }) => entry !== extract.entry), extract].sort((a, b) => a.entry - b.entry),
       );
     },
     async endExtracts(extracts, ending) {

@@ -59,13 +59,20 @@ export interface RuleBook {
   setLedger(register: string, ledger: LedgerAddress): void;
 }
 
-export interface RuleBookDeps {
+export interface RuleBookSettings {
+  /** The notary itself, by its own key. */
+  readonly notaryParty: RegisterParty;
+  /** The origin of the page where passkeys approve; undefined if the notary has no address of its own. */
+  readonly passkeyOrigin: string | undefined;
+  /** The templates that the office has chosen; default: `shippedRules`. One that the log knows exists without that. */
+  readonly chosenRegisters?: readonly string[] | undefined;
+}
+
+interface RuleBookDeps {
   /** @param extraRegisters names of registers to look for, besides those that the log lists */
   readonly readRuleFiles: (extraRegisters?: readonly string[]) => Promise<RuleFiles>;
   readonly reportMismatch: (register: string) => AttestryError;
   readonly isShared: boolean;
-  /** The templates that the office has chosen; default: `shippedRules`. One that the log knows exists without that. */
-  readonly chosenRegisters?: readonly string[] | undefined;
 }
 
 /** Registers a rule file in the log. */
@@ -83,14 +90,9 @@ export interface RuleWriter {
   put(register: string, text: string, write: WriteRules): Promise<RuleFile>;
 }
 
-/**
- * @param notaryParty the notary itself, by its own key
- * @param passkeyOrigin origin of the page where passkeys approve; undefined if the notary has no address of its own
- */
 export async function loadRuleBook(
-  { readRuleFiles, reportMismatch, isShared, chosenRegisters = [...shippedRules.keys()] }: RuleBookDeps,
-  notaryParty: RegisterParty,
-  passkeyOrigin?: string | undefined,
+  { readRuleFiles, reportMismatch, isShared }: RuleBookDeps,
+  { notaryParty, passkeyOrigin, chosenRegisters = [...shippedRules.keys()] }: RuleBookSettings,
 ): Promise<RuleBook & RuleWriter> {
   const offeredTemplates = new Map(
     [...loadTemplatesWithFormerNames()].filter(([register]) => chosenRegisters.includes(register)),

@@ -8,8 +8,7 @@ import type { RecordState } from "@attestry/core/register";
 import type { Fact, Proved } from "@attestry/notary/internal/map";
 import type { Subscriber, Subscription } from "../register-store.ts";
 import { byRecord } from "../tables/stored-types.ts";
-import { parseTally, tallyFactName } from "./register-facts.ts";
-import { type RegisterDraft, type RegisterProver, updateDraft } from "./register-prover.ts";
+import { type RegisterDraft, type RegisterProver, readTally, updateDraft } from "./register-prover.ts";
 
 /** The record number under which somebody follows a whole register. */
 export const wholeRegisterTarget = "";
@@ -96,7 +95,7 @@ export async function draftSubscriptions(
   register: string,
   requests: readonly FollowRequest[],
 ): Promise<void> {
-  const afterNumber = parseTally((await prover.readFacts([tallyFactName(register)]))[0] as Fact).lastApplicationNumber;
+  const afterNumber = (await readTally(prover, register)).lastApplicationNumber;
   await draft.load(
     "subscription",
     register,

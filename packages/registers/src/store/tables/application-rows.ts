@@ -1,5 +1,5 @@
 /** An application's row, and what is written with it. */
-import { isAttestryError } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { Step } from "@attestry/core/register";
 import { deleteRows, selectRows } from "@attestry/platform/internal/sql";
 import { parseStoredStep } from "../../fields/stored-step.ts";
@@ -58,11 +58,8 @@ export function groupNumbersById(
 ): Map<string, number[]> {
   const numbers = new Map(ids.map((id): [string, number[]] => [id, []]));
   for (const { number, step } of applications) {
-    try {
-      for (const id of new Set(idsOf(parseStoredStep(step)))) numbers.get(id)?.push(number);
-    } catch (error) {
-      if (!isAttestryError(error)) throw error;
-    }
+    const namedIds = ifValid(() => idsOf(parseStoredStep(step)));
+    for (const id of new Set(namedIds)) numbers.get(id)?.push(number);
   }
   return numbers;
 }

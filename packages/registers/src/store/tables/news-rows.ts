@@ -4,8 +4,7 @@ import { insertRows, runPrepared, splitIntoBatches } from "@attestry/platform/in
 import { limitRows, selectMax } from "@attestry/platform/internal/sql";
 import { timeOfEvent } from "./application-events.ts";
 import type { RegisterSql } from "./store-types.ts";
-import type { Delivery, NewsItem, StoredApplication } from "./stored-types.ts";
-import { partyTargetsOf } from "./stored-types.ts";
+import { type Delivery, type NewsItem, partyTargetsOf, type StoredApplication } from "./stored-types.ts";
 
 /**
  * Stores the event, unless it is stored already, and queues its alerts. A
