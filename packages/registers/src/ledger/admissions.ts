@@ -25,11 +25,7 @@ export interface AdmissionLog {
   evict(step: EncodedStep): void;
 }
 
-export function createAdmissionLog({
-  issuer,
-  notary,
-  isShared,
-}: {
+export interface AdmissionLogDeps {
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "find">;
   /**
@@ -37,7 +33,9 @@ export function createAdmissionLog({
    * the log.
    */
   readonly isShared: boolean;
-}): AdmissionLog {
+}
+
+export function createAdmissionLog({ issuer, notary, isShared }: AdmissionLogDeps): AdmissionLog {
   const timeCache = new Map<Hash, number>();
   const hashOf = ({ bytes }: EncodedStep): Hash => encodeHex(sha256(bytes));
   return {

@@ -26,9 +26,7 @@ import {
 } from "@attestry/core/register";
 import { backOff, retry } from "@attestry/core/retry";
 import type { ApprovedStep, LedgerVersion, RegisterLedger } from "@attestry/ledger";
-import type { NotaryIssuer } from "@attestry/notary/internal/access";
-import type { Notary } from "@attestry/notary/internal/notary";
-import { createAdmissionLog, type EncodedStep } from "./admissions.ts";
+import { type AdmissionLogDeps, createAdmissionLog, type EncodedStep } from "./admissions.ts";
 import { createLedgerQueue, type LedgerQueue, type LedgerQueueDeps } from "./ledger-queue.ts";
 import { createLedgerWaits, type WaitingRules } from "./ledger-waits.ts";
 
@@ -91,14 +89,7 @@ export interface RegisterLedgers extends Pick<LedgerQueue, "earliestEndTime" | "
   close(): Promise<void>;
 }
 
-export interface RegisterLedgersDeps extends LedgerQueueDeps {
-  readonly issuer: NotaryIssuer;
-  readonly notary: Pick<Notary, "find">;
-  /** Whether other notaries keep the same registers. */
-  readonly isShared: boolean;
-}
-
-export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedgers {
+export function createRegisterLedgers(deps: LedgerQueueDeps & AdmissionLogDeps): RegisterLedgers {
   const { signer, logger, now, onAccepted } = deps;
   const ledgers = new Map<string, RegisterLedger>();
   const queue = createLedgerQueue(ledgers, deps);
@@ -124,20 +115,13 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
     { bytes, approvals, buildInput }: LedgerStepRequest,
     enteredAt: number,
   ): Promise<InspectedStep | undefined> {
-    const engineInput = await buildInput(enteredAt);
-    const decision = decide(engineInput);
+    const input = await buildInput(enteredAt);
+    const decision = decide(input);
     if (decision.decision !== "register") return undefined;
     const logApproval = await signApproval(encodeHex(sha256(bytes)), signer);
-    const recordAfter = ledgerRecord(engineInput.rules, decision.record);
-    const ledgerVersion = await ledgers.get(engineInput.rules.register)?.read(recordAfter.name, recordAfter.version);
-    return {
-      decision,
-      approvals: [...approvals, logApproval],
-      enteredAt,
-      input: engineInput,
-      recordAfter,
-      ledgerVersion,
-    };
+    const recordAfter = ledgerRecord(input.rules, decision.record);
+    const ledgerVersion = await ledgers.get(input.rules.register)?.read(recordAfter.name, recordAfter.version);
+    return { decision, approvals: [...approvals, logApproval], enteredAt, input, recordAfter, ledgerVersion };
   }
 
   function isAccepted({ ledgerVersion, recordAfter }: InspectedStep): boolean {
@@ -145,12 +129,9 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
   }
 
   /** Clears the application's in-flight state. */
-  function finishAccepted(
-    { step, bytes, applicationNumber }: LedgerStepRequest,
-    { decision, approvals, enteredAt }: InspectedStep,
-  ): AcceptedStep {
-    admissions.evict({ step, bytes });
-    queue.clear(step.register, applicationNumber);
+  function finishAccepted(request: LedgerStepRequest, { decision, approvals, enteredAt }: InspectedStep): AcceptedStep {
+    admissions.evict(request);
+    queue.clear(request.step.register, request.applicationNumber);
     return { decision, approvals, enteredAt };
   }
 
