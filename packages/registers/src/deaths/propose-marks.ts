@@ -8,6 +8,7 @@ import { createChangeDraft } from "@attestry/core/internal/draft";
 import type { RecordState } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { applyAsNotary, endApplication } from "../applications/application-actions.ts";
+import { readNamedValues } from "../records/field-values.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { createIndexUpdater } from "../store/state/index-updater.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
@@ -170,9 +171,7 @@ async function settleDeath(
 async function propose(tx: WriteLock, death: RecordState, { birth, name, change }: Proposal): Promise<void> {
   const { register, number: record, version } = birth;
   const { rules } = await tx.beginRegister(register);
-  const digests = death.fields.flatMap((field) => (field.name === dateOfDeathField ? field.digest : []));
-  const findOpening = await (await tx.loadSecrets()).decryptAll(digests, undefined, [death]);
-  const text = findOpening(digests[0] ?? "")?.value;
+  const text = (await readNamedValues(tx, death, [dateOfDeathField]))[dateOfDeathField];
   const { values, addEntry, addLink } = createChangeDraft();
   const changes = change.verb === "add" ? addEntry({ kind: change.kind }, { text }, false) : [change];
   const about = { register, rules: rules.hash, record, version, name, at: { number: 0, time: 0 } };

@@ -12,10 +12,12 @@ import {
   readApproval,
 } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
+import { approversOf } from "../records/recovery/recovery-history.ts";
 import type { StoredApproval, StoredProposal } from "../store/register-store.ts";
 import { findAgreedProposal, listRemovals, withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { enactProposal, transactChange } from "./enact-proposal.ts";
+import { listApprovingOffices } from "./ledger-consent.ts";
 import { describeChange, findMissingApprovals, listPendingProposals } from "./list-proposals.ts";
 
 /**
@@ -44,15 +46,13 @@ export function approveRules(
         "An approval of rules lifts no entries. Sign the change's id alone.",
       );
     const [party] = await checkApprovals(id, [readApproval(approval)], currentRules.page);
-    const { officials } = await findApprovingRules(writeLock, currentRules, proposal);
-    if (!currentRules.amend.flat().some((office) => party !== undefined && officials[office]?.includes(party))) {
-      const offices = [...new Set(currentRules.amend.flat())].join(", ");
+    const approvers = approversOf(await findApprovingRules(writeLock, currentRules, proposal));
+    if (party === undefined || !approvers.includes(party)) {
+      const offices = listApprovingOffices(currentRules);
       throw new AttestryError("POLICY_FORBIDDEN", `Only holders of these positions can approve the rules: ${offices}.`);
     }
-    if (party !== undefined && !removesOnly(currentRules, parseRules(proposal.text), party))
-      await writeLock.checkKeyMayAct(party);
+    if (!removesOnly(currentRules, parseRules(proposal.text), party)) await writeLock.checkKeyMayAct(party);
     // An approval that was given before its signer's removal no longer counts.
-    const approvers = currentRules.amend.flat().flatMap((office) => officials[office] ?? []);
     const isComplete = findMissingApprovals(currentRules, proposal).length === 0;
     const earlierApprovals = proposal.approvals.filter(
       (earlier) => isComplete || signersOf([earlier]).every((signer) => approvers.includes(signer)),

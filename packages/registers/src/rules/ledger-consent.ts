@@ -23,7 +23,7 @@ function describeExposure(rules: Rules): string {
   return `The register "${rules.register}" hides records from the public, or can. A ledger shows the number, the steps and the parties' keys of each record that is changed or certified, for good, even if it is sealed, removed or expunged. It shows no names.${counter}`;
 }
 
-const listApprovingOffices = ({ amend }: Rules): string => [...new Set(amend.flat())].join(", ");
+export const listApprovingOffices = ({ amend }: Rules): string => [...new Set(amend.flat())].join(", ");
 
 /**
  * @param current undefined for a new register, whose first rules nobody approves

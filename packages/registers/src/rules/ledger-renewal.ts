@@ -82,11 +82,10 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
     if (ledger !== undefined) await awaitStepsInFlight(context, register, rules, signal);
     if (signal.aborted) return;
     if (!isLeaving) await ledger?.follow(rules);
-    const agreedProposal = proposal;
     await context.transact(async (writeLock) => {
       if (context.ruleBook.current(register).rules.version >= rules.version) return; // another notary has already put the rules in force
       const recalledNumbers = isLeaving ? [] : await resolveSubmitted(writeLock, register);
-      await putInForce(writeLock, agreedProposal, recalledNumbers);
+      await putInForce(writeLock, proposal, recalledNumbers);
     });
   }
 }
@@ -129,7 +128,6 @@ async function findNextProposal(context: RegisterContext, register: string): Pro
     renewalText = newVersion(text, Math.max(rules.version, Number(error.data["version"] ?? 0)) + 1, {});
   }
   if (renewalText === undefined) return undefined;
-  const renewal = renewalText;
-  await context.transact((writeLock) => proposeRenewal(writeLock, register, renewal));
+  await context.transact((writeLock) => proposeRenewal(writeLock, register, renewalText));
   return findAgreedProposal(context, register);
 }
