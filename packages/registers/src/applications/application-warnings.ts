@@ -21,24 +21,17 @@ import {
   isPersonalField,
   toComparedValues,
 } from "../fields/duplicate-fields.ts";
+import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 
 export type WarningCode = Exclude<ApplicationWarning["code"], "UNCOMPARED">; // that one comes with DUPLICATE
 
-export interface WarningInput {
-  /** The application's own number. */
-  readonly applicationNumber: number;
+export interface WarningInput extends Pick<RegisterApplication, "number" | "step"> {
+  readonly context: ReadContext;
   readonly rules: Rules;
-  readonly step: Step;
   readonly decision: Decision;
-  /** Seconds of Unix time. */
-  readonly now: number;
-  readonly timeZone?: string | undefined;
   readonly readRecord: (record: string) => Promise<RecordState | undefined>;
-  readonly reader: ReadContext["reader"];
-  readonly secrets: ReadContext["loadSecrets"];
-  readonly duplicateIndex: ReadContext["duplicateIndex"];
 }
 
 /** Seconds before an application's deadline at which the warning starts. */
@@ -91,23 +84,19 @@ function findRepresentationWarnings({ rules, step }: WarningInput): ApplicationW
  * the rules allow.
  */
 async function findLateWarnings({
-  applicationNumber,
+  context,
   rules,
+  number,
   step,
   readRecord,
-  reader,
-  secrets,
-  timeZone = "UTC",
 }: WarningInput): Promise<ApplicationWarning[]> {
+  const { reader, timeZone = "UTC" } = context;
   if (rules.steps[step.name]?.to === undefined) return [];
   const record = await readRecord(step.record);
   const dates = [...(record?.fields ?? []), ...valuesIn(step.change)].filter(({ name }) => rules.fields[name]?.late);
   if (dates.length === 0) return [];
-  const applicationRef = { register: step.register, number: applicationNumber };
-  const findOpening = await (await secrets()).decryptAll(
-    dates.map(({ digest }) => digest),
-    applicationRef,
-  );
+  const digests = dates.map(({ digest }) => digest);
+  const findOpening = await (await context.loadSecrets()).decryptAll(digests, { register: step.register, number });
   const [firstStep] = record === undefined ? [] : await reader.readSteps(step.register, step.record);
   if (firstStep?.isImported) return []; // an import does not say when something was reported
   const reportedAt = Date.parse(formatLocalDay((firstStep?.parsedStep ?? step).at.time, timeZone));
@@ -121,19 +110,13 @@ async function findLateWarnings({
 }
 
 /** Warns of earlier pending applications for the same step on the same record. */
-async function findRepetitionWarnings({
-  applicationNumber,
-  step,
-  reader,
-}: WarningInput): Promise<ApplicationWarning[]> {
+async function findRepetitionWarnings({ context, number, step }: WarningInput): Promise<ApplicationWarning[]> {
   const requestedChange = changeKeyOf(step);
-  const waiting = await reader.listWaiting(step.register, [step.record]);
-  const repeats = waiting.filter(
-    (other) => other.number < applicationNumber && changeKeyOf(other.step) === requestedChange,
-  );
-  return repeats.map(({ number }) => ({
+  const waiting = await context.reader.listWaiting(step.register, [step.record]);
+  const repeats = waiting.filter((other) => other.number < number && changeKeyOf(other.step) === requestedChange);
+  return repeats.map((other) => ({
     code: "REPEATED",
-    message: `Application ${number} requests the same change.`,
+    message: `Application ${other.number} requests the same change.`,
   }));
 }
 
@@ -161,30 +144,25 @@ async function findDuplicateWarnings(input: WarningInput): Promise<ApplicationWa
  * @param record the step's record, if it exists
  */
 export async function findDuplicates(
-  {
-    applicationNumber,
-    rules,
-    step,
-    ...context
-  }: Pick<WarningInput, "applicationNumber" | "rules" | "step" | "reader" | "secrets" | "duplicateIndex">,
+  { context, rules, number, step }: Omit<WarningInput, "decision" | "readRecord">,
   record: RecordState | undefined,
 ): Promise<ApplicationWarning[]> {
   const { register } = step;
   const { reader, duplicateIndex } = context;
   const fields = [...(record?.fields ?? []), ...valuesIn(step.change)].filter(({ name }) => isComparedField(name));
   if (fields.length < 2) return [];
-  const secrets = await context.secrets();
+  const secrets = await context.loadSecrets();
   const decryptFields = (selectedFields: RecordState["fields"]) =>
     secrets.decryptAll(
       selectedFields.map(({ digest }) => digest),
-      { register, number: applicationNumber },
+      { register, number },
     );
   const ownValues = toComparedValues(fields, await decryptFields(fields));
   const matches = await duplicateIndex.find(register, ownValues);
   const isComplete = !("knownItems" in matches);
   const candidateNumbers = isComplete
     ? matches
-    : [...matches.knownItems, ...(await reader.findDuplicates(register, step.record, applicationNumber)).knownItems];
+    : [...matches.knownItems, ...(await reader.findDuplicates(register, step.record, number)).knownItems];
   const duplicateNumbers: string[] = [];
   for (const candidate of await reader.readIntactRecords(register, [...new Set(candidateNumbers)].sort())) {
     if (candidate.number === step.record || isSealed(rules, candidate)) continue;
@@ -214,13 +192,13 @@ async function findRemainderWarnings({ rules, step, readRecord }: WarningInput):
 
 /** Warns of a replacement whose new record is missing, as after a mistyped number. No step opens the old record again. */
 async function findSuccessorWarnings(input: WarningInput): Promise<ApplicationWarning[]> {
-  const { applicationNumber, rules, step, readRecord, secrets } = input;
+  const { context, rules, step, readRecord } = input;
   const rule = rules.steps[step.name];
   if (rule === undefined || !hidesLink(rule)) return [];
   const links = step.change.filter((change) => change.verb === "link");
-  const findOpening = await (await secrets()).decryptAll(
+  const findOpening = await (await context.loadSecrets()).decryptAll(
     links.flatMap(({ digest }) => digest ?? []),
-    { register: step.register, number: applicationNumber },
+    { register: step.register, number: input.number },
   );
   for (const { record, digest } of links) {
     const number = digest === undefined ? record : findOpening(digest)?.value;
@@ -244,10 +222,10 @@ async function findChargeWarnings({ rules, step, readRecord }: WarningInput): Pr
   );
 }
 
-function findDeadlineWarnings({ decision, now, timeZone = "UTC" }: WarningInput): ApplicationWarning[] {
+function findDeadlineWarnings({ context, decision }: WarningInput): ApplicationWarning[] {
   if (decision.decision !== "wait" || decision.missing.length === 0 || decision.until === undefined) return [];
-  const secondsLeft = decision.until - now;
+  const secondsLeft = decision.until - context.now();
   if (secondsLeft > deadlineWarningSeconds) return [];
-  const day = formatLocalDay(decision.until, timeZone);
+  const day = formatLocalDay(decision.until, context.timeZone ?? "UTC");
   return [{ code: "RUNS_OUT", message: `Approvals are missing, and the deadline is ${day}.` }];
 }

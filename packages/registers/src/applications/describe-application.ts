@@ -66,7 +66,7 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
       return warningCodes.includes("DUPLICATE")
         ? { ...state, ...(await findDeclarationWarnings(context, application)) }
         : state;
-    const { step } = application;
+    const { number, step } = application;
     const approvalInput = toApprovalInput(application.approvals);
     const decisionByClock = await evaluator.evaluate(step, approvalInput);
     const evaluateAt = (time: number) =>
@@ -75,7 +75,7 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
     if (decision === undefined)
       return { ...state, reason: awaitingClockStatus.code, message: awaitingClockStatus.message };
     const isHeldBack = application.state === "received" && decision.decision === "wait";
-    const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, application.number);
+    const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, number);
     // A submitted step is decided: it lacks no approval, even if its officer was removed since.
     const ruling = application.state === "submitted" ? {} : describeDecision(decision);
     const decisionFields = problem === undefined ? ruling : { ...ruling, message: problem };
@@ -88,24 +88,8 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
       ...(isOfficesTurn(rules, application, decisionFields.missing) && { officesTurn: true }),
     };
     if (warningCodes.length === 0) return description;
-    return {
-      ...description,
-      warnings: await findApplicationWarnings(
-        {
-          applicationNumber: application.number,
-          rules,
-          step,
-          decision,
-          now: context.now(),
-          timeZone: context.timeZone,
-          readRecord: evaluator.readRecord,
-          reader: context.reader,
-          secrets: context.loadSecrets,
-          duplicateIndex: context.duplicateIndex,
-        },
-        warningCodes,
-      ),
-    };
+    const warningInput = { context, rules, number, step, decision, readRecord: evaluator.readRecord };
+    return { ...description, warnings: await findApplicationWarnings(warningInput, warningCodes) };
   };
 }
 
@@ -114,19 +98,16 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
  * register a declaration, before anybody could see a warning. So the warning stays until the record's next step.
  */
 async function findDeclarationWarnings(
-  { reader, ruleBook, profiles, loadSecrets, duplicateIndex }: ReadContext,
+  context: ReadContext,
   { register, number, state, step }: RegisterApplication,
 ): Promise<Pick<ApplicationSummary, "warnings">> {
-  const { rules } = ruleBook.current(register);
+  const { rules } = context.ruleBook.current(register);
   const rule = rules.steps[step.name];
   if (state !== "registered" || rule?.to === undefined) return {};
-  if ((await profiles.readParsed(register)).states[rule.to]?.next === undefined) return {};
-  const [record] = await reader.readIntactRecords(register, [step.record]);
+  if ((await context.profiles.readParsed(register)).states[rule.to]?.next === undefined) return {};
+  const [record] = await context.reader.readIntactRecords(register, [step.record]);
   if (record?.version !== step.version + 1) return {};
-  const warnings = await findDuplicates(
-    { applicationNumber: number, rules, step, reader, secrets: loadSecrets, duplicateIndex },
-    record,
-  );
+  const warnings = await findDuplicates({ context, rules, number, step }, record);
   return warnings.length === 0 ? {} : { warnings };
 }
 
@@ -186,7 +167,7 @@ async function readPendingObjections(
 function describeLedgerWait(
   { ledgers }: ReadContext,
   rules: Rules,
-  { number, state, step }: Parameters<DescribeApplication>[0],
+  { number, state, step }: RegisterApplication,
   { reason }: Partial<Pick<ApplicationState, "reason">>,
 ): Partial<Pick<ApplicationState, "ledgerWait" | "message">> {
   const { rules: waitingRules, wait } = ledgers.waitOf(rules.register) ?? {};
