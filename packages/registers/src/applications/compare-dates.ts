@@ -6,15 +6,18 @@ import {
   isComparisonMet,
   isDateOperand,
   type LocalizedText,
+  lateKind,
   localize,
   parseStepName,
+  printsMark,
+  profileLabelOf,
   stateOfOperand,
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isDay, type RecordState, type Rules, type Step, valuesIn } from "@attestry/core/register";
+import type { Refusal } from "../model/register-kind.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { templateComparisonsFor } from "../store/state/templates.ts";
-import { findLateRefusals } from "./late-registration.ts";
 
 export interface NamedComparison extends Comparison {
   readonly name: string;
@@ -66,7 +69,7 @@ export async function findBrokenComparisons(
   context: ReadContext,
   rules: Rules,
   comparedStep: ComparedStep,
-): Promise<Readonly<Record<"refusals" | "questions", Pick<NamedComparison, "name" | "text">[]>>> {
+): Promise<Readonly<Record<"refusals" | "questions", Refusal[]>>> {
   const { step } = comparedStep;
   const nextState = rules.steps[step.name]?.to ?? "";
   const changedOperands = [...valuesIn(step.change).map(({ name }) => name), `state ${nextState}`];
@@ -80,7 +83,7 @@ export async function findBrokenComparisons(
     isRecordHidden && !isFromOfficial
       ? []
       : [
-          ...(await findLateRefusals(context, rules, step, suppliedValues)),
+          ...(await findLateRefusals(context, rules, comparedStep)),
           ...(await context.kindOf(rules.register).findRefusals(context, rules, step, suppliedValues)),
         ];
   const broken = comparisons.filter((comparison) => isBroken(comparison, values, context.timeZone));
@@ -90,26 +93,61 @@ export async function findBrokenComparisons(
   };
 }
 
+/**
+ * Keeps a late birth out of the ordinary step, where the rules mark a late registration on certificates. A step that an
+ * entry `late` would stop is refused if more than a field's `late` days have passed since its date.
+ */
+async function findLateRefusals(context: ReadContext, rules: Rules, comparedStep: ComparedStep): Promise<Refusal[]> {
+  const { step } = comparedStep;
+  const { stops = [] } = rules.entries[lateKind] ?? {};
+  if (!printsMark(rules, lateKind) || stops === "all" || !stops.includes(step.name)) return [];
+  const record = await context.reader.readRecord(step.register, step.record);
+  const dates = await readValuesAfterStep(context, comparedStep, record, (name) => Boolean(rules.fields[name]?.late));
+  const today = Date.parse(formatLocalDay(context.now(), context.timeZone ?? "UTC"));
+  const profile = await context.profiles.readParsed(step.register);
+  const [lateStep = ""] =
+    Object.entries(rules.steps).find(([, { change }]) => change.includes(`end ${lateKind}`)) ?? [];
+  const labelOf = (language: string): string => profileLabelOf(profile, "steps", lateStep, language);
+  return [...dates].flatMap(([name, day = ""]) => {
+    const days = rules.fields[name]?.late ?? 0;
+    if (!(today - Date.parse(day) > days * 86_400_000)) return [];
+    const text = {
+      en: `More than ${days} days have passed since the birth. Apply for “${labelOf("en")}” (${lateStep}) instead, with evidence. It also needs a senior officer.`,
+      es: `Han pasado más de ${days} días desde el nacimiento. Solicite “${labelOf("es")}” (${lateStep}), con pruebas. También la debe aprobar un funcionario superior.`,
+    };
+    return { name: lateKind, text };
+  });
+}
+
+/** By name, the values that the selected fields would have after the step. */
+async function readValuesAfterStep(
+  context: ReadContext,
+  { step, suppliedValues }: ComparedStep,
+  record: RecordState | undefined,
+  isSelected: (field: string) => boolean,
+): Promise<Map<string, string | undefined>> {
+  const fields = [...(record?.fields ?? []), ...valuesIn(step.change)].filter(({ name }) => isSelected(name));
+  const findOpening = await (await context.loadSecrets()).decryptAll(
+    fields.map(({ digest }) => digest).filter((digest) => !suppliedValues?.has(digest)),
+    suppliedValues === undefined ? { register: step.register, number: step.at.number } : undefined,
+    record === undefined ? [] : [record],
+  );
+  return new Map(fields.map(({ name, digest }) => [name, suppliedValues?.get(digest) ?? findOpening(digest)?.value]));
+}
+
 async function readOperands(
   context: ReadContext,
   rules: Rules,
-  { step, suppliedValues, isRecordHidden }: ComparedStep,
+  comparedStep: ComparedStep,
   operands: readonly string[],
 ): Promise<OperandValues> {
-  const values = new Map<string, string | number | undefined>();
-  if (operands.length === 0) return values;
-  const { register } = step;
-  const record = isRecordHidden ? undefined : await context.reader.readRecord(register, step.record);
-  const records: RecordState[] = record === undefined ? [] : [record];
-  const fields = [...(record?.fields ?? []), ...valuesIn(step.change)].filter(({ name }) => operands.includes(name));
-  const findOpening = await (await context.loadSecrets()).decryptAll(
-    fields.map(({ digest }) => digest).filter((digest) => !suppliedValues?.has(digest)),
-    suppliedValues === undefined ? { register, number: step.at.number } : undefined,
-    records,
-  );
-  for (const { name, digest } of fields) values.set(name, suppliedValues?.get(digest) ?? findOpening(digest)?.value);
+  if (operands.length === 0) return new Map();
+  const { step, isRecordHidden } = comparedStep;
+  const record = isRecordHidden ? undefined : await context.reader.readRecord(step.register, step.record);
+  const fieldValues = await readValuesAfterStep(context, comparedStep, record, (name) => operands.includes(name));
+  const values = new Map<string, string | number | undefined>(fieldValues);
   const needsHistory = record !== undefined && operands.some((operand) => stateOfOperand(operand) !== undefined);
-  const history = needsHistory ? await context.reader.readSteps(register, step.record) : [];
+  const history = needsHistory ? await context.reader.readSteps(step.register, step.record) : [];
   const entries = history.map(({ parsedStep, registeredStep }) => ({
     name: parsedStep.name,
     time: registeredStep.entered,
