@@ -121,11 +121,8 @@ export async function advanceInIsolation(tx: WriteLock, application: RegisterApp
     if (status === "underway") return { application };
     if (status !== "void") return registerStep(tx, rules, application, status);
   }
-  const {
-    approvals,
-    decision: decisionByClock,
-    enteredAt,
-  } = await evaluateWithNotary(tx, rules, application, tx.now());
+  const enteredAt = tx.now();
+  const { approvals, decision: decisionByClock } = await evaluateWithNotary(tx, rules, application, enteredAt);
   const decideAt = async (time: number): Promise<Decision> =>
     (await evaluateWithNotary(tx, rules, application, time)).decision;
   const decision = await decideOnConfirmedTime(tx, step, decisionByClock, decideAt);
@@ -225,7 +222,6 @@ export async function resolveSubmitted(tx: WriteLock, register: string): Promise
 interface Evaluation {
   readonly approvals: readonly WrittenApproval[];
   readonly decision: Decision;
-  readonly enteredAt: number;
 }
 
 /** Evaluates the application. The notary adds its own approval if that is the only one missing. */
@@ -240,17 +236,13 @@ async function evaluateWithNotary(
   const evaluator = createEvaluator({ ...context, now: () => enteredAt }, rules);
   const decision = await evaluator.evaluate(step, approvalInput);
   const needsNotary = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
-  if (!needsNotary) return { approvals, decision, enteredAt };
+  if (!needsNotary) return { approvals, decision };
   const decisionWithNotary = await evaluator.evaluate(step, {
     ...approvalInput,
     approvals: [...approvalInput.approvals, context.notaryParty],
   });
-  if (decisionWithNotary.decision !== "register") return { approvals, decision, enteredAt };
-  return {
-    approvals: [...approvals, await approveAsNotary(context, application)],
-    decision: decisionWithNotary,
-    enteredAt,
-  };
+  if (decisionWithNotary.decision !== "register") return { approvals, decision };
+  return { approvals: [...approvals, await approveAsNotary(context, application)], decision: decisionWithNotary };
 }
 
 function toLedgerRequest(

@@ -202,6 +202,7 @@ export async function approveApplication(
   const { step, bytes } = pendingApplication;
   const { rules } = context.ruleBook.current(register);
   const approval = readApproval(writtenApproval);
+  const party = partyOf(approval.key);
   await checkApproval(pendingApplication, approval, rules);
   if (
     step.ledger !== undefined &&
@@ -215,13 +216,8 @@ export async function approveApplication(
   await checkNoLedgerMismatch(context, step);
   await evictUnlisted(context);
   const outcome = await context.transact(async (tx) => {
-    await checkNotRemoved(tx, step, partyOf(approval.key));
-    const application = await withAnswer(
-      tx,
-      await requireUndecided(tx, register, number),
-      partyOf(approval.key),
-      answer,
-    );
+    await checkNotRemoved(tx, step, party);
+    const application = await withAnswer(tx, await requireUndecided(tx, register, number), party, answer);
     return advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
   }, step);
   if (outcome.application.state === "submitted") {

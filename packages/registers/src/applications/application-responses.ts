@@ -116,8 +116,11 @@ export const refuseAsParty: Respond = defineResponse("refusal", async (tx, appli
 export const withdrawAsParty: Respond = defineResponse("withdrawal", async (tx, application, party, response) => {
   if (party === application.step.applicant) return withdrawApplication(tx, application, response.reason);
   await checkMayWithdraw(tx, application, party, response);
-  if (await resolveObjection(tx, application, party, response.reason)) return advanceApplication(tx, application);
-  throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
+  const objection = await findObjection(tx, application, party);
+  if (objection === undefined)
+    throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
+  await tx.putObjection({ ...objection, settled: response.reason });
+  return advanceApplication(tx, application);
 });
 
 async function withdrawApplication(
@@ -218,10 +221,11 @@ export function dismissObjection(
 ): Promise<ApplicationOutcome> {
   return context.transact(async (tx) => {
     const application = await requireUndecided(tx, register, number);
-    if ((await findObjection(tx, application, party)) === undefined)
+    const objection = await findObjection(tx, application, party);
+    if (objection === undefined)
       throw new AttestryError("NOT_FOUND", `Application ${number} has no objection signed with that key.`);
     await logAction();
-    await resolveObjection(tx, application, party, reason);
+    await tx.putObjection({ ...objection, settled: reason });
     return advanceApplication(tx, application);
   });
 }
@@ -254,16 +258,4 @@ async function findObjection(
   return (await reader.listObjections(register, number)).find(
     (objection) => objection.party === party && objection.settled === undefined,
   );
-}
-
-async function resolveObjection(
-  tx: WriteLock,
-  application: RegisterApplication,
-  party: RegisterParty,
-  reason: string,
-): Promise<boolean> {
-  const objection = await findObjection(tx, application, party);
-  if (objection === undefined) return false;
-  await tx.putObjection({ ...objection, settled: reason });
-  return true;
 }

@@ -69,9 +69,12 @@ export function acceptCourtOrder(
     await tx.putOrder(storedOrder);
     const applications: ApplicationOutcome[] = [];
     for (const { step, values } of drafts) {
-      const earlierOutcome = await findEarlierApplication(tx, storedOrder, step);
-      if (earlierOutcome !== undefined) {
-        applications.push(earlierOutcome);
+      // An order is carried out only once.
+      const earlier = (await readApplicationsOf(tx, storedOrder)).find(
+        (application) => application.state !== "refused" && changeKeyOf(application.step) === changeKeyOf(step),
+      );
+      if (earlier !== undefined) {
+        applications.push({ application: earlier });
         continue;
       }
       const version = (await reader.readRecord(register, step.record))?.version ?? 0;
@@ -84,22 +87,14 @@ export function acceptCourtOrder(
   });
 }
 
-/** Finds an earlier application under this order that was not refused, so that an order is carried out only once. */
-async function findEarlierApplication(
-  context: ReadContext,
-  { register, applications }: StoredOrder,
-  requestedStep: Step,
-): Promise<ApplicationOutcome | undefined> {
-  const earlierApplications = await Promise.all(
-    applications.map((number) => context.reader.readApplication(register, number)),
-  );
-  const found = earlierApplications.find((application) => {
-    if (application === undefined || application.state === "refused") return false;
-    const { record, change } = application.step;
-    return record === requestedStep.record && changeHash(change) === changeHash(requestedStep.change);
-  });
-  return found && { application: found };
+/** The applications that were made under the order, oldest first. */
+async function readApplicationsOf({ reader }: ReadContext, order: StoredOrder): Promise<RegisterApplication[]> {
+  const applications = order.applications.map((number) => reader.readApplication(order.register, number));
+  return (await Promise.all(applications)).filter((application) => application !== undefined);
 }
+
+/** Equal for two steps that make the same change to the same record. */
+const changeKeyOf = ({ change, record }: Step): string => `${changeHash(change)} ${record}`;
 
 /** @throws NOT_FOUND */
 export async function readOrder(context: ReadContext, register: string, number: string): Promise<CourtOrder> {
@@ -116,13 +111,8 @@ export async function listUnregisteredApplications(
   register: string,
   number: string,
 ): Promise<RegisterApplication[]> {
-  const { applications: numbers } = await requireOrder(context, register, number);
-  const applications = await Promise.all(numbers.map((one) => context.reader.readApplication(register, one)));
-  const newestByChange = new Map(
-    applications
-      .filter((application) => application !== undefined)
-      .map((application) => [`${changeHash(application.step.change)} ${application.record}`, application]),
-  );
+  const applications = await readApplicationsOf(context, await requireOrder(context, register, number));
+  const newestByChange = new Map(applications.map((application) => [changeKeyOf(application.step), application]));
   const unregistered = [...newestByChange.values()].filter(({ state }) => state !== "registered");
   // Somebody else may have applied for the same change, and so carried the order out.
   const isCarriedOut = await Promise.all(
