@@ -9,7 +9,6 @@ import { AttestryError, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import { startOutbox } from "@attestry/core/internal/outbox";
-import { partiesOf } from "@attestry/core/register";
 import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
 import {
   encodeWebhookSecret,
@@ -23,9 +22,11 @@ import { countRows, selectRows } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
 import type { Viewer } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
+import { isRecordParty } from "../records/audience/viewer-grants.ts";
+import { requireRecord } from "../records/require-record.ts";
 import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store/register-store.ts";
 import { alertCheckWindowSeconds, followTargetsOf, newsOf, sentAlertSealContentOf } from "../store/state/due-alerts.ts";
-import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
+import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { followsAny, wholeRegisterTarget } from "../store/state/subscriptions.ts";
 import {
   claimDelivery,
@@ -104,14 +105,10 @@ export function createWebhookAlerts({
   let lastCleanupAt = now();
   let hasLoadedNames = false;
 
-  function checkLimits(readContext: ReadContext, request: SubscriptionRequest): Promise<void> {
-    const listFollowerUrls = async (register: string, record: string): Promise<string[]> =>
-      (await readContext.reader.listSubscriptions(register, record)).map(({ url }) => url);
-    return checkWebhookLimits(
-      { listFollowerUrls, countFollows: () => countRows(store, "follows") },
-      context.strangerQuota.limits,
-      request,
-    );
+  async function checkLimits(readContext: ReadContext, register: string, target: string, request: SubscriptionRequest) {
+    const urls = (await readContext.reader.listSubscriptions(register, target)).map(({ url }) => url);
+    const countAll = (): Promise<number> => countRows(store, "follows");
+    await checkWebhookLimits({ urls, countAll }, context.strangerQuota.limits, request);
   }
 
   /**
@@ -237,13 +234,11 @@ export function createWebhookAlerts({
   return {
     async follow(register, url, record, viewer = anonymousViewer, clientIp) {
       checkSeesAllNews(createRegisterView(context, register, anonymousViewer));
-      const followedRecord = record === undefined ? undefined : await reader.readRecord(register, record);
-      if (record !== undefined && followedRecord === undefined) throw recordNotFoundError(register, record);
-      const isHolder =
-        followedRecord !== undefined && viewer.parties.some((party) => partiesOf(followedRecord).has(party));
+      const followedRecords = record === undefined ? [] : [await requireRecord(context, register, record)];
       if (!URL.canParse(url)) throw new AttestryError("MALFORMED_REQUEST", "That is not an address like https://….");
-      const subscription = { register, record, url, isEntitled: isHolder || viewer.roles.length > 0 };
-      await checkLimits(context, subscription);
+      const target = record ?? wholeRegisterTarget;
+      const subscription = { url, isEntitled: isRecordParty(viewer, followedRecords) || viewer.roles.length > 0 };
+      await checkLimits(context, register, target, subscription);
       const id = encodeBase64Url(randomBytes(16));
       const challenge = encodeBase64Url(randomBytes(16));
       const { status, text } = await postMessage(url, id, id, {
@@ -259,14 +254,12 @@ export function createWebhookAlerts({
       }
       await context.transact(async (tx) => {
         // Other subscriptions may have been added during the challenge.
-        await checkLimits(tx, subscription);
+        await checkLimits(tx, register, target, subscription);
         if (!subscription.isEntitled && !tx.strangerQuota.admitSubscription(register, clientIp)) {
           const message = "Too many subscriptions were made today. Try again in an hour, or use the feed.";
           throw new AttestryError("POLICY_TOO_LARGE", message);
         }
-        await tx.addSubscriptions(register, [
-          { follow: { id, url, time: now() }, records: [record ?? wholeRegisterTarget] },
-        ]);
+        await tx.addSubscriptions(register, [{ follow: { id, url, time: now() }, records: [target] }]);
       });
       return { id, secret: encodeWebhookSecret(await secretOf(id)) };
     },

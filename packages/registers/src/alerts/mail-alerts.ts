@@ -18,10 +18,11 @@ import type { Viewer } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isOfficial } from "../records/audience/viewer-grants.ts";
 import { findRecordsOfParties } from "../records/find-own-records.ts";
+import { requireRecord } from "../records/require-record.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { readActingRules } from "../store/state/agreed-rules.ts";
 import { readProfile } from "../store/state/profile-store.ts";
-import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
+import type { WriteLock } from "../store/state/register-context.ts";
 import { wholeRegisterTarget } from "../store/state/subscriptions.ts";
 import { partyTargetOf } from "../store/tables/stored-types.ts";
 import { checkSeesAllNews } from "../views/list-queries.ts";
@@ -164,8 +165,7 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
       else if (number === undefined && parties.length === 0)
         throw new AttestryError("POLICY_UNAUTHORISED", "Name a record, or show a pass.");
       if (number !== undefined) checkSeesAllNews(createRegisterView(context, register, anonymousViewer));
-      if (number !== undefined && (await reader.readRecord(register, number)) === undefined)
-        throw recordNotFoundError(register, number);
+      if (number !== undefined) await requireRecord(context, register, number);
       // A holder or an official has a separate limit for the address, so that a stranger cannot use it up.
       const knownParty = (await findKnownParty(context, register, parties)) ?? "";
       addressLimiter.consume(knownParty + hashInbox(address), 1);

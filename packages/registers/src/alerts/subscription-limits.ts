@@ -4,21 +4,15 @@ import { AttestryError } from "@attestry/core";
 import type { StrangerLimits } from "../store/state/stranger-quota.ts";
 
 export interface SubscriptionRequest {
-  readonly register: string;
-  /** The record to follow; undefined to follow the whole register. */
-  readonly record: string | undefined;
   readonly url: string;
   /** Whether the request is from staff, or from somebody whose pass proves a right in the record. */
   readonly isEntitled: boolean;
 }
 
-interface FollowerSource {
-  countFollows(): Promise<number>;
-  /**
-   * The URLs that are subscribed to a record.
-   * @param record empty for the whole register
-   */
-  listFollowerUrls(register: string, record: string): Promise<string[]>;
+interface ExistingSubscriptions {
+  /** The URLs that follow the same record, or else the whole register. */
+  readonly urls: readonly string[];
+  countAll(): Promise<number>;
 }
 
 /**
@@ -28,13 +22,11 @@ interface FollowerSource {
  * @throws CONFLICT_EXISTS when the address is subscribed already, POLICY_TOO_LARGE
  */
 export async function checkWebhookLimits(
-  source: FollowerSource,
+  existing: ExistingSubscriptions,
   limits: StrangerLimits,
-  { register, record, url, isEntitled }: SubscriptionRequest,
+  { url, isEntitled }: SubscriptionRequest,
 ): Promise<void> {
-  const followers = (await source.listFollowerUrls(register, record ?? "")).flatMap(
-    (followerUrl) => URL.parse(followerUrl) ?? [],
-  );
+  const followers = existing.urls.flatMap((followerUrl) => URL.parse(followerUrl) ?? []);
   const requestedUrl = new URL(url);
   if (followers.some((followerUrl) => addressOf(followerUrl) === addressOf(requestedUrl)))
     throw new AttestryError(
@@ -42,7 +34,7 @@ export async function checkWebhookLimits(
       "That address is subscribed already. To get a new secret, end the subscription, or answer a message with 410.",
     );
   if (isEntitled || !followers.some((followerUrl) => siteOf(followerUrl) === siteOf(requestedUrl))) return;
-  if (followers.length < limits.maxWebhooksPerRecord && (await source.countFollows()) < limits.maxWebhooks) return;
+  if (followers.length < limits.maxWebhooksPerRecord && (await existing.countAll()) < limits.maxWebhooks) return;
   const message = `There are too many subscriptions, and ${siteOf(requestedUrl)} has one for this already. Use another site, or the feed.`;
   throw new AttestryError("POLICY_TOO_LARGE", message);
 }

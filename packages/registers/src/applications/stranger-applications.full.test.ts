@@ -284,9 +284,9 @@ test("a URL can subscribe only once, and a flood from one site does not shut out
   const flood = ["https://a.flood.example/1", "https://b.flood.example/2", "https://flood.co.uk/"];
   const check = (url: string, all: number, maxWebhooksPerRecord = 1000, isEntitled = false) =>
     checkWebhookLimits(
-      { listFollowerUrls: async () => flood, countFollows: async () => all },
+      { urls: flood, countAll: async () => all },
       { ...defaultStrangerLimits, maxWebhooksPerRecord },
-      { register: "land", record: "1", url, isEntitled },
+      { url, isEntitled },
     );
   await assert.rejects(check("https://A.flood.example:443/1#again", 3), { code: "CONFLICT_EXISTS" });
   await check("https://c.flood.example/", 3);

@@ -20,27 +20,13 @@ import { parseOutline } from "../fields/map-cells.ts";
 import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
-import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
 import { readShownSteps } from "./audience/sealed-original.ts";
 import { describeFreezes } from "./freezes.ts";
 import { describeDecidedBy, describeLedgerStatus } from "./ledger-status.ts";
 import { textField } from "./mentions.ts";
 import { hasExpired } from "./record-expiry.ts";
 import { describeChanges } from "./record-history.ts";
-
-/**
- * Describes all parts of a record, for extracts and credentials.
- * @throws NOT_FOUND, and the errors of `describeRecord`
- */
-export async function describeWholeRecord(
-  context: ReadContext,
-  register: string,
-  number: string,
-): Promise<RegisterRecord> {
-  const record = await context.reader.readRecord(register, number);
-  if (record === undefined) throw recordNotFoundError(register, number);
-  return describeRecord(context, record, ["all"]);
-}
 
 /** Describes a record, without its pending applications. @throws FATAL_CORRUPT, UNAVAILABLE_* */
 export async function describeRecord(

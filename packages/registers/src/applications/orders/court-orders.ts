@@ -18,10 +18,11 @@ import {
   type Step,
 } from "@attestry/core/register";
 import { findStorageFault } from "../../fields/field-faults.ts";
+import { requireRecord } from "../../records/require-record.ts";
 import type { StoredApproval, StoredOrder } from "../../store/register-store.ts";
 import { withoutRemovedOfficials } from "../../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
-import { type ReadContext, type RegisterContext, recordNotFoundError } from "../../store/state/register-context.ts";
+import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
 import { type ApplicationOutcome, reevaluatePending } from "../advance-application.ts";
 import { applyAsNotary } from "../application-actions.ts";
 import { listOrdersOn, stateOfOrder } from "../orders-in-force.ts";
@@ -57,8 +58,7 @@ export function acceptCourtOrder(
     // Checked before the order is stored, since storing uses up its number.
     for (const { step } of drafts) {
       const opensRecord = rules.steps[step.name]?.from.includes("none") === true;
-      if (!opensRecord && (await reader.readRecord(register, step.record)) === undefined)
-        throw recordNotFoundError(register, step.record);
+      if (!opensRecord) await requireRecord(tx, register, step.record);
     }
     const existingOrder = await reader.readOrder(register, order.number);
     if (existingOrder !== undefined && encodeHex(sha256(existingOrder.body)) !== encodeHex(sha256(newOrder.order)))

@@ -6,12 +6,13 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type RecordState, recordSubject } from "@attestry/core/register";
 import type { RegisteredEvent } from "@attestry/notary/internal/access";
 import type { Notary } from "@attestry/notary/internal/notary";
-import { type RegisterContext, recordNotFoundError, type WriteLock } from "../../store/state/register-context.ts";
+import type { RegisterContext, WriteLock } from "../../store/state/register-context.ts";
 import { maySealOriginals } from "../audience/sealed-original.ts";
 import { isUnderReview } from "../audience/withdrawals.ts";
-import { describeWholeRecord } from "../describe-record.ts";
+import { describeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
+import { requireRecord } from "../require-record.ts";
 import { readVoidingOrder } from "../voiding-order.ts";
 import { ageClaimsOf, listClaimedAges } from "./age-claims.ts";
 import { checkInForce } from "./issue-extract.ts";
@@ -39,10 +40,10 @@ export function issueRecordCredential(
 ): Promise<IssuedCredential> {
   return context.transact(async (tx) => {
     const { rules } = tx.ruleBook.current(register);
-    const record = tx.kindOf(register).withoutHiddenNames(await describeWholeRecord(tx, register, number));
+    const storedRecord = await requireRecord(tx, register, number);
+    const record = tx.kindOf(register).withoutHiddenNames(await describeRecord(tx, storedRecord, ["all"]));
     checkInForce(rules, record);
-    for (const storedRecord of await tx.reader.readRecords(register, [number]))
-      await checkCurrentOnLedger(tx, storedRecord);
+    await checkCurrentOnLedger(tx, storedRecord);
     const { version } = record;
     const metadata = { register, record: number, version, issuer: baseUrl, issuedAt: tx.now(), holderKey };
     const today = formatLocalDay(metadata.issuedAt, context.timeZone ?? "UTC");
@@ -55,7 +56,7 @@ export function issueRecordCredential(
       ...ageClaimsOf(record, listClaimedAges(rules), today),
     ];
     const credential = await issueCredential({ ...metadata, claims }, tx.issuer.signer);
-    const { index } = await registerCredential(tx, record, credential);
+    const { index } = await registerCredential(tx, storedRecord, credential);
     return { credential, proof: await notary.proofFile(index) };
   });
 }
@@ -66,11 +67,10 @@ export function issueRecordCredential(
  */
 export async function registerCredential(
   tx: WriteLock,
-  { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
+  record: RecordState,
   credential: string,
 ): Promise<RegisteredEvent> {
-  const record = await tx.reader.readRecord(register, number);
-  if (record === undefined) throw recordNotFoundError(register, number);
+  const { register, number, version } = record;
   if ((await readVoidingOrder(tx, record)) !== undefined)
     throw new AttestryError("POLICY_FORBIDDEN", `${number} is void: no credentials are issued for it.`);
   if (await isUnderReview(tx, record))

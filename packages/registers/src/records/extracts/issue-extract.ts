@@ -43,20 +43,16 @@ import {
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { ExtractLists } from "../../model/register-kind.ts";
 import type { Secrets } from "../../store/secrets/secrets.ts";
-import {
-  type ReadContext,
-  type RegisterContext,
-  recordNotFoundError,
-  type WriteLock,
-} from "../../store/state/register-context.ts";
+import type { ReadContext, RegisterContext, WriteLock } from "../../store/state/register-context.ts";
 import { hasSealedOriginal } from "../audience/sealed-original.ts";
 import { checkNotWithdrawn, isUnderReview } from "../audience/withdrawals.ts";
-import { describeWholeRecord } from "../describe-record.ts";
+import { describeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
 import { hasExpired } from "../record-expiry.ts";
 import { findRecoveryRemarks } from "../recovery/read-recoveries.ts";
 import { readRelatedSteps } from "../related-steps.ts";
+import { requireRecord } from "../require-record.ts";
 import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
 import { type PendingBlock, proveOnLedger } from "./ledger-proof.ts";
 import { laterDigestOf, listDigestOf } from "./list-digest.ts";
@@ -78,7 +74,7 @@ export interface IssuedExtract {
   readonly proof: Uint8Array;
 }
 
-/** What an extract lists of other records. */
+/** An extract before it is registered and sealed. */
 interface RenderedExtract {
   readonly pdf: Uint8Array;
   readonly shownRecord: RegisterRecord;
@@ -111,8 +107,7 @@ export async function issueExtract(
     const shownRecord = kind.withoutHiddenNames(record);
     const rendered = await renderExtract(context, shownRecord, lists, options);
     const issued = await context.transact(async (tx) => {
-      const storedRecord = await tx.reader.readRecord(register, number);
-      if (storedRecord === undefined) throw recordNotFoundError(register, number);
+      const storedRecord = await requireRecord(tx, register, number);
       const isExpirySame = (await hasExpired(tx, storedRecord)) === (record.state === expiredState);
       const isReviewSame = (await isUnderReview(tx, storedRecord)) === (record.isUnderReview === true);
       return isExpirySame && isReviewSame && storedRecord.version === record.version
@@ -133,10 +128,9 @@ export async function issueExtract(
 
 /** @throws NOT_FOUND, POLICY_FORBIDDEN for a removed record */
 async function describeForStaff(context: ReadContext, register: string, number: string): Promise<RegisterRecord> {
-  const record = await context.reader.readRecord(register, number);
-  if (record === undefined) throw recordNotFoundError(register, number);
+  const record = await requireRecord(context, register, number);
   await checkNotWithdrawn(context, record, true);
-  const description = await describeWholeRecord(context, register, number);
+  const description = await describeRecord(context, record, ["all"]);
   return { ...description, ...((await isUnderReview(context, record)) && { isUnderReview: true }) };
 }
 
@@ -245,7 +239,7 @@ async function registerExtract(
   record: RecordState,
   description: RegisterRecord,
   { pdf, shownRecord, factsDigest, listDigest }: RenderedExtract,
-  { notary, describeRecord }: IssueExtractOptions,
+  { notary, describeRecord: describeOwnRecord }: IssueExtractOptions,
 ): Promise<IssuedExtract | PendingBlock> {
   const { reader, issuer } = tx;
   const { register, number, version } = record;
@@ -295,7 +289,7 @@ async function registerExtract(
   const sealedPdf = sealPdf(pdf, await registerAndProve(pdf, printedValues));
   return {
     pdf: sealedPdf,
-    proof: await registerAndProve(sealedPdf, describeRecord === undefined ? allValues : printedValues),
+    proof: await registerAndProve(sealedPdf, describeOwnRecord === undefined ? allValues : printedValues),
   };
 }
 
