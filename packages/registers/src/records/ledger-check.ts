@@ -25,11 +25,6 @@ export function reportLedgerMismatch({ issuer }: ReadContext, record: RecordRef)
   issuer.notaryState.log.mismatches.report(ledgerItemOf(record));
 }
 
-/** Whether any record of the register is known to differ from its ledger. */
-export function hasLedgerMismatch({ issuer }: ReadContext, register: string): boolean {
-  return issuer.notaryState.log.mismatches.has({ part: ledgerPart, register });
-}
-
 export function clearLedgerMismatch({ issuer }: ReadContext, record: RecordRef): void {
   issuer.notaryState.log.mismatches.clear(ledgerItemOf(record));
 }

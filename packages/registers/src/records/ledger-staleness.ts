@@ -3,8 +3,9 @@ import { isAttestryError, type Statement } from "@attestry/core";
 import { credentialContentType } from "@attestry/core/credential";
 import type { RecordName } from "@attestry/core/map";
 import { ledgerName } from "@attestry/core/register";
+import { ledgerPart } from "@attestry/notary/internal/map";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { compareWithLedger, hasLedgerMismatch, isConfirmedByLedger } from "./ledger-check.ts";
+import { compareWithLedger, isConfirmedByLedger } from "./ledger-check.ts";
 
 const differsMessage = "The register's ledger has steps that this notary lacks.";
 const unreachableMessage = "The register's ledger cannot be asked, and may have later steps.";
@@ -52,6 +53,6 @@ function recordOfDocument({ contentType, subject }: Statement): RecordName | und
  * Why a register's searches and lists may be stale, if a mismatch with its ledger was found at start-up or by a later
  * request.
  */
-export function findRegisterStaleReason(context: ReadContext, register: string): string | undefined {
-  return hasLedgerMismatch(context, register) ? differsMessage : undefined;
+export function findRegisterStaleReason({ issuer }: ReadContext, register: string): string | undefined {
+  return issuer.notaryState.log.mismatches.has({ part: ledgerPart, register }) ? differsMessage : undefined;
 }

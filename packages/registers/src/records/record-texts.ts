@@ -1,8 +1,17 @@
 /** The names and values by which people recognize a record, as far as the viewer may see them. */
-import { type Grants, isGranted, partiesOf, type RecordState, type RegisterParty } from "@attestry/core/register";
+import {
+  type Grants,
+  isGranted,
+  partiesOf,
+  partyOf,
+  type RecordState,
+  type RegisterParty,
+} from "@attestry/core/register";
 import { isFieldGranted } from "../fields/place-fields.ts";
 import { holdsName, nameHashesOf, searchableFieldsOf } from "../fields/search-words.ts";
+import { importedHashesOf } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { readRelatedSteps } from "./related-steps.ts";
 
 export interface RecordTexts {
   readonly names: ReadonlyMap<RegisterParty, string>;
@@ -48,4 +57,29 @@ export async function decryptRecordTexts(
     ),
     fieldValues: readValues(grantedDigestsOf(record), (field) => isFieldGranted(record, field, grants)),
   });
+}
+
+/**
+ * The names that may be shown for a record's parties. Anybody can copy a party or a hash from another record into a
+ * step, so a name counts only if it was given for this record or a predecessor: imported, sent with an application, or
+ * that of a key which has signed one of the steps.
+ * @param viewerParties the reader's keys, whose names they may always see
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function decryptSuppliedNames(
+  context: ReadContext,
+  record: RecordState,
+  viewerParties: readonly RegisterParty[],
+): Promise<ReadonlyMap<RegisterParty, string>> {
+  const { reader } = context;
+  const steps = await readRelatedSteps(reader, record);
+  const hashes = await Promise.all(
+    steps.map(async ({ number, isImported, parsedStep, registeredStep }) => {
+      if (isImported) return importedHashesOf(parsedStep.change);
+      const { supplied = [] } = (await reader.readApplication(record.register, number)) ?? {};
+      return [...supplied, ...registeredStep.approvals.map(({ key }) => partyOf(key))];
+    }),
+  );
+  const allowedHashes = new Set([...viewerParties, ...hashes.flat()]);
+  return (await decryptRecordTexts(context, [record], ["names"], (hash) => allowedHashes.has(hash)))(record).names;
 }

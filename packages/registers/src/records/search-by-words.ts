@@ -3,7 +3,7 @@
 import type { FoundRecord } from "@attestry/core/client";
 import { searchableFieldsOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { isGranted, partiesOf, type RecordState, type RegisterParty, recordsOf } from "@attestry/core/register";
+import { isGranted, type RecordState, recordsOf } from "@attestry/core/register";
 import { isSameNumber } from "../fields/names/identifiers.ts";
 import { matchParcel, shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
 import { numberWordsOf, searchableFields } from "../fields/search-words.ts";
@@ -198,31 +198,4 @@ function matchesFilter(
       isMatch(parsedStep.name, kindAndDay.day ?? formatLocalDay(registeredStep.entered, timeZone ?? "UTC")),
     )
   );
-}
-
-/**
- * The records in which these keys have a share or an entry, sorted by number. While `isComplete` is false, the index is
- * still being built, and records in which they have only an entry may be missing.
- */
-export async function findRecordsByPartyKeys(
-  context: ReadContext,
-  register: string,
-  parties: readonly RegisterParty[],
-  limit: number,
-): Promise<{ readonly records: RecordState[]; readonly isComplete: boolean }> {
-  const { reader, searchIndex } = context;
-  const isComplete = await searchIndex.catchUp();
-  const { knownItems: heldNumbers } = await reader.findRecords(
-    register,
-    parties.map((party) => `party:${party}`),
-    limit,
-  );
-  const candidates = new Set(heldNumbers);
-  const keyCondition = parties.map((party) => exactRange(indexKeyOf(register, "key", party)));
-  for await (const numbers of findCandidates(context, [keyCondition])) {
-    for (const number of numbers) candidates.add(number);
-    if (candidates.size >= heldNumbers.length + limit) break;
-  }
-  const records = await reader.readIntactRecords(register, [...candidates].sort().slice(0, limit));
-  return { records: records.filter((record) => parties.some((party) => partiesOf(record).has(party))), isComplete };
 }

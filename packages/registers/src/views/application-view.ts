@@ -5,6 +5,7 @@ import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attes
 import { canHideRecords, findRequiredApprovers } from "@attestry/core/internal/register";
 import {
   coversDecisions,
+  encodeStep,
   type Grants,
   hashesIn,
   isGranted,
@@ -23,13 +24,13 @@ import type { Viewer } from "../model/viewer.ts";
 import { hasApplicantText, knownPartiesOf } from "../records/audience/applicant-text.ts";
 import { readHiddenValues } from "../records/audience/former-values.ts";
 import { readRecordsForRights } from "../records/audience/hide-damage.ts";
-import { decidesNextStep } from "../records/audience/next-step.ts";
-import { encodePlaceholderStep, placeholderParty } from "../records/audience/placeholder-step.ts";
+import { placeholderParty, toPlaceholderStep } from "../records/audience/placeholder-step.ts";
 import { readVisibility } from "../records/audience/read-visibility.ts";
 import { readRecordsBeforeStep } from "../records/audience/records-before-step.ts";
 import { findSealedAccess, type SealedAccess } from "../records/audience/sealed-original.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import {
+  decidesNextStep,
   hasKnownSigner,
   isExaminer,
   isOfficial,
@@ -221,7 +222,7 @@ export function toVisibleApplication(
     state,
     lodgedAt,
     step,
-    ...(isWithheld && { step: encodeBase64Url(encodePlaceholderStep(application.step)), withheld: true }),
+    ...(isWithheld && { step: encodeBase64Url(encodeStep(toPlaceholderStep(application.step))), withheld: true }),
     ...toVisibleReason(application, fullState, relation),
     ...(visibleMissing && { missing: visibleMissing }),
     ...(signedByApplicant && { signedByApplicant }),

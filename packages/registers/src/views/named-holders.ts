@@ -6,7 +6,7 @@ import { AttestryError } from "@attestry/core";
 import { isGranted, type RegisterParty, representingOffices } from "@attestry/core/register";
 import { wordsOf } from "../fields/search-words.ts";
 import { holdsOffice } from "../records/audience/viewer-grants.ts";
-import { decryptSuppliedNames } from "../records/supplied-names.ts";
+import { decryptSuppliedNames } from "../records/record-texts.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { RegisterView } from "./register-view.ts";
 

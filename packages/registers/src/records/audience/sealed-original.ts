@@ -3,13 +3,21 @@
  * correction. All that came before is then hidden from everybody, until a court opens it by a step of its own.
  */
 
-import { isSealed, opensOriginal, parseStepMeaning, sealsOriginal, seesSealed } from "@attestry/core/internal/register";
-import { deadline, hidesLink, partyOf, type RecordState, type Rules, readApproval } from "@attestry/core/register";
+import {
+  isSealed,
+  opensOriginal,
+  parseStepMeaning,
+  removedValue,
+  sealsOriginal,
+  seesSealed,
+} from "@attestry/core/internal/register";
+import { deadline, hidesLink, isNameField, partyOf, type RecordState, readApproval } from "@attestry/core/register";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { Viewer } from "../../model/viewer.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
-import { placeholderParty } from "./placeholder-step.ts";
+import { fieldsSetBy } from "../field-values.ts";
+import { toPlaceholderStep } from "./placeholder-step.ts";
 import { visibilityWithoutValues } from "./read-visibility.ts";
 import { namesAnyParty, viewerGrantsOf } from "./viewer-grants.ts";
 
@@ -63,9 +71,7 @@ export async function readShownSteps(context: SealContext, record: RecordState):
 }
 
 function toEmptyStep({ number, entry, parsedStep, registeredStep }: HistoryStep, name: string): HistoryStep {
-  const { register, rules, record, version, at } = parsedStep;
-  const header = { register, rules, record, version, at, name };
-  const emptyStep = { ...header, change: [], instruments: [], applicant: placeholderParty };
+  const emptyStep = { ...toPlaceholderStep(parsedStep), version: parsedStep.version, name };
   return {
     number,
     entry,
@@ -109,7 +115,10 @@ export async function findSealedAccess(
   return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";
 }
 
-/** Whether a court has opened the record's sealed original to the viewer. */
+/**
+ * Whether a court has opened the record's sealed original to the viewer. An opening holds for the key that signed it,
+ * while that key sees sealed records, and for the step's working days.
+ */
 export function isOriginalOpenTo(
   context: SealContext & Pick<ReadContext, "now">,
   viewer: Viewer,
@@ -118,21 +127,34 @@ export function isOriginalOpenTo(
 ): boolean {
   const lastSeal = findSeals(context, record, history).at(-1);
   const { rules } = context.ruleBook.current(record.register);
-  return lastSeal !== undefined && hasOpened(context, rules, viewer, history.slice(lastSeal));
-}
+  if (lastSeal === undefined) return false;
 
-/** An opening holds for the key that signed it, while that key sees sealed records, and for the step's working days. */
-function hasOpened(
-  context: SealContext & Pick<ReadContext, "now">,
-  rules: Rules,
-  viewer: Viewer,
-  stepsSinceSeal: readonly HistoryStep[],
-): boolean {
-  return stepsSinceSeal.some((step) => {
+  return history.slice(lastSeal).some((step) => {
     const rule = ruleOf(context, step);
     const { approvals, entered } = step.registeredStep;
     if (!opensOriginal(rule) || context.now() > deadline(entered, rule?.days ?? 0, rules.holidays)) return false;
     const parties = approvals.map(({ key }) => partyOf(key)).filter((party) => viewer.parties.includes(party));
     return seesSealed(viewerGrantsOf(rules, { ...viewer, roles: [], parties }));
+  });
+}
+
+/**
+ * What a record said before it was first sealed, for the court that has opened it. An erased value is left out.
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function readOriginalFacts(
+  context: ReadContext,
+  register: string,
+  number: string,
+): Promise<{ readonly name: string; readonly value: string }[]> {
+  const record = await context.reader.readRecord(register, number);
+  if (record === undefined) return [];
+  const history = await context.reader.readSteps(register, number);
+  const [firstSeal = 0] = findSeals(context, record, history);
+  const fields = fieldsSetBy(history.slice(0, firstSeal)).filter(({ name }) => !isNameField(name));
+  const findOpening = await (await context.loadSecrets()).decryptAll(fields.map(({ digest }) => digest));
+  return fields.flatMap(({ name, digest }) => {
+    const opening = findOpening(digest);
+    return opening?.field === name && opening.value !== removedValue ? { name, value: opening.value } : [];
   });
 }

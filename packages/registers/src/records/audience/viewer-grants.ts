@@ -1,6 +1,6 @@
 /** Finds the audiences of a rule file that a viewer belongs to, and their grants. */
 
-import { isSealed, seesSealed } from "@attestry/core/internal/register";
+import { isSealed, legalForceOf, seesSealed } from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -119,6 +119,32 @@ function isSubmitterOnly(rules: Rules, office: string, { name }: Step, needs: re
   if (rule !== undefined && isRepresented(rule) && needs.some((role) => apart.includes(role))) return true;
   if (office === "court" || amend.flat().includes(office) || !needs.every((role) => role in officials)) return false;
   return !isGranted([...visibility.public, ...(visibility.offices[office] ?? [])], "application", name);
+}
+
+/**
+ * Whether a registered step has prepared a record that now waits for the viewer's office, as an order waits for its seal.
+ * Once the record is in force, the office reads no more of it than before.
+ */
+export function decidesNextStep(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
+  const state = records.find(({ number }) => number === step.record)?.state;
+  if (state === undefined) return false;
+  const earlyStates = statesBeforeForce(rules);
+  if (!earlyStates.has(state) || !earlyStates.has(rules.steps[step.name]?.to ?? "")) return false;
+  return Object.entries(rules.steps).some(
+    ([name, { from, to }]) =>
+      from.includes(state) &&
+      legalForceOf(rules, to ?? state) === "full" &&
+      isExaminer(rules, viewer, { ...step, name }),
+  );
+}
+
+/** The states that a record can have only if it has never been in force. */
+function statesBeforeForce(rules: Rules): Set<string> {
+  const laterStates = new Set(rules.states.filter((state) => legalForceOf(rules, state) === "full"));
+  for (const state of laterStates)
+    for (const { from, to } of Object.values(rules.steps))
+      if (to !== undefined && from.includes(state)) laterStates.add(to);
+  return new Set(rules.states).difference(laterStates);
 }
 
 /**

@@ -21,7 +21,6 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import type { ActionName, RecordedAction } from "@attestry/notary/internal/access";
-import { findLongServingStaff } from "./long-serving-staff.ts";
 
 export interface LoggedRules {
   readonly rules: Rules;
@@ -198,6 +197,34 @@ function toAnnouncement(
   )?.entryIndex;
   const id = encodeHex(sha256(event));
   return { id, time, entryIndex, rules, changes, successors, unreached, acknowledgers, reopenedEntry };
+}
+
+const minServiceSeconds = 90 * 86_400;
+
+/**
+ * The members of staff whom the operator cannot have made up for the occasion.
+ * By their passkeys, the names of those who made that passkey 90 days before `time`, or before the register's first
+ * officers were appointed. Whoever has ever been an administrator is left out, since the operator usually is one.
+ * @param firstAppointment the log entry of the first rules under which officers must approve changes
+ */
+function findLongServingStaff(
+  actions: readonly RecordedAction[],
+  time: number,
+  firstAppointment: number,
+): Map<RegisterParty, string> {
+  const staffActions = actions.filter((action) => action.action.startsWith("staff-") && action.time <= time);
+  const administrators = new Set(
+    staffActions.flatMap(({ facts: { id, roles } }) =>
+      Array.isArray(roles) && roles.includes("administrator") ? [id] : [],
+    ),
+  );
+  const joinings = staffActions.filter(
+    (action) =>
+      action.action === "staff-joined" &&
+      !administrators.has(action.facts["id"]) &&
+      (action.entryIndex < firstAppointment || action.time <= time - minServiceSeconds),
+  );
+  return new Map(joinings.map(({ facts }) => [String(facts["passkey"]), String(facts["name"])]));
 }
 
 const approvalSchema = v.object({
