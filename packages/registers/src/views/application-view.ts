@@ -48,6 +48,8 @@ import { skipMismatch } from "../store/state/skip-mismatch.ts";
 
 /** How a viewer is related to an application that they may see. */
 export interface ViewerRelation {
+  readonly rules: Rules;
+  readonly application: RegisterApplication;
   readonly viewer: Viewer;
   readonly grants: Grants;
   readonly isParty: boolean;
@@ -108,17 +110,18 @@ async function findUnsealedRelation(
     ...viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []),
   ];
   const { isParty, hadRight } = await findParticipation(context, rules, viewer, application, records);
+  const basics = { rules, application, viewer, grants };
   if (!isParty && state === "registered" && decidesNextStep(rules, viewer, step, records))
-    return { viewer, grants, isParty: true, readsFreeText: true, decidesNextStep: true };
+    return { ...basics, isParty: true, readsFreeText: true, decidesNextStep: true };
   const readsFreeText = isParty || hadRight || viewer.roles.includes("officers");
   const isVisible =
     isParty || isGranted([...publicGrants, ...viewerGrantsOf(rules, viewer, records)], "application", step.name);
   if (!isVisible && sentKind === undefined) return undefined;
-  if (readsFreeText) return { viewer, grants, isParty, readsFreeText };
+  if (readsFreeText) return { ...basics, isParty, readsFreeText };
   const touchedRecords = await readRecordsForRights(context, rules, step).catch(skipMismatch([]));
   const actingRules = await withoutRemovedOfficials(context, rules);
   const knownParties = knownPartiesOf(actingRules, touchedRecords);
-  const relation: ViewerRelation = { viewer, grants, isParty, readsFreeText, knownParties };
+  const relation: ViewerRelation = { ...basics, isParty, readsFreeText, knownParties };
   const isSignedOnlyByStrangers =
     state !== "registered" && !hasKnownSigner(actingRules, signersOf(approvals), step, touchedRecords);
   if (!isSignedOnlyByStrangers || sentKind === "step" || isOfficial(rules, viewer)) return relation;
@@ -186,11 +189,7 @@ const stepReasonCodes: ReadonlySet<string> = new Set<ReasonCode>([
 const recordReasonCodes: ReadonlySet<string> = new Set<ReasonCode>(["EARLIER", "RESERVED", "RESTRICTED"]);
 
 /** @param fullState The application's full description. */
-export function toVisibleApplication(
-  application: RegisterApplication,
-  fullState: ApplicationState,
-  relation: ViewerRelation,
-): ApplicationState {
+export function toVisibleApplication(fullState: ApplicationState, relation: ViewerRelation): ApplicationState {
   const {
     application: number,
     record,
@@ -208,7 +207,7 @@ export function toVisibleApplication(
     warnings,
     signedByApplicant,
   } = fullState;
-  const { viewer, grants, readsFreeText, knownParties, isWithheld } = relation;
+  const { application, viewer, grants, readsFreeText, knownParties, isWithheld } = relation;
   const visibleParties = [application.step.applicant, ...viewer.parties];
   const revealsNothing = ({ party, entry }: NonNullable<typeof missing>[number]): boolean =>
     entry === undefined && (party === undefined || visibleParties.includes(party));
@@ -223,7 +222,7 @@ export function toVisibleApplication(
     lodgedAt,
     step,
     ...(isWithheld && { step: encodeBase64Url(encodeStep(toPlaceholderStep(application.step))), withheld: true }),
-    ...toVisibleReason(application, fullState, relation),
+    ...toVisibleReason(fullState, relation),
     ...(visibleMissing && { missing: visibleMissing }),
     ...(signedByApplicant && { signedByApplicant }),
     ...(until && { until }),
@@ -258,9 +257,8 @@ function toVisibleWarning(warning: ApplicationWarning, grants: Grants): Applicat
 }
 
 export function toVisibleReason(
-  application: RegisterApplication,
   { reason, message }: Pick<ApplicationState, "reason" | "message">,
-  { grants, readsFreeText, isWithheld }: ViewerRelation,
+  { application, grants, readsFreeText, isWithheld }: ViewerRelation,
 ): Pick<ApplicationState, "reason" | "message"> {
   const genericReason = application.state === "refused" ? genericReasons[application.code] : undefined;
   if (genericReason !== undefined) return { message: readsFreeText ? message : genericReason };
@@ -276,9 +274,7 @@ export function toVisibleReason(
 /** The values behind the step's hashes, as far as the viewer may see them. */
 export async function readVisibleValues(
   context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
-  { grants, isParty, readsFreeText, isWithheld }: ViewerRelation,
+  { rules, application, grants, isParty, readsFreeText, isWithheld }: ViewerRelation,
 ): Promise<RegisterValue[]> {
   if (isWithheld === true) return [];
   const { change } = application.step;

@@ -32,12 +32,9 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ViewerRelation } from "./application-view.ts";
 
-export function listVisibleWarningCodes(
-  rules: Rules,
-  { step, state }: RegisterApplication,
-  relation: ViewerRelation,
-): WarningCode[] {
-  const { viewer, grants, isParty, isWithheld } = relation;
+export function listVisibleWarningCodes(relation: ViewerRelation): WarningCode[] {
+  const { rules, viewer, grants, isParty, isWithheld } = relation;
+  const { step, state } = relation.application;
   const isStaff = viewer.roles.length > 0 && isGranted(viewerGrantsOf(rules, viewer), "application");
   const isExamining = isStaff || isExaminer(rules, viewer, step);
   const isRelevant: Readonly<Record<WarningCode, boolean>> = {
@@ -66,20 +63,18 @@ export function listVisibleWarningCodes(
  */
 export async function readVisibleNames(
   context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
   relation: ViewerRelation,
 ): Promise<Pick<ApplicationState, "names" | "nameAccess" | "facts">> {
-  const { viewer, grants, isParty } = relation;
+  const { rules, application, viewer, grants, isParty } = relation;
   const { step, approvals } = application;
   const seesAllNames = isGranted(grants, "names");
   if (relation.sealedAccess === "opened" && opensOriginal(rules.steps[step.name]))
     return { facts: await readOriginalFacts(context, step.register, step.record) };
-  if (isDecided(application)) return seesAllNames ? readFormerNames(context, rules, application, grants) : {};
+  if (isDecided(application)) return seesAllNames ? readFormerNames(context, relation) : {};
   if (!(isParty || seesAllNames)) return {};
-  const certificateFacts = await readCertificateFacts(context, rules, application, relation);
+  const certificateFacts = await readCertificateFacts(context, relation);
   if (certificateFacts !== undefined) return { ...certificateFacts, nameAccess: "all" };
-  if (!mayKnowNames(rules, relation) || rules.held.length === 0)
+  if (!mayKnowNames(relation) || rules.held.length === 0)
     return { nameAccess: seesAllNames || step.version === 0 ? "all" : "none" };
   const closedRecords = step.change.flatMap((operation) => (operation.verb === "close" && operation.record) || []);
   const records = (await readRecordsForRights(context, rules, step)).filter(({ number }) =>
@@ -120,9 +115,7 @@ export async function readVisibleNames(
 /** The names of those who gave a share in a decided application. They may no longer be in its record. */
 async function readFormerNames(
   context: ReadContext,
-  rules: Rules,
-  { step }: RegisterApplication,
-  grants: Grants,
+  { rules, application: { step }, grants }: ViewerRelation,
 ): Promise<Pick<ApplicationState, "names">> {
   const transferors = new Set(
     step.change.flatMap((operation) => (operation.verb === "move" ? operation.from.party : [])),
@@ -137,8 +130,8 @@ async function readFormerNames(
   return names.length === 0 ? {} : { names };
 }
 
-function mayKnowNames({ visibility }: Rules, { grants, isParty }: ViewerRelation): boolean {
-  return isParty && coversDecisions(grants) && isGranted(visibility.applicationParties, "names");
+function mayKnowNames({ rules, grants, isParty }: ViewerRelation): boolean {
+  return isParty && coversDecisions(grants) && isGranted(rules.visibility.applicationParties, "names");
 }
 
 /**
@@ -148,15 +141,13 @@ function mayKnowNames({ visibility }: Rules, { grants, isParty }: ViewerRelation
  */
 export async function readCertificateFacts(
   context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
   relation: ViewerRelation,
 ): Promise<Pick<ApplicationState, "facts" | "names"> | undefined> {
+  const { rules, application, viewer } = relation;
   const { step, approvals } = application;
-  const { viewer } = relation;
   const certificates = Object.values(rules.certificates).filter(({ steps }) => steps.length > 0);
   if (certificates.length === 0 || !isPending(application)) return undefined;
-  if (!mayKnowNames(rules, relation) || !isExaminer(rules, viewer, step)) return undefined;
+  if (!mayKnowNames(relation) || !isExaminer(rules, viewer, step)) return undefined;
   const record = await context.reader.readRecord(step.register, step.record);
   const otherSigners = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   if (record === undefined || isSealed(rules, record)) return undefined;

@@ -5,7 +5,6 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import {
-  checkApprovals,
   type Hash,
   isPublicRegister,
   partyOf,
@@ -15,7 +14,8 @@ import {
 } from "@attestry/core/register";
 import type { Viewer } from "../model/viewer.ts";
 import { withParties, withRemovals } from "../records/audience/viewer.ts";
-import { type RegisterApplication, stepHashOf } from "../store/state/application-state.ts";
+import { findValidSigner } from "../records/recovery/recovery-history.ts";
+import { stepHashOf } from "../store/state/application-state.ts";
 import { applicationNotFoundError, type ReadContext } from "../store/state/register-context.ts";
 import { findRelation, toVisibleReason, type ViewerRelation } from "./application-view.ts";
 import { createRegisterView } from "./register-view.ts";
@@ -44,13 +44,12 @@ export async function runIfVisible<T>(
   const { rules } = context.ruleBook.current(register);
   const viewer = await withRemovals(context, register, sender);
   const signers = approval === undefined ? [] : [partyOf(readApproval(approval).key)];
-  /** The application, if the viewer or a signer with a valid signature may see it. */
-  const findVisible = async (): Promise<readonly [RegisterApplication, ViewerRelation] | undefined> => {
+  /** Undefined unless the viewer, or a signer with a valid signature, may see the application. */
+  const findVisible = async (): Promise<ViewerRelation | undefined> => {
     const application = await createRegisterView(context, register, viewer).readApplication(number);
     if (application === undefined) return undefined;
     const viewerWithSigner = await withSigner(rules, viewer, signedHashOf(stepHashOf(application)), approval);
-    const relation = await findRelation(context, rules, viewerWithSigner, application);
-    return relation && [application, relation];
+    return findRelation(context, rules, viewerWithSigner, application);
   };
   if (!isPublicRegister(rules)) {
     signedHashOf("0".repeat(64)); // a malformed reason is refused before the application is looked up
@@ -60,9 +59,9 @@ export async function runIfVisible<T>(
     return [await operation(), withParties(viewer, signers)];
   } catch (error) {
     const isConflict = isAttestryError(error) && error.code === "CONFLICT_EXISTS";
-    const [application, relation] = (isConflict ? await findVisible() : undefined) ?? [];
-    if (application?.state !== "refused" || relation === undefined) throw error;
-    const { message } = toVisibleReason(application, application, relation);
+    const relation = isConflict ? await findVisible() : undefined;
+    if (relation?.application.state !== "refused") throw error;
+    const { message } = toVisibleReason(relation.application, relation);
     throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was refused: ${message}`);
   }
 }
@@ -74,11 +73,6 @@ export async function withSigner(
   hash: Hash,
   approval: WrittenApproval | undefined,
 ): Promise<Viewer> {
-  if (approval === undefined) return viewer;
-  try {
-    return withParties(viewer, await checkApprovals(hash, [readApproval(approval)], rules.page));
-  } catch (error) {
-    if (isAttestryError(error)) return viewer;
-    throw error;
-  }
+  const signer = approval && (await findValidSigner(approval, hash, rules.page));
+  return signer === undefined ? viewer : withParties(viewer, [signer]);
 }

@@ -2,23 +2,17 @@
 import type { RegisterNews } from "@attestry/core/client";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
-import type { RegisterApplication } from "../store/state/application-state.ts";
 import { newsOf } from "../store/state/due-alerts.ts";
 import { toVisibleReason, type ViewerRelation } from "./application-view.ts";
 
 /** Undefined for an event that is not for a feed. Only the parties are told of a request, by mail. */
-export function toVisibleNews(
-  row: NewsItem,
-  application: RegisterApplication,
-  relation: ViewerRelation,
-  baseUrl: string,
-): RegisterNews | undefined {
-  const item = newsOf(row, application);
+export function toVisibleNews(row: NewsItem, relation: ViewerRelation, baseUrl: string): RegisterNews | undefined {
+  const item = newsOf(row, relation.application);
   if (item === undefined) return undefined;
   const { id, record, application: number, state, reason: message, time } = item;
   if (isRequestEvent(state)) return undefined;
-  const { register, name: step } = application.step;
-  const { message: reason } = toVisibleReason(application, { message }, relation);
+  const { register, name: step } = relation.application.step;
+  const { message: reason } = toVisibleReason({ message }, relation);
   const link = `${baseUrl}/registers/${encodeURIComponent(register)}/applications/${number}`;
   const type = state === "waiting" ? "lodged" : state;
   return {

@@ -183,15 +183,11 @@ export function createRegisterView(context: ReadContext, register: string, viewe
   ): Promise<ApplicationSummary | undefined> {
     const relation = await findViewerRelation(application);
     if (relation === undefined) return undefined;
-    const warnings = withWarnings ? listVisibleWarningCodes(rules, application, relation) : [];
-    const { step: _, ...summary } = toVisibleApplication(
-      application,
-      await describeApplication(application, warnings),
-      relation,
-    );
+    const warnings = withWarnings ? listVisibleWarningCodes(relation) : [];
+    const { step: _, ...summary } = toVisibleApplication(await describeApplication(application, warnings), relation);
     if (!withTexts) return summary;
     // Lists leave out what is damaged.
-    return addSummaryTexts(context, rules, application, relation, summary, grantsOn).catch(skipMismatch(undefined));
+    return addSummaryTexts(context, relation, summary, grantsOn).catch(skipMismatch(undefined));
   }
 
   async function toVisibleOutcome(
@@ -200,8 +196,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     sentKind: SentRequestKind = "step",
   ): Promise<ApplicationState> {
     const relation = (await findRelation(context, rules, viewer, outcome.application, sentKind)) as ViewerRelation;
-    const { application, buildsOn } = outcome;
-    return { ...toVisibleApplication(application, description, relation), ...(buildsOn && { buildsOn }) };
+    const { buildsOn } = outcome;
+    return { ...toVisibleApplication(description, relation), ...(buildsOn && { buildsOn }) };
   }
 
   async function mayKnowOrder(number: string, records: readonly RecordState[]): Promise<boolean> {
@@ -348,10 +344,10 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     async showApplication(application) {
       const relation = await findViewerRelation(application);
       if (relation === undefined) return undefined;
-      const description = await describeApplication(application, listVisibleWarningCodes(rules, application, relation));
-      const names = await readVisibleNames(context, rules, application, relation);
-      const state = { ...toVisibleApplication(application, description, relation), ...names };
-      const values = await readVisibleValues(context, rules, application, relation);
+      const description = await describeApplication(application, listVisibleWarningCodes(relation));
+      const names = await readVisibleNames(context, relation);
+      const state = { ...toVisibleApplication(description, relation), ...names };
+      const values = await readVisibleValues(context, relation);
       return markAsShown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
     },
     async showApplicationSummary(application, withTexts) {
@@ -372,7 +368,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     async showNews(row, baseUrl) {
       const application = await reader.readApplication(register, row.application);
       const relation = application && (await findViewerRelation(application));
-      const news = application && relation && toVisibleNews(row, application, relation, baseUrl);
+      const news = relation && toVisibleNews(row, relation, baseUrl);
       return news && markAsShown(news);
     },
     async showOrder({ reason, ...order }, outcomes = []) {

@@ -9,17 +9,15 @@ import {
   nameFieldOf,
   type RecordState,
   type RegisterParty,
-  type Rules,
   type Step,
   valuesIn,
 } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isSearchableField } from "../fields/search-words.ts";
-import type { Viewer } from "../model/viewer.ts";
 import { isExaminer, isOfficial } from "../records/audience/viewer-grants.ts";
 import { decryptRecordTexts, type RecordTexts } from "../records/record-texts.ts";
-import { isDecided, type RegisterApplication } from "../store/state/application-state.ts";
+import { isDecided } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { readVisibleValues, type ViewerRelation } from "./application-view.ts";
 import { readCertificateFacts, readVisibleNames } from "./approver-view.ts";
@@ -40,12 +38,11 @@ interface NamedValue {
  */
 export async function addSummaryTexts(
   context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
   relation: ViewerRelation,
   summary: ApplicationSummary,
   grantsOn: (record: RecordState) => Promise<Grants | undefined>,
 ): Promise<ApplicationSummary> {
+  const { application } = relation;
   if (isDecided(application)) return summary;
   const { register, step } = application;
   const readTexts = async (number: string): Promise<RecordTexts | undefined> => {
@@ -55,10 +52,8 @@ export async function addSummaryTexts(
   };
   const [storedTexts, certificateFacts, suppliedValues] = await Promise.all([
     readTexts(step.record),
-    readCertificateFacts(context, rules, application, relation),
-    (await isUnsolicited(context, rules, application, relation.viewer))
-      ? []
-      : readVisibleValues(context, rules, application, relation),
+    readCertificateFacts(context, relation),
+    (await isUnsolicited(context, relation)) ? [] : readVisibleValues(context, relation),
   ]);
   const fields = [...(certificateFacts?.facts ?? []), ...fieldsSetBy(step, suppliedValues)];
   const texts = [
@@ -71,7 +66,7 @@ export async function addSummaryTexts(
   // More is decrypted only if the step's own record does not name everybody.
   const { missing } = summary;
   const lacksName = missing?.some(({ as, party }) => party && as !== "taker" && !storedTexts?.names.has(party));
-  const otherNames = lacksName ? await findOtherNames(context, rules, application, relation, readTexts) : [];
+  const otherNames = lacksName ? await findOtherNames(context, relation, readTexts) : [];
   const names = new Map([...otherNames, ...(storedTexts?.names ?? [])]);
   const addName = (approval: ApplicationNeed): ApplicationNeed => {
     if (approval.party === undefined) return approval;
@@ -86,28 +81,21 @@ export async function addSummaryTexts(
 /** The names in the records that the step merges, or those that the application's page shows to an examiner. */
 async function findOtherNames(
   context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
   relation: ViewerRelation,
   readTexts: (record: string) => Promise<RecordTexts | undefined>,
 ): Promise<(readonly [RegisterParty, string])[]> {
-  const { step } = application;
+  const { step } = relation.application;
   if (isGranted(relation.grants, "names")) {
     const mergedRecords = step.change.flatMap((operation) => (operation.verb === "close" && operation.record) || []);
     return (await Promise.all(mergedRecords.map(readTexts))).flatMap((texts) => [...(texts?.names ?? [])]);
   }
-  if (!isExaminer(rules, relation.viewer, step)) return [];
-  const { names = [] } = await readVisibleNames(context, rules, application, relation);
+  if (!isExaminer(relation.rules, relation.viewer, step)) return [];
+  const { names = [] } = await readVisibleNames(context, relation);
   return names.map(({ party, name }) => [party, name]);
 }
 
 /** Whether only strangers have signed. Anybody can name a key in a step, and must not get a message into its lists. */
-async function isUnsolicited(
-  context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
-  viewer: Viewer,
-): Promise<boolean> {
+async function isUnsolicited(context: ReadContext, { rules, application, viewer }: ViewerRelation): Promise<boolean> {
   if (viewer.roles.length > 0 || isOfficial(rules, viewer)) return false;
   const hasSigned = signersOf(application.approvals).some((party) => viewer.parties.includes(party));
   return !hasSigned && !(await isSignedByKnownParty(context, application));
