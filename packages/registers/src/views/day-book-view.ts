@@ -27,12 +27,10 @@ import { checkDays } from "./search-register.ts";
 const pageSize = 200;
 const periodLengths = { day: 10, month: 7, year: 4 } as const;
 
-const timeZoneOf = ({ timeZone }: ReadContext): string => timeZone ?? "UTC";
-
 /** The days that are asked for, by default today, and their range in the index. @throws MALFORMED_REQUEST */
 function resolveDays(context: ReadContext, { rules }: RegisterView, query: Pick<DayBookQuery, "from" | "to">) {
   checkDays(query);
-  const timeZone = timeZoneOf(context);
+  const { timeZone = "UTC" } = context;
   const today = formatLocalDay(context.now(), timeZone);
   const { from = query.to ?? today, to = from > today ? from : today } = query;
   const start = startOfDay(from, timeZone);

@@ -4,8 +4,7 @@ import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
 import { confirmsFiles, namesFile } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import type { Grants, Hash, RecordState } from "@attestry/core/register";
-import { isGranted, recordsOf } from "@attestry/core/register";
+import { type Grants, type Hash, isGranted, type RecordState, recordsOf } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { DocumentAnswer, DocumentLookup } from "../model/register-kind.ts";
@@ -18,8 +17,7 @@ import { fieldsSetBy } from "../records/field-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { asFileHolder, confirmsFilesOf, precedesNewParent } from "./file-holder.ts";
-import type { RegisterView } from "./register-view.ts";
-import { createRegisterView } from "./register-view.ts";
+import { createRegisterView, type RegisterView } from "./register-view.ts";
 
 type ShowStep = (context: ReadContext, view: RegisterView, step: HistoryStep) => Promise<Shown<PaperStep> | undefined>;
 

@@ -146,9 +146,8 @@ export function createOwnRecordService(
     async issueOwnExtract(register, number, options, viewer) {
       const { view } = await readVisibleRecord(register, number, viewer);
       const describeRecord = (): Promise<RegisterRecord> => describeOwnRecord(register, number, viewer);
-      const issue = async (): Promise<Uint8Array> =>
-        (await issueExtract(context, register, number, { ...options, notary, describeRecord })).pdf;
-      return view.showOwnDocument(issue);
+      const { pdf } = await issueExtract(context, register, number, { ...options, notary, describeRecord });
+      return view.showOwnDocument(pdf);
     },
 
     async checkOwnCredential(register, number, viewer) {
@@ -182,8 +181,7 @@ export function createOwnRecordService(
       const readyCertifications = (await findCertifications(context, record)).filter(
         (certification) => (kind ?? certification.kind) === certification.kind,
       );
-      const createIssueCallback = (certification: Certification) => () =>
-        issueCertificate(context, certification, { ...options, notary });
+      const issue = (certification: Certification) => issueCertificate(context, certification, { ...options, notary });
       // The public's grants are fewer on a confidential record.
       const { publicGrants } = await readVisibility(context, viewer, record);
       const isPublic = isDeepStrictEqual(publicGrants, rules.visibility.public);
@@ -192,10 +190,10 @@ export function createOwnRecordService(
           (rule.for === "anybody" && isPublic) || viewer.parties.some((party) => recipients.includes(party)),
       );
       if (ownCertification !== undefined) await checkNotWithdrawn(context, record, viewer.roles.length > 0);
-      if (ownCertification !== undefined) return view.showOwnDocument(createIssueCallback(ownCertification));
+      if (ownCertification !== undefined) return view.showOwnDocument(await issue(ownCertification));
       const readsValues = viewer.roles.length > 0 || isGranted(viewerGrantsOf(rules, viewer), "field");
-      if (readyCertifications[0] !== undefined && readsValues)
-        return view.readWholeRecords(createIssueCallback(readyCertifications[0]));
+      const [certification] = readyCertifications;
+      if (certification !== undefined && readsValues) return view.readWholeRecords(() => issue(certification));
       throw notReadyError(rules, number, kind);
     },
   };

@@ -28,8 +28,7 @@ import {
   type Rules,
 } from "@attestry/core/register";
 import type { ApplicationOutcome } from "../applications/advance-application.ts";
-import type { ListDocuments } from "../applications/application-documents.ts";
-import { withhold } from "../applications/application-documents.ts";
+import { type ListDocuments, withhold } from "../applications/application-documents.ts";
 import { createDescriber, describeOutcome } from "../applications/describe-application.ts";
 import { orderNotFoundError, readOrder } from "../applications/orders/court-orders.ts";
 import type { Shown, Viewer } from "../model/viewer.ts";
@@ -143,7 +142,7 @@ export interface RegisterView {
    * Marks a party's own document as `Shown`, without any check. The document must contain only what `showRecord` shows
    * that party, or what an official has certified for them.
    */
-  showOwnDocument<T>(read: () => Promise<T>): Promise<Shown<T>>;
+  showOwnDocument<T>(document: T): Shown<T>;
 }
 
 /** @throws NOT_FOUND when there is no such register */
@@ -390,7 +389,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
         applications: await Promise.all(applications),
       });
     },
-    showOwnDocument: async (read) => markAsShown(await read()),
+    showOwnDocument: markAsShown,
     async readWholeRecords(read) {
       if (isGranted(viewerGrants, "field") && isGranted(viewerGrants, "names") && grantsWholeRecord(viewerGrants))
         return markAsShown(await read());

@@ -4,8 +4,7 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
-import type { Grants, Hash, RecordState, Rules } from "@attestry/core/register";
-import { isGranted } from "@attestry/core/register";
+import { type Grants, type Hash, isGranted, type RecordState, type Rules } from "@attestry/core/register";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { changesOn } from "../mentions.ts";
