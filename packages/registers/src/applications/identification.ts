@@ -4,7 +4,7 @@
  * applications are found, lodged and approved as a set.
  */
 
-import type { NamedParty } from "@attestry/core/client";
+import type { NamedParty, UnidentifiedParties } from "@attestry/core/client";
 import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
 import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
@@ -17,12 +17,7 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { signersOf } from "./approvals.ts";
 
-export interface UnidentifiedParties {
-  readonly parties: readonly NamedParty[];
-  /** Set if more parties match than `parties` lists. */
-  readonly more?: true;
-  readonly incomplete?: true;
-}
+export type { UnidentifiedParties };
 
 /** The most parties in one answer, not counting those on records with a pending application. */
 const maxParties = 1000;

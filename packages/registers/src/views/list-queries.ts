@@ -3,7 +3,7 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import type { ApplicationSummary, RegisterNews } from "@attestry/core/client";
+import type { ApplicationQuery, ApplicationSummary, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from "@attestry/core/register";
 import { definePageSize } from "@attestry/platform/internal/system";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
@@ -20,24 +20,7 @@ import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ApplicationFilter } from "../store/tables/application-queries.ts";
 import type { RegisterView } from "./register-view.ts";
 
-export interface ApplicationQuery {
-  readonly record?: string | undefined;
-  /** Only applications that await this party, personally or as an office holder. */
-  readonly party?: RegisterParty | undefined;
-  /**
-   * `received`: applications that their applicant has signed, but that are not listed. Only officers and office holders
-   * get them.
-   */
-  readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
-  /** Only the pending ones that identify the same person as this application. */
-  readonly with?: number | undefined;
-  /** Only the pending ones that name one of the viewer's keys, or await the viewer's answer to a request. */
-  readonly own?: boolean | undefined;
-  /** Only the pending ones whose `about` has these words. */
-  readonly q?: string | undefined;
-  /** Only applications with smaller numbers. */
-  readonly before?: number | undefined;
-}
+export type { ApplicationQuery };
 
 export interface ApplicationPage {
   readonly applications: readonly Shown<ApplicationSummary>[];
