@@ -110,18 +110,18 @@ async function findUnsealedRelation(
     ...viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []),
   ];
   const { isParty, hadRight } = await findParticipation(context, rules, viewer, application, records);
-  const basics = { rules, application, viewer, grants };
+  const commonFields = { rules, application, viewer, grants };
   if (!isParty && state === "registered" && decidesNextStep(rules, viewer, step, records))
-    return { ...basics, isParty: true, readsFreeText: true, decidesNextStep: true };
+    return { ...commonFields, isParty: true, readsFreeText: true, decidesNextStep: true };
   const readsFreeText = isParty || hadRight || viewer.roles.includes("officers");
   const isVisible =
     isParty || isGranted([...publicGrants, ...viewerGrantsOf(rules, viewer, records)], "application", step.name);
   if (!isVisible && sentKind === undefined) return undefined;
-  if (readsFreeText) return { ...basics, isParty, readsFreeText };
+  if (readsFreeText) return { ...commonFields, isParty, readsFreeText };
   const touchedRecords = await readRecordsForRights(context, rules, step).catch(skipMismatch([]));
   const actingRules = await withoutRemovedOfficials(context, rules);
   const knownParties = knownPartiesOf(actingRules, touchedRecords);
-  const relation: ViewerRelation = { ...basics, isParty, readsFreeText, knownParties };
+  const relation: ViewerRelation = { ...commonFields, isParty, readsFreeText, knownParties };
   const isSignedOnlyByStrangers =
     state !== "registered" && !hasKnownSigner(actingRules, signersOf(approvals), step, touchedRecords);
   if (!isSignedOnlyByStrangers || sentKind === "step" || isOfficial(rules, viewer)) return relation;

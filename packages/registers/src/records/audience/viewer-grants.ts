@@ -123,7 +123,7 @@ function isSubmitterOnly(rules: Rules, office: string, { name }: Step, needs: re
 
 /**
  * Whether a registered step has prepared a record that now waits for the viewer's office, as an order waits for its seal.
- * Once the record is in force, the office reads no more of it than before.
+ * The office may then read what the earlier steps submitted. Once the record is in force, it reads no more than before.
  */
 export function decidesNextStep(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   const state = records.find(({ number }) => number === step.record)?.state;
