@@ -4,8 +4,7 @@
  */
 
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
-import { isExpunged } from "@attestry/core/internal/register";
+import type { ApplicationDocument, ApplicationState, UnidentifiedParties } from "@attestry/core/client";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Hash, RegisterParty } from "@attestry/core/register";
 import {
@@ -18,9 +17,10 @@ import {
   readDocument,
   storeDocument,
 } from "./applications/application-documents.ts";
-import { findUnidentified, type UnidentifiedParties } from "./applications/identification.ts";
+import { findUnidentified } from "./applications/identification.ts";
 import { isSignedByKnownParty } from "./applications/stranger-applications.ts";
 import type { Shown, Viewer } from "./model/viewer.ts";
+import { visibilityWithoutValues } from "./records/audience/read-visibility.ts";
 import { isExaminer } from "./records/audience/viewer-grants.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
 import { applicationNotFoundError, type RegisterContext } from "./store/state/register-context.ts";
@@ -77,15 +77,11 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
   /** An application takes one document at a time, so that none is stored twice, or beyond the limit. */
   const documentLock = createKeyedLock();
 
-  async function requireVisibleApplication({
-    register,
-    number,
-    viewer,
-  }: CaseworkRequest): Promise<[RegisterApplication, ViewerRelation]> {
+  async function requireVisibleApplication({ register, number, viewer }: CaseworkRequest): Promise<ViewerRelation> {
     const application = await createRegisterView(context, register, viewer).readApplication(number);
     const relation = application && (await findRelation(context, rulesOf(register), viewer, application));
-    if (application === undefined || relation === undefined) throw applicationNotFoundError(register, number);
-    return [application, relation];
+    if (relation === undefined) throw applicationNotFoundError(register, number);
+    return relation;
   }
 
   async function listVisibleDocuments(
@@ -109,10 +105,10 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
     name: string,
   ): Promise<Shown<ApplicationDocument[]>> {
     const { viewer, clientIp } = request;
-    const [application, { isParty }] = await requireVisibleApplication(request);
+    const { application, isParty } = await requireVisibleApplication(request);
     const { instruments, applicant } = application.step;
     const record = await context.reader.readRecord(request.register, application.step.record);
-    if (record !== undefined && isExpunged(rulesOf(request.register), record))
+    if (record !== undefined && visibilityWithoutValues(context, viewer, record).secrecy === "expunged")
       throw new AttestryError("POLICY_ERASED", `${record.number} is expunged, so it takes no documents.`);
     const hash = encodeHex(sha256(content));
     const isNamedInStep = instruments.includes(hash);
@@ -142,11 +138,12 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
       findNamedHolders(context, createRegisterView(context, register, viewer), number, name),
     listDeclaredBirths: async (register, viewer) =>
       listRecordsAwaitingStep(context, createRegisterView(context, register, viewer)),
-    listDocuments: async (request) => listVisibleDocuments(request, (await requireVisibleApplication(request))[0]),
+    listDocuments: async (request) =>
+      listVisibleDocuments(request, (await requireVisibleApplication(request)).application),
     addDocument: (request, content, name) =>
       documentLock.run([`${request.register} ${request.number}`], () => addDocument(request, content, name)),
     async readDocument(request, hash) {
-      const [application] = await requireVisibleApplication(request);
+      const { application } = await requireVisibleApplication(request);
       const document = (await listVisibleDocuments(request, application)).find(
         (listedDocument) => listedDocument.sha256 === hash,
       );
@@ -158,7 +155,7 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
     },
     async requestDocuments(request, text) {
       const { register, number, viewer } = request;
-      const [application] = await requireVisibleApplication(request);
+      const { application } = await requireVisibleApplication(request);
       if (!viewer.roles.includes("officers") && !isExaminer(rulesOf(register), viewer, application.step))
         throw new AttestryError(
           "POLICY_FORBIDDEN",

@@ -193,9 +193,7 @@ export function createRegisters(
     },
     async findLinkingRecords(register, number, viewer, viewerOfRegister) {
       const viewerView = viewOf(register, viewer);
-      const record = await viewerView.readRecord(number);
-      if (record === undefined || (await viewerView.showSearchSummary(record)) === undefined)
-        throw recordNotFoundError(register, number);
+      const record = await viewerView.requireRecord(number);
       return findLinkingRecords(withCachedSecrets(context), record, viewerOfRegister);
     },
     readDayBook: async (register, query, viewer) =>

@@ -4,6 +4,7 @@
  */
 
 import type {
+  ApplicationQuery,
   ApplicationState,
   CounterTerms,
   CourtOrder,
@@ -68,7 +69,7 @@ import type { RecoveryRecorder } from "./rules/recovery/office-recovery.ts";
 import type { RegisterContext } from "./store/state/register-context.ts";
 import type { StrangerLimits } from "./store/state/stranger-quota.ts";
 import type { DocumentSteps } from "./views/find-document-steps.ts";
-import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
+import type { ApplicationPage, NewsQuery } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
 

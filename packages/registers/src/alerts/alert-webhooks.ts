@@ -23,10 +23,10 @@ import type { Logger } from "pino";
 import type { Viewer } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isRecordParty } from "../records/audience/viewer-grants.ts";
-import { requireRecord } from "../records/require-record.ts";
 import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store/register-store.ts";
 import { alertCheckWindowSeconds, followTargetsOf, newsOf, sentAlertSealContentOf } from "../store/state/due-alerts.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
+import { requireRecord } from "../store/state/register-context.ts";
 import { followsAny, wholeRegisterTarget } from "../store/state/subscriptions.ts";
 import {
   claimDelivery,

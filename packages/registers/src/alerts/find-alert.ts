@@ -14,11 +14,10 @@ import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
 import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
-import { holdsOffice, isRecordParty, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { holdsOffice, isRecordParty, namesAnyParty } from "../records/audience/viewer-grants.ts";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
 import { applyRemovals } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
-import { readProfile } from "../store/state/profile-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import type { AlertKind } from "./alert-mail-texts.ts";
@@ -59,7 +58,7 @@ export async function findAlert(
   const { register, step } = application;
   const viewer = await withRemovals(context, register, withParties(anonymousViewer, mailbox.parties));
   const view = createRegisterView(context, register, viewer);
-  const facts = { context, mailbox, application, item, view, profile: await readProfile(context, register) };
+  const facts = { context, mailbox, application, item, view, profile: await context.profiles.readParsed(register) };
 
   if (mailbox.name !== undefined) return findNameAlert(facts, mailbox.name.text);
   if (isRequestEvent(item.state)) return findRequestAlert(facts);
@@ -120,8 +119,10 @@ async function findPartyAlert(facts: AlertFacts, event: NewsType, isFeedChange: 
   if (event !== undefined) return alertWithPage(event);
 
   // A record's party who may not see the application is still told of a step that they see in the record's history.
+  const visibilities = item.state === "registered" ? await Array.fromAsync(records, view.readVisibility) : [];
   const isInHistory =
-    item.state === "registered" && isGranted(viewerGrantsOf(view.rules, view.viewer, records), "step", step.name);
+    visibilities.some(({ grants }) => isGranted(grants, "step", step.name)) &&
+    !visibilities.some(({ isSealedAway }) => isSealedAway);
   return isInHistory ? { kind: isFeedChange ? "changed" : "registered", canOpenApplication: false } : undefined;
 }
 

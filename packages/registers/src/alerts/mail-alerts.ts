@@ -18,11 +18,10 @@ import type { Viewer } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isOfficial } from "../records/audience/viewer-grants.ts";
 import { findRecordsOfParties } from "../records/find-own-records.ts";
-import { requireRecord } from "../records/require-record.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { readActingRules } from "../store/state/agreed-rules.ts";
-import { readProfile } from "../store/state/profile-store.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
+import { requireRecord } from "../store/state/register-context.ts";
 import { wholeRegisterTarget } from "../store/state/subscriptions.ts";
 import { partyTargetOf } from "../store/tables/stored-types.ts";
 import { checkSeesAllNews } from "../views/list-queries.ts";
@@ -145,7 +144,7 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
   async function checkName(register: string, name: string, record: string | undefined): Promise<void> {
     const view = createRegisterView(context, register, anonymousViewer);
     checkSeesAllNews(view);
-    if (!isGranted(view.grants, "names") || !hasCounter(await readProfile(context, register)))
+    if (!isGranted(view.grants, "names") || !hasCounter(await context.profiles.readParsed(register)))
       throw new AttestryError("POLICY_FORBIDDEN", `The register "${register}" has no public index of names.`);
     if (record !== undefined || nameTargetOf(name) === undefined)
       throw new AttestryError("MALFORMED_REQUEST", "Give either a record, or a name with letters or digits.");

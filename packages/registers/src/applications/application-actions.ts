@@ -12,6 +12,7 @@ import {
   fieldDigest,
   type Hash,
   hashesIn,
+  parcelsIn,
   parseStep,
   partyOf,
   type Rules,
@@ -21,7 +22,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import { findFieldFault, findStorageFault, newNumbersOf, newParcelsOf } from "../fields/field-faults.ts";
+import { findFieldFault, findStorageFault, newNumbersOf } from "../fields/field-faults.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
@@ -131,7 +132,7 @@ async function receiveApplication(
 ): Promise<ApplicationOutcome> {
   const { rules } = tx.ruleBook.current(draft.register);
   const fault =
-    findStorageFault(newNumbersOf(draft), values, newParcelsOf(draft)) ??
+    findStorageFault(newNumbersOf(draft), values, parcelsIn(draft.change)) ??
     findFieldFault(rules, draft, values, tx.now(), tx.timeZone);
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await encryptValues(tx, draft, values);

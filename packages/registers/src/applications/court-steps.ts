@@ -34,7 +34,7 @@ import {
   stepHashOf,
 } from "../store/state/application-state.ts";
 import type { NewStep } from "../store/state/draft-changes.ts";
-import { type ReadContext, recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
+import { type ReadContext, requireRecord, type WriteLock } from "../store/state/register-context.ts";
 import { createEvaluator } from "./evaluator.ts";
 
 /** A step of the court's register that is about to be registered. */
@@ -56,8 +56,10 @@ export interface CourtEffect {
 }
 
 /** Refuses an order on a record that cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
-export async function checkFreezable({ reader, ruleBook }: ReadContext, step: Step): Promise<void> {
-  const isCourt = ruleBook.registers.some((register) => ruleBook.current(register).rules.ordersFrom === step.register);
+export async function checkFreezable(context: ReadContext, step: Step): Promise<void> {
+  const isCourt = context.ruleBook.registers.some(
+    (register) => context.ruleBook.current(register).rules.ordersFrom === step.register,
+  );
   if (!isCourt || !isForOthers(step)) return;
   for (const change of step.change) {
     if (change.verb !== "link" || change.kind !== "freeze") continue;
@@ -65,7 +67,7 @@ export async function checkFreezable({ reader, ruleBook }: ReadContext, step: St
     if (frozenRecord === undefined)
       throw new AttestryError("MALFORMED_STEP", 'Write what the order freezes as REGISTER/NUMBER, like "land/4711".');
     const { register, number } = frozenRecord;
-    const { rules } = ruleBook.current(register);
+    const { rules } = context.ruleBook.current(register);
     if (rules.ordersFrom !== step.register)
       throw new AttestryError(
         "MALFORMED_STEP",
@@ -77,8 +79,7 @@ export async function checkFreezable({ reader, ruleBook }: ReadContext, step: St
         `${register} ${number} cannot be frozen: its register has no freeze step.`,
       );
     if (!isPublicRegister(rules)) continue; // an error would tell any applicant whether the record exists
-    const record = await reader.readRecord(register, number);
-    if (record === undefined) throw recordNotFoundError(register, number);
+    const record = await requireRecord(context, register, number);
     if (rules.steps["freeze"].from.includes(record.state)) continue;
     throw new AttestryError("MALFORMED_STEP", `${register} ${number} cannot be frozen: it is ${record.state}.`);
   }

@@ -17,8 +17,6 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { signersOf } from "./approvals.ts";
 
-export type { UnidentifiedParties };
-
 /** The most parties in one answer, not counting those on records with a pending application. */
 const maxParties = 1000;
 

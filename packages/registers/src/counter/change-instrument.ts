@@ -12,7 +12,7 @@ import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 import { readFieldValues } from "../records/field-values.ts";
-import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
+import { requireRecord, type WriteLock } from "../store/state/register-context.ts";
 import { checkRelated, readKnownLines } from "./check-related.ts";
 import { readIndexedNames, registerCounterStep, type StepHeader } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
@@ -25,8 +25,7 @@ export async function changeRecord(
 ): Promise<void> {
   await evictUnlisted(context);
   await context.transact(async (tx) => {
-    const record = await tx.reader.readRecord(register, number);
-    if (record === undefined) throw recordNotFoundError(register, number);
+    const record = await requireRecord(tx, register, number);
     await apply(tx, record, { register, record: number, version: record.version, clerk });
   });
 }

@@ -32,7 +32,7 @@ import { readImageVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { readFieldValues, readNamedValues } from "../records/field-values.ts";
-import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
+import { type ReadContext, type RegisterContext, requireRecord } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
 import { correctFee } from "./correct-fee.ts";
@@ -159,9 +159,7 @@ export function createCounter(
     const officer = isClerk ? ({ act: "issued", name: accountName } as const) : undefined;
     const view = createRegisterView(context, register, viewer);
     const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
-      const storedRecord = await view.readRecord(number);
-      if (storedRecord === undefined || (await view.showSearchSummary(storedRecord)) === undefined)
-        throw recordNotFoundError(register, number);
+      const storedRecord = await view.requireRecord(number);
       const checkCopy = async (): Promise<void> => {
         if (kind === "certified")
           await checkNotWithdrawn(context, storedRecord, viewer.roles.length > 0 && isGranted(view.grants, "field"));
@@ -242,8 +240,7 @@ export function createCounter(
     correctFee: (request, number, correction) => asStaff(request, (counter) => correctFee(counter, number, correction)),
     listVersions: (request, number) =>
       asStaff(request, async ({ register }) => {
-        const record = await context.reader.readRecord(register, number);
-        if (record === undefined) throw recordNotFoundError(register, number);
+        const record = await requireRecord(context, register, number);
         return readInstrumentVersions(context, record);
       }),
     findUnshielded: (request, names) => asStaff(request, (counter) => findUnshielded(counter, names)),

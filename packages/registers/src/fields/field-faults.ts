@@ -30,11 +30,6 @@ export function newNumbersOf({ record, version, change }: Step): string[] {
   ];
 }
 
-/** The parcels of the records that the step opens. */
-export function newParcelsOf({ change }: Step): { readonly number: string }[] {
-  return change.flatMap((operation) => (operation.verb === "open" && operation.parcels) || []);
-}
-
 /**
  * Returns why these record numbers or values are refused, as a clause for an error message; undefined if they are
  * valid.

@@ -59,9 +59,7 @@ export async function mayReadPaper(
   const attachment = paper.kind === "document" ? await findAttachment(context, paper, claim) : undefined;
   if (attachment !== undefined) {
     const relation = await findRelation(context, rules, viewer, attachment.application);
-    return (
-      relation !== undefined && documentAccessOf(rules, attachment.application, relation, attachment.note) === "read"
-    );
+    return relation !== undefined && documentAccessOf(relation, attachment.note) === "read";
   }
   if (record === undefined) return grantsAllValues(viewerGrantsOf(rules, viewer));
   if (await hasSealedOriginal(context, record))

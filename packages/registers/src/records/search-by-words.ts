@@ -10,7 +10,6 @@ import { numberWordsOf, searchableFields } from "../fields/search-words.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
-import { readProfile } from "../store/state/profile-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { visibilityWithoutValues } from "./audience/read-visibility.ts";
@@ -31,7 +30,7 @@ const batchSize = 51;
 const maxMatches = 8;
 
 export async function readSearchedFields(context: ReadContext, register: string): Promise<string[]> {
-  return [...new Set([...searchableFields, ...searchableFieldsOf(await readProfile(context, register))])];
+  return [...new Set([...searchableFields, ...searchableFieldsOf(await context.profiles.readParsed(register))])];
 }
 
 /**

@@ -23,11 +23,12 @@ import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { readOriginalFacts } from "../records/audience/sealed-original.ts";
 import { findConfirmedEntries } from "../records/audience/single-official-rights.ts";
 import { hasKnownSigner, isExaminer, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { grantsAllValues } from "../records/audience/visibility.ts";
 import { describeCertified } from "../records/extracts/issue-certificate.ts";
 import { decryptRecordTexts, decryptSuppliedNames } from "../records/record-texts.ts";
 import type { DocumentNote } from "../store/register-store.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
-import { isDecided, isPending, type RegisterApplication } from "../store/state/application-state.ts";
+import { isDecided, isPending } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ViewerRelation } from "./application-view.ts";
@@ -195,16 +196,11 @@ export async function readSummaryTexts(context: ReadContext, record: RecordState
  * read it, and the other parties see that it exists. But they read a deed that the step names, since they sign for it,
  * unless it only shows a ground to the office, as a passport or a death certificate does.
  */
-export function documentAccessOf(
-  rules: Rules,
-  { step }: RegisterApplication,
-  relation: ViewerRelation,
-  { by: readers, hash }: DocumentNote,
-): DocumentAccess {
-  const { viewer, isParty, sealedAccess } = relation;
+export function documentAccessOf(relation: ViewerRelation, { by: readers, hash }: DocumentNote): DocumentAccess {
+  const { rules, viewer, isParty, sealedAccess } = relation;
+  const { step } = relation.application;
   if (sealedAccess !== undefined) return sealedAccess === "opened" ? "read" : "none";
-  const staffGrants = viewer.roles.flatMap((role) => rules.visibility[role]);
-  const isStaff = isGranted(staffGrants, "field") && isGranted(staffGrants, "names");
+  const isStaff = grantsAllValues(viewer.roles.flatMap((role) => rules.visibility[role]));
   if (isStaff || isExaminer(rules, viewer, step) || readers.some((party) => viewer.parties.includes(party)))
     return "read";
   const rule = rules.steps[step.name];

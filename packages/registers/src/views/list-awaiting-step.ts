@@ -3,7 +3,6 @@
 import { isGranted, type RecordState } from "@attestry/core/register";
 import { findCandidates } from "../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
-import { readProfile } from "../store/state/profile-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { RegisterView } from "./register-view.ts";
@@ -18,7 +17,7 @@ export async function listRecordsAwaitingStep(context: ReadContext, view: Regist
   const { reader, searchIndex } = context;
   const { register } = view.rules;
   const seesAll = (["record", "state", "application"] as const).every((part) => isGranted(view.grants, part));
-  const { states } = await readProfile(context, register);
+  const { states } = await context.profiles.readParsed(register);
   const waitingStates = Object.keys(states).filter((state) => states[state]?.next !== undefined);
   if (!seesAll || waitingStates.length === 0) return { records: [] };
   const isComplete = await searchIndex.catchUp();

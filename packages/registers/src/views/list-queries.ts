@@ -20,8 +20,6 @@ import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ApplicationFilter } from "../store/tables/application-queries.ts";
 import type { RegisterView } from "./register-view.ts";
 
-export type { ApplicationQuery };
-
 export interface ApplicationPage {
   readonly applications: readonly Shown<ApplicationSummary>[];
   readonly next?: number;

@@ -7,7 +7,7 @@ import { isGranted, type RegisterParty, representingOffices } from "@attestry/co
 import { wordsOf } from "../fields/search-words.ts";
 import { holdsOffice } from "../records/audience/viewer-grants.ts";
 import { decryptSuppliedNames } from "../records/record-texts.ts";
-import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView } from "./register-view.ts";
 
 /**
@@ -28,9 +28,7 @@ export async function findNamedHolders(
       "POLICY_FORBIDDEN",
       "Only registrars, and officials who act for people without a key, can find a holder by name.",
     );
-  const record = await view.readRecord(number);
-  if (record === undefined || (await view.showSearchSummary(record)) === undefined)
-    throw recordNotFoundError(rules.register, number);
+  const record = await view.requireRecord(number);
   const names = await decryptSuppliedNames(context, record, []);
   const typedWords = new Set(wordsOf(name));
   return [...new Set(record.holders.map(({ party }) => party))].filter((party) => {

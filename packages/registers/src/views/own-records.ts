@@ -31,7 +31,7 @@ import { checkInForce, type IssueExtractOptions, issueExtract } from "../records
 import { findRecordsOfParties } from "../records/find-own-records.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { checkUnexpired } from "../records/record-expiry.ts";
-import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
+import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { createRegisterView } from "./register-view.ts";
 
@@ -83,9 +83,7 @@ export function createOwnRecordService(
 ): OwnRecordService {
   async function readVisibleRecord(register: string, number: string, viewer: Viewer) {
     const view = createRegisterView(context, register, viewer);
-    const record = await view.readRecord(number);
-    if (record === undefined || (await view.showSearchSummary(record)) === undefined)
-      throw recordNotFoundError(register, number);
+    const record = await view.requireRecord(number);
     return { view, record };
   }
 

@@ -37,6 +37,7 @@ import { readImageVisibility, readVisibility, visibilityWithoutValues } from "..
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import type { RecordVisibility } from "../records/audience/visibility.ts";
+import { grantsAllValues } from "../records/audience/visibility.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";
 import { readPaperStatus } from "../records/lasting-papers.ts";
@@ -48,6 +49,7 @@ import { readVoidingOrder } from "../records/voiding-order.ts";
 import type { NewsItem } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { recordNotFoundError } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import {
   findRelation,
@@ -78,6 +80,8 @@ export interface RegisterView {
    * Reads a record to pass to the methods below. A damaged one is an error only for those who may know of every record.
    */
   readRecord(number: string): Promise<RecordState | undefined>;
+  /** As `readRecord`. @throws NOT_FOUND, also if the record is hidden from the viewer */
+  requireRecord(number: string): Promise<RecordState>;
   /** Reads an application to pass to the methods below. Damage is hidden from the viewer as in `readRecord`. */
   readApplication(number: number): Promise<RegisterApplication | undefined>;
   /**
@@ -237,6 +241,11 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     viewer,
     grants,
     readRecord: (number) => hideDamage("record", reader.readRecord(register, number)),
+    async requireRecord(number) {
+      const record = await hideDamage("record", reader.readRecord(register, number));
+      if (record === undefined || (await grantsOn(record)) === undefined) throw recordNotFoundError(register, number);
+      return record;
+    },
     readApplication: (number) => hideDamage("application", reader.readApplication(register, number)),
     async readOrder(number) {
       const mayKnow = await mayKnowOrder(number, []);
@@ -356,7 +365,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     async showDocuments(application, listDocuments) {
       const relation = await findViewerRelation(application);
       if (relation === undefined) return undefined;
-      const documents = await listDocuments((note) => documentAccessOf(rules, application, relation, note));
+      const documents = await listDocuments((note) => documentAccessOf(relation, note));
       const isAnyReadable = documents.some(({ state }) => state === "readable");
       const record = isAnyReadable ? await reader.readRecord(register, application.record) : undefined;
       const isErased = record && visibilityWithoutValues(context, viewer, record).secrecy === "expunged";
@@ -391,8 +400,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     },
     showOwnDocument: markAsShown,
     async readWholeRecords(read) {
-      if (isGranted(viewerGrants, "field") && isGranted(viewerGrants, "names") && grantsWholeRecord(viewerGrants))
-        return markAsShown(await read());
+      if (grantsAllValues(viewerGrants) && grantsWholeRecord(viewerGrants)) return markAsShown(await read());
       throw new AttestryError("POLICY_FORBIDDEN", `The rules of "${register}" do not show whole records to your role.`);
     },
   };

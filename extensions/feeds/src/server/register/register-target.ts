@@ -1,8 +1,7 @@
 /** A register as a feed's target. */
 
 import { removedState } from "@attestry/core/internal/register";
-import type { Grants } from "@attestry/core/register";
-import { isGranted, parseRules } from "@attestry/core/register";
+import { type Grants, isGranted, parseRules } from "@attestry/core/register";
 import { can, type Principal } from "@attestry/notary/internal/access";
 import type { DocumentVault } from "@attestry/registers/internal/applications";
 import { createProtectedNames } from "@attestry/registers/internal/counter";

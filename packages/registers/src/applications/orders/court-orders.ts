@@ -18,11 +18,11 @@ import {
   type Step,
 } from "@attestry/core/register";
 import { findStorageFault } from "../../fields/field-faults.ts";
-import { requireRecord } from "../../records/require-record.ts";
 import type { StoredApproval, StoredOrder } from "../../store/register-store.ts";
 import { withoutRemovedOfficials } from "../../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
+import { requireRecord } from "../../store/state/register-context.ts";
 import { type ApplicationOutcome, reevaluatePending } from "../advance-application.ts";
 import { applyAsNotary } from "../application-actions.ts";
 import { listOrdersOn, stateOfOrder } from "../orders-in-force.ts";

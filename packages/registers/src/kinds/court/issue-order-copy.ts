@@ -21,7 +21,7 @@ import type { HistoryStep } from "../../model/history-step.ts";
 import { visibilityWithoutValues } from "../../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../../records/audience/withdrawals.ts";
-import { type RegisterContext, recordNotFoundError } from "../../store/state/register-context.ts";
+import { type RegisterContext, requireRecord } from "../../store/state/register-context.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
 import { computeOrderKey } from "./order-holder.ts";
 import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "./order-status.ts";
@@ -55,8 +55,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
     const message = `The rules of "${register}" have no certified copies of orders. If it is a court's register, its officers can approve the new rules.`;
     throw new AttestryError("POLICY_FORBIDDEN", message);
   }
-  const record = await context.reader.readRecord(register, number);
-  if (record === undefined) throw recordNotFoundError(register, number);
+  const record = await requireRecord(context, register, number);
   if (visibilityWithoutValues(context, anonymousViewer, record).secrecy === "expunged")
     throw new AttestryError("POLICY_ERASED", `${number} is expunged.`);
   await checkNotWithdrawn(context, record, true); // only those who see whole records get here

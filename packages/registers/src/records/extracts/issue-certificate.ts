@@ -21,7 +21,6 @@ import {
 import type { Certifier } from "@attestry/notary/internal/pdf";
 import { buildExtractLink, paperFactsOf, remainingQrBytes } from "@attestry/notary/internal/pdf-text";
 import type { HistoryStep } from "../../model/history-step.ts";
-import { readProfile } from "../../store/state/profile-store.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
 import { isUnderReview } from "../audience/withdrawals.ts";
 import { describeRecord } from "../describe-record.ts";
@@ -158,7 +157,7 @@ export async function issueCertificate(
   const { register, number, version } = storedRecord;
   const { rules } = context.ruleBook.current(register);
   const record = await describeCertified(context, storedRecord, rule);
-  const profile = await readProfile(context, register);
+  const profile = await context.profiles.readParsed(register);
   checkInForce(rules, record, "certificates");
   const { registeredAt, record: registeredRecord } = await findRegistration(context, storedRecord);
   // An imported record may bring the day of its registration in the older register.

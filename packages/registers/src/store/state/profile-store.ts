@@ -29,6 +29,7 @@ export interface ProfileStore {
    * is saved after that update is returned unchanged.
    */
   read(register: string): Promise<RegisterProfile>;
+  /** The profile in use. It may name steps or fields that the rules no longer have. @throws UNAVAILABLE_MISMATCH */
   readParsed(register: string): Promise<Profile>;
   /**
    * Durable when it resolves. The text that is in use already makes no new version.
@@ -130,9 +131,4 @@ export function createProfileStore(
       await access.actions.perform(principal, { action: "profile-changed", facts, ...change, details });
     },
   };
-}
-
-/** The profile in use. It may name steps or fields that the rules no longer have. @throws UNAVAILABLE_MISMATCH */
-export function readProfile({ profiles }: { readonly profiles: ProfileStore }, register: string): Promise<Profile> {
-  return profiles.readParsed(register);
 }

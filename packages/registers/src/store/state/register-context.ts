@@ -1,6 +1,7 @@
 /** The context of all register operations. A read needs no lock; a write needs the `WriteLock`. */
 
 import { AttestryError } from "@attestry/core";
+import type { RecordState } from "@attestry/core/register";
 import { isForOthers, parcelsIn, type RegisterParty, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer, NotaryIssuer, RecordedAction } from "@attestry/notary/internal/access";
 import type { PossiblyIncomplete } from "@attestry/notary/internal/map";
@@ -106,6 +107,13 @@ export function lockKeysOf(step: Step): string[] | undefined {
 /** @throws NOT_FOUND */
 export function recordNotFoundError(register: string, number: string): AttestryError {
   return new AttestryError("NOT_FOUND", `There is no record ${number} in the register "${register}".`);
+}
+
+/** The error says whether the record exists. Where that may be hidden, read it through a view. @throws NOT_FOUND */
+export async function requireRecord({ reader }: ReadContext, register: string, number: string): Promise<RecordState> {
+  const record = await reader.readRecord(register, number);
+  if (record === undefined) throw recordNotFoundError(register, number);
+  return record;
 }
 
 /** @throws NOT_FOUND */
