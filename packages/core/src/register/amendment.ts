@@ -7,7 +7,7 @@ import { checkApprovals } from "./approval.ts";
 import type { RegisterParty } from "./record-state.ts";
 import { isBlockingKind, type Rules } from "./register-rules.ts";
 import { type Missing, matchPartiesToSlots } from "./required-approvals.ts";
-import { parseRules } from "./rule-file.ts";
+import { encodeRuleFile } from "./rule-file.ts";
 import { refuseRules } from "./rule-schemas.ts";
 import { readApproval, type WrittenApproval } from "./written-approval.ts";
 
@@ -89,9 +89,7 @@ function checkPositions(before: Rules, next: Rules): void {
 
 /** Adds the officials' approvals of its `draft` hash to the rule file. @throws MALFORMED_RULES */
 export function withApprovals(text: string, approvals: readonly WrittenApproval[]): string {
-  const approved = `${JSON.stringify({ ...(JSON.parse(text) as object), approvals }, undefined, 2)}\n`;
-  parseRules(approved);
-  return approved;
+  return encodeRuleFile({ ...(JSON.parse(text) as object), approvals });
 }
 
 /**
@@ -187,4 +185,21 @@ function changesOnlyNotarySettings(before: Rules, next: Rules): boolean {
     JSON.stringify([Object.entries(rest).sort(), Object.entries(names).sort()]);
   const isSameLedger = before.ledger === undefined || JSON.stringify(before.ledger) === JSON.stringify(next.ledger);
   return next.ownRules === before.ownRules && isSameLedger && serializeOfficials(before) === serializeOfficials(next);
+}
+
+/** Whether the others in office are too few to approve a change. */
+function isRequiredForAmendment(rules: Rules, party: RegisterParty): boolean {
+  const allOfficials = Object.values(rules.officials).flat();
+  const changedRules = { ...rules, ownRules: "" };
+  const otherOfficials = allOfficials.filter((official) => official !== party);
+  return allOfficials.includes(party) && missingForAmendment(rules, changedRules, otherOfficials).length > 0;
+}
+
+/** The warning for a register on a ledger, whose contract lets nobody replace a lost key; undefined if any one may be lost. */
+export function findSoleHolderWarning(rules: Rules): string | undefined {
+  const offices = [...new Set(rules.amend.flat())].filter((office) =>
+    rules.officials[office]?.some((party) => isRequiredForAmendment(rules, party)),
+  );
+  if (offices.length === 0) return undefined;
+  return `The register "${rules.register}" is on a ledger. If one key is lost, its rules and officers can never change again. Appoint another holder as ${offices.join(" and as ")}, or a key file that you keep in a safe (docs/set-up/staff.md#appoint-an-officer).`;
 }

@@ -2,7 +2,7 @@
  * Applies a step's change to copies of the records. Invalid changes are refused here; approvals are checked elsewhere.
  */
 
-import { type ChangeOf, findVerb } from "./change-verbs.ts";
+import { findVerb } from "./change-verbs.ts";
 import { checkSuccession } from "./check-succession.ts";
 import { withoutExpiredEntries } from "./current-record.ts";
 import { findRenamedParties } from "./find-losers.ts";
@@ -10,7 +10,7 @@ import { checkHolders, isJointHoldingBroken, moveShare, replaceHolder, totalShar
 import { charges, isByName, type RecordEntry, type RecordState, type RegisterParty } from "./record-state.ts";
 import { refuseStep } from "./refusal-reasons.ts";
 import { allows, isBlockingKind, type Rules, type StepRule } from "./register-rules.ts";
-import type { Change, ChangeVerb, Step } from "./register-step.ts";
+import type { Change, ChangeOf, ChangeVerb, Step } from "./register-step.ts";
 import { compareFractions, toFraction } from "./share.ts";
 import type { StepOutcome } from "./step-outcome.ts";
 import { deadline } from "./working-days.ts";
@@ -34,11 +34,6 @@ interface ChangeContext extends StepContext {
   closesRecord: boolean;
   readonly closingRecords: RecordState[];
   readonly openChanges: ChangeOf<"open">[];
-  /**
-   * The step's `end` changes. For an entry that carries over to successor records, the change may name the record in
-   * which it ends.
-   */
-  readonly endChanges: ChangeOf<"end">[];
 }
 
 const verbHandlers: {
@@ -137,11 +132,9 @@ const verbHandlers: {
     draft.entries = [...draft.entries, entry];
   },
 
-  end(context, change) {
-    context.endChanges.push(change);
+  end({ draft }, { entry, record }) {
     // A change that names a record ends the entry in that successor only; `checkSuccession` checks it.
-    if (change.record === undefined)
-      context.draft.entries = context.draft.entries.filter(({ id }) => id !== change.entry);
+    if (record === undefined) draft.entries = draft.entries.filter(({ id }) => id !== entry);
   },
 
   set({ draft }, { field, digest, ranks }) {
@@ -210,7 +203,6 @@ export function applyStep(input: StepContext): StepOutcome {
     closesRecord: false,
     closingRecords: [],
     openChanges: [],
-    endChanges: [],
   };
   draft.state = rule.to ?? draft.state;
   const occursOnce = (expectedVerb: ChangeVerb): boolean =>
@@ -233,12 +225,7 @@ export function applyStep(input: StepContext): StepOutcome {
   const mayRename = rule.needs.flat().some((role) => role === "losers" || role === "order");
   if (!mayRename && findRenamedParties({ before: recordsBefore, record: draft }).length > 0)
     refuseStep("CHANGE", `The step "${step.name}" does not change the name of somebody who is on the record.`);
-  const { opened, closed } = checkSuccession({
-    ...input,
-    recordsBefore,
-    openChanges: context.openChanges,
-    endChanges: context.endChanges,
-  });
+  const { opened, closed } = checkSuccession({ ...context, recordsBefore });
   return { before: recordsBefore, record: draft, closed, opened, ended: endedEntries };
 }
 
@@ -297,7 +284,7 @@ function checkHoldings({ draft, rule, step }: ChangeContext, before: RecordState
 
 /** Whether the step only adds or ends blocking entries. Approvals given before such a step stay valid. */
 function changesOnlyBlockingEntries({ rules, rule, step }: StepContext, ended: readonly RecordEntry[]): boolean {
-  const addedEntries = step.change.flatMap((change) => (change.verb === "add" ? [change] : []));
+  const addedEntries = step.change.filter((change) => change.verb === "add");
   const hasOtherChanges = step.change.some(({ verb }) => findVerb(verb)?.keepsApprovals !== true);
   return (
     rule.to === undefined &&
@@ -306,8 +293,9 @@ function changesOnlyBlockingEntries({ rules, rule, step }: StepContext, ended: r
   );
 }
 
-function findEndedEntries({ endChanges, rule, step }: ChangeContext, before: readonly RecordState[]): RecordEntry[] {
+function findEndedEntries({ rule, step }: ChangeContext, before: readonly RecordState[]): RecordEntry[] {
   const entries = before.flatMap((record) => record.entries);
+  const endChanges = step.change.filter((change) => change.verb === "end");
   return endChanges.map(({ entry: id }) => {
     const entry = entries.find((candidate) => candidate.id === id);
     if (entry === undefined) refuseStep("ENTRY", `There is no entry ${id} to end. Check the record's current entries.`);

@@ -1,10 +1,9 @@
 /** Writes the parts of a change that a person asks for, from the command's options or the portal's form. */
 
 import { encodeBase64Url } from "../bytes.ts";
-import type { ChangeOf } from "./change-verbs.ts";
 import { hashOfValue, nameFieldOf } from "./party-names.ts";
 import { type Hash, type Holding, isByName, type RegisterParty } from "./record-state.ts";
-import type { Change } from "./register-step.ts";
+import type { Change, ChangeOf } from "./register-step.ts";
 import { type Share, toShare } from "./share.ts";
 
 export interface ChangeDraft {

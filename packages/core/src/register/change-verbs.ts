@@ -5,9 +5,7 @@
  */
 import type { Hash, Parcel, RegisterParty } from "./record-state.ts";
 import type { EntryRule } from "./register-rules.ts";
-import type { Change, ChangeVerb } from "./register-step.ts";
-
-export type ChangeOf<V extends ChangeVerb> = Extract<Change, { verb: V }>;
+import type { Change, ChangeOf, ChangeVerb } from "./register-step.ts";
 
 /** A salted hash that stands for a value. */
 export interface NamedValue {

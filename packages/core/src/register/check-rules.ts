@@ -3,7 +3,7 @@
 import { findVerb, verbNames } from "./change-verbs.ts";
 import { isDay } from "./field-rules.ts";
 import { derivedRoles, type EntryRule, type Rules, type StepRule } from "./register-rules.ts";
-import { refuseRules } from "./rule-schemas.ts";
+import { checkStates, refuseRules } from "./rule-schemas.ts";
 
 const reservedWords: readonly string[] = derivedRoles;
 
@@ -22,8 +22,8 @@ export function checkRules(rules: Rules): void {
     if (office === "keeper") refuseRules("amend", `"keeper" is the notary itself; name offices that people hold`);
   }
   if (rules.states.includes("none")) refuseRules("states", `"none" is what a record is before it is opened`);
-  checkStates(rules.held, "held", rules);
-  checkStates(rules.revoked, "revoked", rules);
+  checkStates(rules.held, "held", rules.states);
+  checkStates(rules.revoked, "revoked", rules.states);
   for (const day of rules.holidays) {
     if (!isDay(day)) refuseRules("holidays", `"${day}" is not a date; write it like 2026-12-25`);
   }
@@ -32,17 +32,12 @@ export function checkRules(rules: Rules): void {
   checkReachability(rules);
 }
 
-function checkStates(states: readonly string[], jsonPath: string, rules: Rules): void {
-  const unknownState = states.find((state) => !rules.states.includes(state));
-  if (unknownState !== undefined) refuseRules(jsonPath, `"${unknownState}" is not a state of this file`);
-}
-
 function checkStep(step: StepRule, jsonPath: string, rules: Rules): void {
   const { from, to, opens, needs, change, ground } = step;
   if (from.length === 0) refuseRules(`${jsonPath}.from`, "a step starts from some state, or from none");
   const startStates = from.filter((state) => state !== "none");
-  checkStates([...startStates, ...(to === undefined ? [] : [to])], jsonPath, rules);
-  if (opens !== undefined) checkStates([opens], `${jsonPath}.opens`, rules);
+  checkStates([...startStates, ...(to === undefined ? [] : [to])], jsonPath, rules.states);
+  if (opens !== undefined) checkStates([opens], `${jsonPath}.opens`, rules.states);
   if (from.includes("none") && (to === undefined || !change.includes("open")))
     refuseRules(jsonPath, `it opens a record, so "change" has "open", and "to" says in which state`);
   if (!from.includes("none") && change.includes("open") !== (opens !== undefined))

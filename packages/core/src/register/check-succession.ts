@@ -11,10 +11,8 @@ import {
 } from "./record-state.ts";
 import { refuseStep } from "./refusal-reasons.ts";
 import type { Rules, StepRule } from "./register-rules.ts";
-import type { Change, Step } from "./register-step.ts";
-
-type OpenChange = Extract<Change, { verb: "open" }>;
-type EndChange = Extract<Change, { verb: "end" }>;
+import type { ChangeOf, Step } from "./register-step.ts";
+import { findDuplicate } from "./rule-schemas.ts";
 
 interface SuccessionContext {
   readonly rules: Rules;
@@ -23,8 +21,7 @@ interface SuccessionContext {
   readonly others: readonly RecordState[];
   /** The closing records, before the step. */
   readonly recordsBefore: readonly RecordState[];
-  readonly openChanges: readonly OpenChange[];
-  readonly endChanges: readonly EndChange[];
+  readonly openChanges: readonly ChangeOf<"open">[];
 }
 
 /** @throws Refused */
@@ -34,10 +31,8 @@ export function checkSuccession(context: SuccessionContext): { opened: RecordSta
   if (rule.opens !== undefined && openChanges.length === 0)
     refuseStep("CHANGE", `The step "${step.name}" must open a successor to the closed record, but opens none.`);
   const opened = openChanges.map((change) => createSuccessor(context, change));
-  const duplicate = opened.find(
-    ({ number }, index) => opened.findIndex((candidate) => candidate.number === number) !== index,
-  );
-  if (duplicate !== undefined) refuseStep("NUMBER", `${duplicate.number} would be opened twice.`);
+  const duplicate = findDuplicate(opened.map(({ number }) => number));
+  if (duplicate !== undefined) refuseStep("NUMBER", `${duplicate} would be opened twice.`);
   checkLand(context, opened);
   if (rule.checks.includes("same owners")) {
     const [first, ...rest] = [...recordsBefore, ...opened].map(({ holders }) => holders);
@@ -52,13 +47,14 @@ export function checkSuccession(context: SuccessionContext): { opened: RecordSta
 }
 
 function createSuccessor(
-  { rules, rule, step, others, recordsBefore, endChanges }: SuccessionContext,
-  change: OpenChange,
+  { rules, rule, step, others, recordsBefore }: SuccessionContext,
+  change: ChangeOf<"open">,
 ): RecordState {
   const number = change.record ?? step.record;
   if (rule.opens === undefined) refuseStep("CHANGE", `The step "${step.name}" cannot open other records.`);
   if (others.some((otherRecord) => otherRecord.number === number))
     refuseStep("NUMBER", `The number ${number} was already used. Choose another.`);
+  const endChanges = step.change.filter((item) => item.verb === "end");
   const isCarriedOver = ({ id }: RecordEntry): boolean =>
     !endChanges.some(({ entry, record }) => entry === id && (record === undefined || record === number));
   const carriedEntries = new Map(
@@ -104,10 +100,8 @@ function successorFieldsOf(
   before: readonly RecordState[],
   parties: ReadonlySet<RegisterParty>,
 ): Field[] {
-  const duplicate = ownFields.find(
-    ({ name }, index) => ownFields.findIndex((candidate) => candidate.name === name) !== index,
-  );
-  if (duplicate !== undefined) refuseStep("CHANGE", `"${duplicate.name}" of a new record would be set twice.`);
+  const duplicate = findDuplicate(ownFields.map(({ name }) => name));
+  if (duplicate !== undefined) refuseStep("CHANGE", `"${duplicate}" of a new record would be set twice.`);
   const nameFields = new Set([...parties].map(nameFieldOf));
   const names = new Map(
     before

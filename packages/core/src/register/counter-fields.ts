@@ -4,6 +4,7 @@ import { kindFields } from "./profile/document-access.ts";
 import { resolveChoices } from "./profile/profile-labels.ts";
 import type { FeeSchedule, Profile } from "./profile/register-profile.ts";
 import { normalizeRecordNumber } from "./record-numbers.ts";
+import type { RecordLink } from "./record-state.ts";
 
 /** The kind of link from an instrument to an earlier one that it names. */
 export const referenceLinkKind = "refers";
@@ -45,10 +46,7 @@ export function parseWrongReferences(value: string | undefined): string[] {
 }
 
 /** The numbers that an instrument refers to, given its links and its value of `counter-wrong`. */
-export function referencesOf(
-  links: readonly { readonly kind: string; readonly record?: string | undefined }[],
-  wrongValue: string | undefined,
-): string[] {
+export function referencesOf(links: readonly RecordLink[], wrongValue: string | undefined): string[] {
   const wrongNumbers = parseWrongReferences(wrongValue);
   return links.flatMap(({ kind, record = "" }) =>
     kind === referenceLinkKind && !wrongNumbers.includes(record) ? record : [],
@@ -60,10 +58,7 @@ export function hasCounter(profile: Profile | undefined): boolean {
 }
 
 /** The number of the order that makes an instrument void, given its links and its value of `counter-wrong`. */
-export function findVoidingOrder(
-  links: readonly { readonly kind: string; readonly record?: string | undefined }[],
-  wrongValue: string | undefined,
-): string | undefined {
+export function findVoidingOrder(links: readonly RecordLink[], wrongValue: string | undefined): string | undefined {
   const wrongNumbers = parseWrongReferences(wrongValue);
   return links.findLast(({ kind, record = "" }) => kind === voidLinkKind && !wrongNumbers.includes(record))?.record;
 }

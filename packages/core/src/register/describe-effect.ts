@@ -11,7 +11,7 @@ import { type LedgerRecord, nobody } from "./ledger/ledger-record.ts";
 import { isSameAddress } from "./ledger-address.ts";
 import { type StepRequest, withAssumedRecord } from "./matches-request.ts";
 import type { Hash, RecordEntry, RecordState } from "./record-state.ts";
-import { StepRefusedError } from "./refusal-reasons.ts";
+import { unlessRefused } from "./refusal-reasons.ts";
 import type { Rules } from "./register-rules.ts";
 import type { Step } from "./register-step.ts";
 
@@ -46,7 +46,7 @@ function computeEffect(
 ): { readonly hash: Hash; readonly lines: readonly string[] } | undefined {
   const rule = rules.steps[step.name];
   if (rule === undefined) return undefined;
-  try {
+  return unlessRefused(() => {
     const outcome = applyStep({ rules, rule, step, record, others, now: step.at.time });
     const change = ledgerChange({ rules, rule, step, outcome });
     const lines = [
@@ -57,10 +57,7 @@ function computeEffect(
       ...(change.replaced === nobody ? [] : [`on the ledger, the applicant replaces ${change.replaced}`]),
     ];
     return { hash: ledgerChangeHash(change), lines };
-  } catch (error) {
-    if (error instanceof StepRefusedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 function describeResult(rules: Rules, step: Step, record: RecordState, result: LedgerRecord): string[] {

@@ -4,12 +4,11 @@
  */
 import { decodeBase64Url } from "../bytes.ts";
 import { formatNumber } from "../text/office-format.ts";
-import type { ChangeOf } from "./change-verbs.ts";
 import type { Order } from "./court-order.ts";
 import { decimalPlacesOf } from "./money.ts";
 import { hashOfValue, isNameField, nameFieldOf } from "./party-names.ts";
 import type { Hash, Holding, RegisterParty } from "./record-state.ts";
-import { type Change, changeHash, type Step } from "./register-step.ts";
+import { type Change, type ChangeOf, changeHash, type Step } from "./register-step.ts";
 
 export interface StepDescription {
   /** "transfer of land 4711" */

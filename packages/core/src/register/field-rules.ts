@@ -7,11 +7,11 @@
 import { checkJson, exactObject, orUndefined, v } from "../json/json-schema.ts";
 import { formatLocalDay } from "../text/time-zone.ts";
 import {
+  checkStates,
   flagSchema,
   minIntegerSchema,
   namedMembersSchema,
   nameListSchema,
-  refuseRules,
   rulesError,
 } from "./rule-schemas.ts";
 
@@ -53,11 +53,7 @@ export function parseFieldRules(value: unknown, states: readonly string[]): Read
     exactObject({ fields: namedMembersSchema(fieldRuleSchema) }),
     rulesError,
   );
-  for (const [name, { required }] of Object.entries(fields)) {
-    const unknownState = required.find((state) => !states.includes(state));
-    if (unknownState !== undefined)
-      refuseRules(`fields.${name}.required`, `"${unknownState}" is not a state of this file`);
-  }
+  for (const [name, { required }] of Object.entries(fields)) checkStates(required, `fields.${name}.required`, states);
   return fields;
 }
 

@@ -27,9 +27,7 @@ export function findLosers(outcome: StepOutcome, rules: Rules): Set<RegisterPart
   for (const [before, after] of pairWithSuccessors(outcome)) {
     const endsAllRights = rules.held.includes(before.state) && after.every(({ state }) => !rules.held.includes(state));
     for (const { party } of before.holders) {
-      const hasSmallerShare = after.some(
-        ({ holders }) => compareFractions(totalShareOf(holders, party), totalShareOf(before.holders, party)) < 0,
-      );
+      const hasSmallerShare = after.some((record) => compareShares(party, record, before) < 0);
       const hasDuty = after.some((record) => hasNewDuty(before, record, rules));
       if (endsAllRights || hasSmallerShare || hasDuty) losers.add(party);
     }
@@ -42,6 +40,10 @@ export function findLosers(outcome: StepOutcome, rules: Rules): Set<RegisterPart
   }
   return losers;
 }
+
+/** Negative if the party's share is smaller in the first record, 0 if it is the same. */
+const compareShares = (party: RegisterParty, a: RecordState, b: RecordState): number =>
+  compareFractions(totalShareOf(a.holders, party), totalShareOf(b.holders, party));
 
 const nameDigestOf = ({ fields }: RecordState, party: RegisterParty): string | undefined =>
   fields.find(({ name }) => name === nameFieldOf(party))?.digest;
@@ -100,12 +102,7 @@ export function findTransferees(outcome: StepOutcome): Set<RegisterParty> {
   const transferees = new Set<RegisterParty>();
   for (const [before, after] of pairWithSuccessors(outcome)) {
     for (const { party } of after.flatMap(({ holders }) => holders)) {
-      if (
-        after.some(
-          ({ holders }) => compareFractions(totalShareOf(holders, party), totalShareOf(before.holders, party)) > 0,
-        )
-      )
-        transferees.add(party);
+      if (after.some((record) => compareShares(party, record, before) > 0)) transferees.add(party);
     }
   }
   return transferees;

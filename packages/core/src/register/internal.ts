@@ -1,5 +1,6 @@
 /** `@attestry/core/internal/register`: what only our own packages need of registers and profiles. It promises nothing. */
 
+export { findSoleHolderWarning } from "./amendment.ts";
 export { certificateKindsOf } from "./certificate-rules.ts";
 export {
   billFor,
@@ -88,7 +89,7 @@ export {
   withoutProofsOnly,
   withProofsOnly,
 } from "./proofs-only.ts";
-export { forceOf } from "./record-force.ts";
+export { endReasonOfStep, forceOf } from "./record-force.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { serviceKind } from "./register-kind.ts";
@@ -97,8 +98,6 @@ export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
 export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
-export { findSoleHolderWarning } from "./sole-holders.ts";
-export { endReasonOfStep } from "./step-end-reasons.ts";
 export { namesFile, parseStepMeaning, parseStepName, type StepMeaning } from "./step-meaning.ts";
 export { canHideRecords, hasPublicCopies, seesSealed } from "./visibility.ts";
 export {

@@ -97,10 +97,8 @@ function currencyOf(symbol: string, defaultCurrency: string | undefined): string
   if (symbol === "") return defaultCode !== undefined && currencies().includes(defaultCode) ? defaultCode : undefined;
   if (Object.hasOwn(sharedSymbols, symbol))
     return defaultCode !== undefined && sharedSymbols[symbol]?.test(defaultCode) ? defaultCode : undefined;
-  const found = Object.hasOwn(currencySymbols, symbol)
-    ? currencySymbols[symbol]
-    : currencies().find((code) => code === symbol);
-  return found;
+  if (Object.hasOwn(currencySymbols, symbol)) return currencySymbols[symbol];
+  return currencies().find((code) => code === symbol);
 }
 
 interface Digits {

@@ -21,7 +21,7 @@ export const confirmsFiles = ({ visibility }: WithVisibility): boolean => visibi
 /** The public's grants, with those that were set aside. */
 export function publishableGrantsOf({ visibility }: WithVisibility): Grants {
   const grants = visibility.public.filter((grant) => grant !== proofsMark);
-  return [...new Set(grants.map((grant) => (grant.startsWith(prefix) ? grant.slice(prefix.length) : grant)))];
+  return [...new Set(grants.map((grant) => setAsideGrantOf(grant) ?? grant))];
 }
 
 /** The grant that this one sets aside; undefined for an ordinary grant. */

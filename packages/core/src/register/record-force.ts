@@ -1,10 +1,9 @@
 /** Says with one word whether a record holds, or why it does not (docs/format/standing.md). */
 
-import type { Force, PaperRecord } from "../statement/standing-marks.ts";
+import type { EndReason, Force, PaperRecord } from "../statement/standing-marks.ts";
 import { isEndedOrderState } from "./order-rules.ts";
 import { expiredState, legalForceOf } from "./record-validity.ts";
 import type { Rules } from "./register-rules.ts";
-import { endReasonOfStep } from "./step-end-reasons.ts";
 import { parseStepName } from "./step-meaning.ts";
 
 /**
@@ -40,4 +39,17 @@ function leadsTo({ steps }: Rules, state: string, isGoal: (state: string) => boo
   for (const current of reached)
     for (const { from, to } of ways) if (to !== undefined && from.includes(current)) reached.add(to);
   return [...reached].some(isGoal);
+}
+
+const reasonsByName: readonly (readonly [RegExp, EndReason])[] = [
+  [/^(set-aside|vacate|take-over-vacated|feed-\w+ to vacated)\b/, "vacated"],
+  [/^(release|satisfy|discharge|lift|unfreeze)\b/, "released"],
+  [/^expire\b/, "expired"],
+  [/^revoke\b/, "revoked"],
+  [/^(replace|split|merge)\b/, "replaced"],
+];
+
+/** The word for what a step ends, by the step's name. */
+export function endReasonOfStep(name: string): EndReason | undefined {
+  return reasonsByName.find(([pattern]) => pattern.test(name))?.[1];
 }

@@ -1,7 +1,7 @@
 /** Whether a record is in force: the members `valid` and `expires` of a rule file. */
 import { isDay } from "./field-rules.ts";
 import type { Rules } from "./register-rules.ts";
-import { refuseRules } from "./rule-schemas.ts";
+import { checkStates, refuseRules } from "./rule-schemas.ts";
 
 /** The state that a record is shown with after its last day. */
 export const expiredState = "expired";
@@ -48,8 +48,7 @@ export function isExpiredOn(lastDay: string, today: string): boolean {
 
 /** @throws MALFORMED_RULES */
 export function checkValidity({ valid, expires, states, revoked, fields }: Rules): void {
-  const unknownState = valid.find((state) => !states.includes(state));
-  if (unknownState !== undefined) refuseRules("valid", `"${unknownState}" is not a state of this file`);
+  checkStates(valid, "valid", states);
   const conflictingState = valid.find((state) => revoked.includes(state));
   if (conflictingState !== undefined) refuseRules("valid", `"${conflictingState}" is listed in "revoked" as well`);
   if (expires === undefined) return;

@@ -51,3 +51,13 @@ export class StepRefusedError extends Error {
 export function refuseStep(reason: RefusalReason, message: string): never {
   throw new StepRefusedError(reason, message);
 }
+
+/** What `work` gives; undefined if it refuses the step. */
+export function unlessRefused<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof StepRefusedError) return undefined;
+    throw error;
+  }
+}

@@ -65,13 +65,11 @@ export async function checkPass(pass: string, { origin, now, page }: PassContext
   });
 }
 
-const textSchema = v.string();
-const optionalTextSchema = v.optional(v.string());
 const approvalSchema = looseObject({
-  key: textSchema,
-  signature: textSchema,
-  authenticator: optionalTextSchema,
-  client: optionalTextSchema,
+  key: v.string(),
+  signature: v.string(),
+  authenticator: v.optional(v.string()),
+  client: v.optional(v.string()),
 });
 const passSchema = looseObject({
   until: integer,

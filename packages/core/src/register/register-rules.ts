@@ -161,3 +161,9 @@ export function isBlockingKind({ entries }: Rules, kind: string): boolean {
   const { burdens, stops = [], reserves } = entries[kind] ?? {};
   return !burdens && (stops.length > 0 || reserves !== undefined);
 }
+
+/** Whether entries of that kind block the step of that name. */
+export function blocksStep({ entries }: Rules, kind: string, stepName: string): boolean {
+  const { stops = [] } = entries[kind] ?? {};
+  return stops === "all" || stops.includes(stepName);
+}

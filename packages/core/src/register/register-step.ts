@@ -64,6 +64,7 @@ export type Change =
   | ({ readonly verb: "link" } & RecordLink);
 
 export type ChangeVerb = Change["verb"];
+export type ChangeOf<V extends ChangeVerb> = Extract<Change, { verb: V }>;
 
 export interface Step {
   /** The register's name, such as "land". */
@@ -101,8 +102,6 @@ const idCodec = visibleTextCodec(40);
 const nameCodec = visibleTextCodec(64);
 const holdingCodecs = { party: hashCodec, joint: optionalCodec(countCodec) };
 const parcelCodec = mapCodec<Parcel>({ number: numberCodec, area: optionalCodec(countCodec) });
-
-type ChangeOf<V extends ChangeVerb> = Extract<Change, { verb: V }>;
 
 const changeCodec = unionCodec<Change, "verb">("verb", {
   open: mapCodec<ChangeOf<"open">>({

@@ -68,20 +68,15 @@ export function createReplay(rules: readonly Rules[], initialRecords: Iterable<R
     if (effectiveRules === undefined) return throwNotAllowed("other rules were in force by then.");
     if (effectiveRules.version < lastRulesVersion) throwNotAllowed("newer rules were in force by then.");
     if (applicationNumbers.has(at.number)) throwNotAllowed("another step has its number.");
-    const { step, ...checked } = await checkRegisteredStep(
+    const checked = await checkRegisteredStep(
       registered,
       effectiveRules.page,
       parsed,
       records.get(record),
       effectiveRules.ordersFrom,
     );
-    const decision = decide({
-      rules: effectiveRules,
-      record: records.get(record),
-      others: otherRecordsOf(step),
-      step,
-      ...checked,
-    });
+    const others = otherRecordsOf(parsed);
+    const decision = decide({ rules: effectiveRules, record: records.get(record), others, ...checked });
     if (decision.decision !== "register") return throwNotAllowed(decision.message);
     for (const updatedRecord of [decision.record, ...decision.others]) storeRecord(updatedRecord, effectiveRules);
     applicationNumbers.add(at.number);

@@ -4,8 +4,7 @@ import { findOrder, isSignedByCourt, type SealedOrder } from "./court-order.ts";
 import { findLosers, findTransferees } from "./find-losers.ts";
 import type { RegisterParty } from "./record-state.ts";
 import type { Need, Rules, StepRule } from "./register-rules.ts";
-import type { Step } from "./register-step.ts";
-import type { StepOutcome } from "./step-outcome.ts";
+import type { AppliedStep } from "./step-outcome.ts";
 
 /** A missing approval. If a rule allows alternatives, each is listed. */
 export interface Missing {
@@ -20,11 +19,7 @@ export interface Missing {
   readonly entry?: string | undefined;
 }
 
-export interface ApprovalContext {
-  readonly rules: Rules;
-  readonly rule: StepRule;
-  readonly step: Step;
-  readonly outcome: StepOutcome;
+export interface ApprovalContext extends AppliedStep {
   readonly signers: ReadonlySet<RegisterParty>;
   readonly losers: ReadonlySet<RegisterParty>;
   readonly transferees: ReadonlySet<RegisterParty>;
@@ -37,7 +32,7 @@ export interface ApprovalContext {
 }
 
 export function createApprovalContext(
-  context: Pick<ApprovalContext, "rules" | "rule" | "step" | "outcome">,
+  context: AppliedStep,
   approvals: readonly RegisterParty[],
   orders: readonly SealedOrder[],
   now: number,

@@ -2,8 +2,8 @@
 import { applyStep } from "./apply-change.ts";
 import { findLosers } from "./find-losers.ts";
 import type { RecordEntry, RecordState, RegisterParty } from "./record-state.ts";
-import { StepRefusedError } from "./refusal-reasons.ts";
-import type { Rules } from "./register-rules.ts";
+import { unlessRefused } from "./refusal-reasons.ts";
+import { blocksStep, type Rules } from "./register-rules.ts";
 import type { Step } from "./register-step.ts";
 import { isRepresented } from "./representation.ts";
 import type { StepOutcome } from "./step-outcome.ts";
@@ -21,14 +21,8 @@ export function previewOutcome(
 ): StepOutcome | undefined {
   const rule = rules.steps[step.name];
   const record = records.find(({ number }) => number === step.record);
-  try {
-    return (
-      rule && applyStep({ rules, rule, record, others: records.filter((candidate) => candidate !== record), step, now })
-    );
-  } catch (error) {
-    if (error instanceof StepRefusedError) return undefined;
-    throw error;
-  }
+  const others = records.filter((candidate) => candidate !== record);
+  return rule && unlessRefused(() => applyStep({ rules, rule, record, others, step, now }));
 }
 
 /** The parties of these records whose approval the step's rule asks for, or whose entry blocks it until they approve. */
@@ -37,10 +31,8 @@ export function findRequiredApprovers(rules: Rules, step: Step, records: readonl
   const outcome = previewOutcome(rules, step, records, step.at.time);
   if (rule === undefined || outcome === undefined) return new Set();
   const needs = new Set([...rule.needs.flat(), ...(isRepresented(rule) ? ["losers"] : [])]);
-  const needsApproval = ({ kind }: RecordEntry): boolean => {
-    const { stops = [], unless } = rules.entries[kind] ?? {};
-    return needs.has(kind) || (unless === "holder" && (stops === "all" || stops.includes(step.name)));
-  };
+  const needsApproval = ({ kind }: RecordEntry): boolean =>
+    needs.has(kind) || (rules.entries[kind]?.unless === "holder" && blocksStep(rules, kind, step.name));
   const rights = [
     ...(needs.has("owner") ? outcome.before.flatMap(({ holders }) => holders) : []),
     ...(needs.has("holder") ? outcome.ended : []),

@@ -232,9 +232,7 @@ export function newVersion(
     ...(page !== undefined && { page }),
     ...(ledger !== undefined && { ledger: { chainId: ledger.chainId, contract: `0x${ledger.contract}` } }),
   };
-  const newText = `${JSON.stringify({ ...file, ...members }, undefined, 2)}\n`;
-  parseRules(newText);
-  return newText;
+  return encodeRuleFile({ ...file, ...members });
 }
 
 /** The rule file with these names for officials. The names of those who hold no office are removed. @throws MALFORMED_RULES */
@@ -244,8 +242,13 @@ export function withNames(text: string, addedNames: Rules["names"] = {}): string
   const keptNames = Object.entries({ ...rules.names, ...addedNames }).filter(([party]) =>
     officeHolders.includes(party),
   );
-  const members = { names: keptNames.length === 0 ? undefined : Object.fromEntries(keptNames) };
-  const newText = `${JSON.stringify({ ...(JSON.parse(text) as object), ...members }, undefined, 2)}\n`;
-  parseRules(newText);
-  return newText;
+  const names = keptNames.length === 0 ? undefined : Object.fromEntries(keptNames);
+  return encodeRuleFile({ ...(JSON.parse(text) as object), names });
+}
+
+/** The text of a rule file. Refuses any file that `parseRules` would refuse. @throws MALFORMED_RULES */
+export function encodeRuleFile(file: object): string {
+  const text = `${JSON.stringify(file, undefined, 2)}\n`;
+  parseRules(text);
+  return text;
 }

@@ -22,6 +22,12 @@ export function refuseRules(jsonPath: string, problem: string): never {
   throw rulesError(jsonPath, problem);
 }
 
+/** Refuses the first of these states that the rule file does not define. */
+export function checkStates(states: readonly string[], jsonPath: string, definedStates: readonly string[]): void {
+  const unknownState = states.find((state) => !definedStates.includes(state));
+  if (unknownState !== undefined) refuseRules(jsonPath, `"${unknownState}" is not a state of this file`);
+}
+
 export const labelSchema: Schema<string> = textMatching(
   (text) => text.length > 0 && text.length <= 128 && isAllVisible(text),
   "text of 1 to 128 visible characters",
@@ -33,7 +39,7 @@ export const nameSchema: Schema<string> = v.custom<string>(
   "a name has lower-case letters, digits, hyphens and single spaces, at most 64 in all",
 );
 
-const findDuplicate = (items: readonly string[]): string | undefined =>
+export const findDuplicate = (items: readonly string[]): string | undefined =>
   items.find((item, index) => items.indexOf(item) !== index);
 
 /** A list of unique names; empty if it is left out. */

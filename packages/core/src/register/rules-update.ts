@@ -1,5 +1,5 @@
 /** Updates a register's own rule file with the rules that a later version of Attestry has added to the shipped file. */
-import { parseRules } from "./rule-file.ts";
+import { encodeRuleFile, parseRules } from "./rule-file.ts";
 
 type JsonObject = Record<string, unknown>;
 
@@ -28,7 +28,5 @@ export function withAdditions(text: string, shippedText: string): string {
     if (currentStops !== "all" && addedStops.length > 0)
       entries[kind] = { ...entries[kind], stops: [...currentStops, ...addedStops] };
   }
-  const updated = `${JSON.stringify({ ...file, numbers: file["numbers"] ?? shipped["numbers"] }, undefined, 2)}\n`;
-  parseRules(updated);
-  return updated;
+  return encodeRuleFile({ ...file, numbers: file["numbers"] ?? shipped["numbers"] });
 }

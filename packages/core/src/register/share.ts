@@ -64,7 +64,7 @@ function reduceFraction([numerator, denominator]: Fraction): Fraction {
 
 const maxSafeInteger = BigInt(Number.MAX_SAFE_INTEGER);
 
-function gcd(a: bigint, b: bigint): bigint {
+export function gcd(a: bigint, b: bigint): bigint {
   if (a <= maxSafeInteger && b <= maxSafeInteger) return BigInt(smallGcd(Number(a), Number(b)));
   let large = a;
   let small = b;

@@ -1,4 +1,6 @@
 import type { RecordEntry, RecordState } from "./record-state.ts";
+import type { Rules, StepRule } from "./register-rules.ts";
+import type { Step } from "./register-step.ts";
 
 /** A step's effect on the register. */
 export interface StepOutcome {
@@ -12,4 +14,11 @@ export interface StepOutcome {
   readonly opened: readonly RecordState[];
   /** Entries that the step ends. */
   readonly ended: readonly RecordEntry[];
+}
+
+export interface AppliedStep {
+  readonly rules: Rules;
+  readonly rule: StepRule;
+  readonly step: Step;
+  readonly outcome: StepOutcome;
 }

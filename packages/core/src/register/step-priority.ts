@@ -3,6 +3,7 @@
 import { recordsIn } from "./change-verbs.ts";
 import { arrivalNumberOf } from "./current-record.ts";
 import type { RecordEntry, RecordState } from "./record-state.ts";
+import { blocksStep } from "./register-rules.ts";
 import type { Step } from "./register-step.ts";
 import type { ApprovalContext, Missing } from "./required-approvals.ts";
 
@@ -11,8 +12,8 @@ export function findBlockingEntries(context: ApprovalContext): Missing[] {
   const { rules, step, outcome, signers, courtOrder, isOrdered, liftedEntryIds } = context;
   return outcome.before.flatMap(({ entries }) =>
     entries.flatMap((entry): Missing[] => {
-      const { stops = [], unless } = rules.entries[entry.kind] ?? {};
-      if (stops !== "all" && !stops.includes(step.name)) return [];
+      if (!blocksStep(rules, entry.kind, step.name)) return [];
+      const { unless } = rules.entries[entry.kind] ?? {};
       // An entry does not block the step that ends it; that step's rule says who must approve. The exception is an
       // entry that only a court order can lift.
       if (unless !== "order" && outcome.ended.some(({ id }) => id === entry.id)) return [];
@@ -55,19 +56,13 @@ export function findEarlierApplication(context: ApprovalContext, earlierSteps: r
   const priorityNumber = Math.min(step.at.number, ...ownReservations.map(arrivalNumberOf));
   // If this step ends an entry that blocks an earlier application, it does not wait for that application.
   const isUnblockedByStep = ({ name }: Step): boolean =>
-    outcome.ended.some(({ kind }) => {
-      const { stops = [] } = rules.entries[kind] ?? {};
-      return stops === "all" || stops.includes(name);
-    });
+    outcome.ended.some(({ kind }) => blocksStep(rules, kind, name));
   // A step that a court has ordered does not wait for an application that the court itself has blocked.
   const isBlockedByCourt = ({ name }: Step): boolean =>
     context.isOrdered &&
     rules.steps[name]?.needs.flat().includes("order") !== true &&
     outcome.before.some(({ entries }) =>
-      entries.some(({ kind }) => {
-        const { stops = [], unless } = rules.entries[kind] ?? {};
-        return unless === "order" && (stops === "all" || stops.includes(name));
-      }),
+      entries.some(({ kind }) => rules.entries[kind]?.unless === "order" && blocksStep(rules, kind, name)),
     );
   return earlierSteps.find(
     (earlierStep) =>
@@ -86,10 +81,6 @@ export function recordsOf(step: Step): string[] {
 /** The record without the reservations that their beneficiaries use in this step. */
 export function withoutUsedReservations(context: ApprovalContext, record: RecordState): RecordState {
   const usedReservations = reservationsOf(context).filter((entry) => benefitsStep(context, entry));
-  return usedReservations.length === 0
-    ? record
-    : {
-        ...record,
-        entries: record.entries.filter(({ id }) => !usedReservations.some((reservation) => reservation.id === id)),
-      };
+  const isUsed = ({ id }: RecordEntry): boolean => usedReservations.some((reservation) => reservation.id === id);
+  return { ...record, entries: record.entries.filter((entry) => !isUsed(entry)) };
 }

@@ -5,9 +5,9 @@ import { dynamicArrayWords, encodeWords, tailOffsetsOf } from "../abi/abi-words.
 import { entryNumber } from "../abi/entry-number.ts";
 import type { Hash, RecordState, RegisterParty } from "../record-state.ts";
 import { refuseStep } from "../refusal-reasons.ts";
-import { isBlockingKind, type Rules, type StepRule } from "../register-rules.ts";
+import { isBlockingKind, type StepRule } from "../register-rules.ts";
 import type { Step } from "../register-step.ts";
-import type { StepOutcome } from "../step-outcome.ts";
+import type { AppliedStep } from "../step-outcome.ts";
 import { deadline } from "../working-days.ts";
 import { type LedgerRecord, ledgerRecord, nobody, recordWords } from "./ledger-record.ts";
 
@@ -34,13 +34,7 @@ export interface LedgerChange {
 }
 
 /** @throws Refused if a ledger cannot represent the change */
-export function ledgerChange(context: {
-  readonly rules: Rules;
-  readonly rule: StepRule;
-  readonly step: Step;
-  readonly outcome: StepOutcome;
-}): LedgerChange {
-  const { rules, rule, step, outcome } = context;
+export function ledgerChange({ rules, rule, step, outcome }: AppliedStep): LedgerChange {
   const { before, record, closed, opened, ended } = outcome;
   const ownRecordBefore = before.find(({ number }) => number === record.number);
   const idsBefore = new Set(ownRecordBefore?.entries.map(({ id }) => id));

@@ -4,10 +4,10 @@
 import { applyStep } from "../apply-change.ts";
 import { isSameAddress } from "../ledger-address.ts";
 import type { RecordState } from "../record-state.ts";
-import { refuseStep, StepRefusedError } from "../refusal-reasons.ts";
+import { refuseStep, unlessRefused } from "../refusal-reasons.ts";
 import type { Rules, StepRule } from "../register-rules.ts";
 import type { Step } from "../register-step.ts";
-import type { StepOutcome } from "../step-outcome.ts";
+import type { AppliedStep } from "../step-outcome.ts";
 import { ledgerChange, ledgerChangeHash } from "./ledger-change.ts";
 
 /**
@@ -24,23 +24,15 @@ export function commitStep(input: {
   const { rules, step, others = [] } = input;
   const rule = rules.steps[step.name];
   if (rules.ledger === undefined || rule === undefined || isImportStep(rule)) return step;
-  try {
+  const change = unlessRefused(() => {
     const outcome = applyStep({ ...input, others, rule });
-    const change = ledgerChangeHash(ledgerChange({ rules, rule, step, outcome }));
-    return { ...step, ledger: { ...rules.ledger, change } };
-  } catch (error) {
-    if (error instanceof StepRefusedError) return step;
-    throw error;
-  }
+    return ledgerChangeHash(ledgerChange({ rules, rule, step, outcome }));
+  });
+  return change === undefined ? step : { ...step, ledger: { ...rules.ledger, change } };
 }
 
 /** @throws Refused if the step is for another ledger, or for another state of the record on it */
-export function checkCommitment(context: {
-  readonly rules: Rules;
-  readonly rule: StepRule;
-  readonly step: Step;
-  readonly outcome: StepOutcome;
-}): void {
+export function checkCommitment(context: AppliedStep): void {
   const { rules, rule, step } = context;
   if (step.ledger === undefined && (rules.ledger === undefined || isImportStep(rule))) return;
   if (step.ledger === undefined || !isSameAddress(step.ledger, rules.ledger))

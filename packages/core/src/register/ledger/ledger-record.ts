@@ -12,6 +12,7 @@ import type { Hash, RecordEntry, RecordState, RegisterParty } from "../record-st
 import { refuseStep } from "../refusal-reasons.ts";
 import { isBlockingKind, type Rules } from "../register-rules.ts";
 import { recordSubject } from "../register-step.ts";
+import { gcd } from "../share.ts";
 
 export interface LedgerHolder {
   readonly party: RegisterParty;
@@ -34,7 +35,9 @@ export interface LedgerEntry {
   readonly until: number;
 }
 
-export interface LedgerRecord extends Pick<LedgerRecordState, "version" | "made" | "steps"> {
+export type LedgerVersion = Pick<LedgerRecordState, "version" | "made" | "steps">;
+
+export interface LedgerRecord extends LedgerVersion {
   /** SHA-256 of the record's subject in the log. */
   readonly name: Hash;
   /** Position among the rules' states, starting at 1. */
@@ -87,10 +90,15 @@ export function ledgerName({ register, number }: Pick<RecordState, "register" | 
   return encodeHex(sha256(encodeUtf8(recordSubject(register, number))));
 }
 
+/** A record that has had no step on the rules' ledger is imported unchanged, as version 1. */
+export function ledgerVersionOf(rules: Rules, record: RecordState): LedgerVersion {
+  const onLedger = isSameAddress(record.ledger, rules.ledger) ? record.ledger : undefined;
+  return onLedger ?? { version: 1, made: nobody, steps: nobody };
+}
+
 /** The ledger's view of a record. An imported record with no step on the ledger yet is at version 1. */
 export function ledgerRecord(rules: Rules, record: RecordState): LedgerRecord {
-  const onLedger = isSameAddress(record.ledger, rules.ledger) ? record.ledger : undefined;
-  const { version, made, steps } = onLedger ?? { version: 1, made: nobody, steps: nobody };
+  const { version, made, steps } = ledgerVersionOf(rules, record);
   const kinds = Object.keys(rules.entries);
   return {
     name: ledgerName(record),
@@ -135,8 +143,5 @@ function sharesOf({ holders }: RecordState): Pick<LedgerRecord, "whole" | "holde
 }
 
 function leastCommonMultiple(a: bigint, b: bigint): bigint {
-  let large = a;
-  let small = b;
-  while (small !== 0n) [large, small] = [small, large % small];
-  return (a / large) * b;
+  return (a / gcd(a, b)) * b;
 }

@@ -2,16 +2,13 @@
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { encodeWords } from "../abi/abi-words.ts";
-import { isSameAddress, type LedgerRecordState } from "../ledger-address.ts";
 import type { Hash, RecordState } from "../record-state.ts";
 import type { Rules } from "../register-rules.ts";
 import { type Step, stepHash } from "../register-step.ts";
-import { nobody } from "./ledger-record.ts";
+import { type LedgerVersion, ledgerVersionOf, nobody } from "./ledger-record.ts";
 
 /** Seconds that approvals stay valid on a ledger after the approval deadline. */
 export const maxLedgerWaitSeconds: number = 365 * 86_400;
-
-type LedgerVersion = Pick<LedgerRecordState, "version" | "made" | "steps">;
 
 /**
  * @param old the record's version before the step; undefined if the step opens the record
@@ -42,15 +39,8 @@ export function withLedgerVersions(
   const hash = stepHash(step);
   return records.map((record) => {
     const recordBefore = [ownRecord, ...others].find((candidate) => candidate?.number === record.number);
-    // The ledger state of a record that has had no step on this ledger: it is imported unchanged, as version 1.
-    const importedState = { version: 1, made: nobody, steps: nobody };
-    const current =
-      recordBefore &&
-      (recordBefore.ledger && isSameAddress(recordBefore.ledger, ledger) ? recordBefore.ledger : importedState);
-    const next: LedgerRecordState = {
-      ...ledger,
-      ...nextLedgerVersion(current, hash, recordBefore !== undefined && record.base !== record.version),
-    };
-    return { ...record, ledger: next };
+    const current = recordBefore && ledgerVersionOf(rules, recordBefore);
+    const next = nextLedgerVersion(current, hash, recordBefore !== undefined && record.base !== record.version);
+    return { ...record, ledger: { ...ledger, ...next } };
   });
 }
