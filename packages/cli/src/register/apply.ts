@@ -11,6 +11,7 @@ import {
   withEffect,
 } from "@attestry/core/internal/signing";
 import {
+  type Change,
   encodeStep,
   type Hash,
   hashOfValue,
@@ -18,6 +19,7 @@ import {
   matchesRequest,
   notifiedRecord,
   partyOf,
+  type RegisterParty,
   type Rules,
   type Step,
   type StepRequest,
@@ -29,8 +31,7 @@ import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { sanitize } from "../terminal/output.ts";
 import { signAndApprove, withAnswerHint } from "./approve.ts";
 import { buildChange, type ChangeOptions, type CurrentRecord } from "./build-change.ts";
-import { withDeclarantEntitled } from "./declarant.ts";
-import { describeRemarks, fetchRules, findBarredOffices, findRecord, isFullRecord } from "./describe-application.ts";
+import { describeRemarks, fetchRules, findRecord, formatApplicationFor, isFullRecord } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
 import { type ApplicationDescription, formatApplication } from "./format-application.ts";
@@ -38,7 +39,7 @@ import { fetchZoneFor } from "./parse-until.ts";
 import { connectApplicant, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
 import { findProfile } from "./profile-commands.ts";
-import { combineHashes, type Review } from "./review.ts";
+import { combineHashes, type Review, type ReviewItem } from "./review.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -61,12 +62,7 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
   const prepared = await prepareApplication(target, client, requestOptions, getSigner);
   const { request, values, record } = prepared;
   const { notes } = formatApplication(request.draft.change, values, record);
-  const show = (step: Step): void =>
-    review.show({
-      action: "apply for",
-      ...withEffect(describeStep(step, values), describeRequestedEffect(request, step)),
-      notes,
-    });
+  const show = (step: Step): void => review.show({ ...describeOwnStep(request, step, values), notes });
   review.bind(hashWithoutSalts(request, values));
   if (review.isDryRun) {
     show(request.draft);
@@ -94,6 +90,11 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
     `${sanitize(name)} of ${sanitize(number)}: ${output.style("red", "refused")}. ${sanitize(state.message)}`,
   );
   return 1;
+}
+
+/** What an applicant is shown of their own step. @param step the request's draft, or the step that was lodged for it */
+export function describeOwnStep(request: StepRequest, step: Step, values?: readonly RegisterValue[]): ReviewItem {
+  return { action: "apply for", ...withEffect(describeStep(step, values), describeRequestedEffect(request, step)) };
 }
 
 /** Each run salts its values anew, so `--expect` binds the values themselves. */
@@ -198,13 +199,7 @@ export async function submitApplication(
   const application = await submitDraft(client, request, values, options.assign);
   if (application.state === "refused") return { state: application };
   const { step, hash } = stepOf(application);
-  const description = formatApplication(
-    step.change,
-    values,
-    record,
-    rules.steps[step.name]?.needs,
-    findBarredOffices(rules, step),
-  );
+  const description = formatApplicationFor(rules, step, values, record);
   show?.(step);
   const state = await signAndApprove(client, application, signer, { answer: options.answer })
     .catch(withAnswerHint(application))
@@ -242,6 +237,25 @@ function withImpliedEntry(options: ChangeOptions, rules: Rules, rule: StepRule, 
     ...options,
     end: options.end ?? record.entries.flatMap(({ id, kind }) => (kind === implied.kind ? id : [])),
   };
+}
+
+/**
+ * Entitles the applicant for a new record (such as a parent who declares a birth) to see it and to order certificates,
+ * as the portal's form does. Nothing is added if the change already entitles somebody, or the applicant is an official.
+ */
+function withDeclarantEntitled(
+  change: readonly Change[],
+  { officials }: Rules,
+  rule: StepRule,
+  applicant: RegisterParty,
+): readonly Change[] {
+  const mayEntitle =
+    rule.from.includes("none") && rule.needs.flat().includes("applicant") && rule.change.includes("add entitled");
+  const isOfficial = Object.values(officials).some((parties) => parties.includes(applicant));
+  const isRequested = change.some((item) => item.verb === "add" && item.kind === "entitled");
+  return mayEntitle && !isOfficial && !isRequested
+    ? [...change, { verb: "add", kind: "entitled", party: applicant }]
+    : change;
 }
 
 function formatAddDocumentsCommand(register: string, application: number): string {

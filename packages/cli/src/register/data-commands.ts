@@ -4,26 +4,24 @@ import { createRegisterDataClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import {
-  type AdministratorOptions,
-  addAdministratorOptions,
-  requiredTokenOptions,
-} from "../settings/administrator-token.ts";
+import { addOptions, type OptionsOf, required } from "../option-table.ts";
+import { addAdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { checkText, readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { type CredentialOptions, discloseParts, makeCredential } from "./credential-commands.ts";
 import { exportTable, type RegisterExportOptions } from "./export-table.ts";
-import { addRecordCommand, addRegisterOptions } from "./register-client.ts";
+import { addRecordCommand, addRegisterOptions, type RegisterOptions } from "./register-client.ts";
 
-interface EraseOptions extends AdministratorOptions {
-  readonly server?: string;
-  readonly order: string;
-  readonly reason: string;
-  readonly field?: readonly string[];
-  readonly holder?: readonly string[];
-  readonly paper?: string;
-  readonly all?: boolean;
-}
+const eraseFlags = {
+  "--order <file>": required("the order; its thumbprint is logged"),
+  "--reason <text>": required("for the record of administrative actions; no personal data"),
+  "--field <name...>": "these fields",
+  "--holder <name...>": "the names of these people",
+  "--all": "all names and values of the record",
+  "--paper <id>": "a scan or document of the record, by its id or SHA-256; or all",
+};
+
+type EraseOptions = RegisterOptions & OptionsOf<typeof eraseFlags>;
 
 const eraseNotes: readonly string[] = [
   "--all keeps the name of a party with a key who has a right in another record. While the server looks for such " +
@@ -96,12 +94,7 @@ export function addDataCommands(command: Command): void {
     "Permanently erases a record's names and values on a lawful order. Its history can still be proven, without the person. Requires a token " +
       "with the role custodian.",
   );
-  eraseCommand.requiredOption("--order <file>", "the order; its thumbprint is logged");
-  eraseCommand.requiredOption("--reason <text>", "for the record of administrative actions; no personal data");
-  eraseCommand.option("--field <name...>", "these fields");
-  eraseCommand.option("--holder <name...>", "the names of these people");
-  eraseCommand.option("--all", "all names and values of the record");
-  eraseCommand.option("--paper <id>", "a scan or document of the record, by its id or SHA-256; or all");
+  addOptions(eraseCommand, eraseFlags);
   addExamplesHelp(eraseCommand, {
     'attestry register erase births B17 --order order.pdf --reason "order 26-7" --all': "cannot be undone",
   });

@@ -57,13 +57,7 @@ export async function describeApplication(
     ...item,
   });
   const record = { holders: holders.map(withName), entries: entries.map(withName) };
-  const description = formatApplication(
-    step.change,
-    application.values,
-    record,
-    rules.steps[step.name]?.needs,
-    findBarredOffices(rules, step),
-  );
+  const description = formatApplicationFor(rules, step, application.values, record);
   const fields = formatIdentifyingFields(application.facts ?? (isFullRecord(storedRecord) ? storedRecord.fields : []));
   const { state, warnings = [], requests = [] } = application;
   // For an identification, the IDENTITY warning already explains the key that has no name.
@@ -136,8 +130,15 @@ function setsPastLastDay(rules: Rules, { name }: Step, values: readonly FieldVal
   return isExpiredOn(lastDay, formatLocalDay(Date.now() / 1000, latestZone));
 }
 
-export function findBarredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
-  return apart.filter((office) => officials[office]?.includes(applicant));
+/** As `formatApplication`, with what the rules say about who approves the step. */
+export function formatApplicationFor(
+  { steps, apart, officials }: Rules,
+  { name, change, applicant }: Step,
+  values: readonly RegisterValue[] | undefined,
+  record: Pick<RegisterRecord, "holders" | "entries">,
+): ApplicationDescription {
+  const barredOffices = apart.filter((office) => officials[office]?.includes(applicant));
+  return formatApplication(change, values, record, steps[name]?.needs, barredOffices);
 }
 
 /** Fetches the record. If it does not exist yet, returns an empty one with version 0 for the step to open. */

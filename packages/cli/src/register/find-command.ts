@@ -62,21 +62,13 @@ async function findRecords(register: string, text: string, options: FindOptions,
     throw new AttestryError("USAGE", "Give --holder or --parcel, and not both; or give words to search for.");
   const client = await connectReader(options, output);
   const filter = { role, kind, from, to, most: limit } as SearchFilter;
-  const findByExactValue = async (): Promise<SearchResult> => {
-    const numbers = await createRoleClient(options).find(
-      register,
-      holder === undefined ? { parcel: parcel ?? "" } : { holder },
-    );
+  const search = async (): Promise<SearchResult> => {
+    if (isSearch) return waitForIndex(() => client.lookUp(register, text, filter), output);
+    const exactValue = holder === undefined ? { parcel: parcel ?? "" } : { holder };
+    const numbers = await createRoleClient(options).find(register, exactValue);
     return { records: numbers.map((number) => ({ number })) };
   };
-  const {
-    records,
-    more: hasMore,
-    lost = [],
-    unpublished,
-  }: SearchResult = await (isSearch
-    ? waitForIndex(() => client.lookUp(register, text, filter), output)
-    : findByExactValue());
+  const { records, more: hasMore, lost = [], unpublished } = await search();
   // What the public applies for, such as the declaration of a birth, has no record until it is accepted.
   const { steps = {} } = (text === "" ? undefined : await findProfile(client, register)) ?? {};
   const { applications: pendingApplications = [] } = Object.values(steps).some((item) => item.offered)

@@ -6,6 +6,7 @@ import { repeatUntilDone } from "@attestry/core/internal/every";
 import type { Command } from "commander";
 import { type CommandContext, createInterruptSignal, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -13,13 +14,15 @@ import { createNewsReader } from "./news-reader.ts";
 import { addReaderKeyOptions, connectReader, type ReadingOptions } from "./party-session.ts";
 import { addRegisterOptions } from "./register-client.ts";
 
-interface Options extends ReadingOptions {
-  readonly once?: boolean;
-  readonly every: string;
-  readonly webhook?: string;
-  readonly end?: string;
-  readonly secret?: string;
-}
+const flags = {
+  "--once": "print the current ones and exit",
+  "--every <seconds>": { help: "polling interval", defaultValue: "30" },
+  "--webhook <url>": "have the server post to this URL instead, signed with a secret that is shown once",
+  "--end <id>": "remove a webhook; requires its --secret",
+  "--secret <secret>": "the webhook's secret: whsec_…",
+};
+
+type Options = ReadingOptions & OptionsOf<typeof flags>;
 
 export function addFollow(command: Command): void {
   const followCommand = addAdministratorOptions(
@@ -29,14 +32,7 @@ export function addFollow(command: Command): void {
   followCommand.description(
     "Reports new applications, on one record or in the whole register. Without --webhook it keeps running and prints them.",
   );
-  followCommand.option("--once", "print the current ones and exit");
-  followCommand.option("--every <seconds>", "polling interval", "30");
-  followCommand.option(
-    "--webhook <url>",
-    "have the server post to this URL instead, signed with a secret that is shown once",
-  );
-  followCommand.option("--end <id>", "remove a webhook; requires its --secret");
-  followCommand.option("--secret <secret>", "the webhook's secret: whsec_…");
+  addOptions(followCommand, flags);
   addExamplesHelp(followCommand, {
     "attestry register follow land 4711": "prints each application on the title 4711",
     "attestry register follow land --webhook https://bank.example/alerts":

@@ -9,14 +9,7 @@ import {
   recordStateOf,
   withinRate,
 } from "@attestry/core/client";
-import {
-  checkEffectMatches,
-  describeRequestedEffect,
-  describeStep,
-  listEffectInputs,
-  stepOf,
-  withEffect,
-} from "@attestry/core/internal/signing";
+import { checkEffectMatches, listEffectInputs, stepOf } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
@@ -29,10 +22,11 @@ import {
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { hashInstruments, submitDraft } from "./apply.ts";
+import { describeOwnStep, hashInstruments, submitDraft } from "./apply.ts";
 import { checkNotWithheld, showApproval, signAndApprove } from "./approve.ts";
 import { type DescribedApplication, describeApplication, fetchRules } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
@@ -43,14 +37,16 @@ import { formatApproveCommand } from "./print-application.ts";
 import { addRegisterOptions, createRoleClient } from "./register-client.ts";
 import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
 
-interface IdentifyOptions extends ReadingOptions {
-  readonly to?: string;
-  readonly instrument?: readonly string[];
-  readonly only?: readonly string[];
-  readonly except?: readonly string[];
-  readonly lost?: boolean;
-  readonly store?: boolean;
-}
+const flags = {
+  "--to <key>": "the person's public key, or the code of their passkey",
+  "--instrument <file...>": "the proof of identity",
+  "--store": "store those files, with the first application",
+  "--only <record...>": "just these records, also where the name is written differently",
+  "--except <record...>": "leave out these records, which are a namesake's",
+  "--lost": "the person has lost their key: replace it in all their records",
+};
+
+type IdentifyOptions = ReadingOptions & OptionsOf<typeof flags>;
 
 export function addIdentify(command: Command): void {
   const identifyCommand = addIdentityOptions(addAdministratorOptions(addRegisterOptions(command.command("identify"))));
@@ -59,12 +55,7 @@ export function addIdentify(command: Command): void {
     "Gives a person or bank one key for all their titles and liens. It makes an application for each record, and signs them with " +
       "an officer's --key. Requires a registrar's token. Check the list first: namesakes are in it too.",
   );
-  identifyCommand.option("--to <key>", "the person's public key, or the code of their passkey");
-  identifyCommand.option("--instrument <file...>", "the proof of identity");
-  identifyCommand.option("--store", "store those files, with the first application");
-  identifyCommand.option("--only <record...>", "just these records, also where the name is written differently");
-  identifyCommand.option("--except <record...>", "leave out these records, which are a namesake's");
-  identifyCommand.option("--lost", "the person has lost their key: replace it in all their records");
+  addOptions(identifyCommand, flags);
   addReviewOptions(identifyCommand);
   addExamplesHelp(identifyCommand, {
     "attestry register identify land 'Old Savings Bank' --dry-run": "lists the bank's titles and liens",
@@ -140,11 +131,7 @@ async function identify(register: string, name: string, options: IdentifyOptions
   }
   review.bind(combineHashes(requests.flatMap((request) => [stepHash(request.draft), ...listEffectInputs(request)])));
   if (review.isDryRun) {
-    for (const request of requests)
-      review.show({
-        action: "apply for",
-        ...withEffect(describeStep(request.draft), describeRequestedEffect(request)),
-      });
+    for (const request of requests) review.show(describeOwnStep(request, request.draft));
     return review.finish(listing);
   }
   const documents = options.store === true ? readDocuments(instrument) : [];
@@ -178,8 +165,7 @@ async function lodgeAndSign(
 ): Promise<ApplicationState> {
   const application = await submitDraft(client, request, []);
   if (application.state === "refused") return application;
-  const { step } = stepOf(application);
-  review.show({ action: "apply for", ...withEffect(describeStep(step), describeRequestedEffect(request, step)) });
+  review.show(describeOwnStep(request, stepOf(application).step));
   return signAndApprove(client, application, signer);
 }
 

@@ -26,10 +26,11 @@ import { createProgress, formatCount, formatNumber } from "../terminal/progress.
 import { openDatabase } from "./geopackage-database.ts";
 import { doubtfulHeaderHint, printHeader, printRecords, printTable, toTableJson } from "./import-preview.ts";
 import { printQuestions } from "./import-questions.ts";
+import type { RegisterOptions } from "./register-client.ts";
 
 const largeFileBytes = 2 ** 20;
 
-export interface ImportOptions {
+export interface ImportOptions extends RegisterOptions {
   readonly dryRun?: boolean;
   readonly mapping?: string;
   readonly encoding?: string;
@@ -41,9 +42,6 @@ export interface ImportOptions {
   readonly crs?: string;
   readonly parcels?: string;
   readonly on?: string;
-  readonly server?: string;
-  readonly data?: string;
-  readonly tokenFile?: string;
 }
 
 export async function importTable(
@@ -56,18 +54,14 @@ export async function importTable(
   const { table } = tables;
   const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
   const client = createRegisterClient({ url: serverUrl(options.server), ...tokenOptions, timeout: 120_000 });
-  const {
-    hasHolders,
-    expected: expectedFields,
-    fields,
-  } = planOptionsOf(parseRules((await client.rules(register)).text));
+  const { hasHolders, expected, fields } = planOptionsOf(parseRules((await client.rules(register)).text));
   const dryRun = options.dryRun === true;
   const { mapping, isProposed } = chooseMapping(table, explicitMapping, hasHolders, fields);
   if (isProposed && !dryRun) throw noMappingError(table, hasHolders, [register, path], options);
   const crs = options.crs !== undefined && /\.prj$/i.test(options.crs) ? readText(options.crs).trim() : options.crs;
   const planning = await planImport(tables, mapping, {
     hasHolders,
-    expected: expectedFields,
+    expected,
     decimal: parseDecimalMark(options.decimal),
     crs,
   });

@@ -1,6 +1,6 @@
 /** `attestry register order`: submits a court order about records, and carries it out at once. */
 
-import { AttestryError, encodeHex } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { type ApplicationState, type CourtOrder, type RegisterClient, recordStateOf } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
@@ -33,11 +33,12 @@ import {
 } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
-import { hashFile } from "../files/hash-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { hashInstruments } from "./apply.ts";
 import { signAndApprove } from "./approve.ts";
 import { fetchRules } from "./describe-application.ts";
 import { fetchZoneFor, parseOrderEnd } from "./parse-until.ts";
@@ -46,15 +47,16 @@ import { formatApproveCommand, printApplication } from "./print-application.ts";
 import { addRegisterOptions, addSignerOptions } from "./register-client.ts";
 import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
 
-interface Options extends SigningOptions {
-  readonly freeze?: readonly string[];
-  readonly release?: readonly string[];
-  readonly of?: readonly string[];
-  readonly end?: string;
-  readonly until?: string;
-  readonly instrument?: readonly string[];
-  readonly expect?: string;
-}
+const flags = {
+  "--freeze <record...>": "freezes these records",
+  "--release <record...>": "ends the freeze on these records",
+  "--of <order...>": "with --release, where a record has several: the orders or entries whose freezes end",
+  "--end <reason>": "ends the order; it authorizes no further changes",
+  "--until <day>": "the last day of the order, in the agency's time zone",
+  "--instrument <file...>": "the order's text; its thumbprint is logged",
+};
+
+type Options = SigningOptions & OptionsOf<typeof flags> & { readonly expect?: string };
 
 const notes: readonly string[] = [
   "To release a title that was split from a frozen one, use this command, also if the court's own register froze it.",
@@ -68,15 +70,7 @@ export function addOrder(command: Command): void {
     'Submits a court order, signed with a key that holds the position "court". Only a court order can change a frozen title. Without an option it ' +
       "shows the order, and the records that depend on one that is no longer in force.",
   );
-  orderCommand.option("--freeze <record...>", "freezes these records");
-  orderCommand.option("--release <record...>", "ends the freeze on these records");
-  orderCommand.option(
-    "--of <order...>",
-    "with --release, where a record has several: the orders or entries whose freezes end",
-  );
-  orderCommand.option("--end <reason>", "ends the order; it authorizes no further changes");
-  orderCommand.option("--until <day>", "the last day of the order, in the agency's time zone");
-  orderCommand.option("--instrument <file...>", "the order's text; its thumbprint is logged");
+  addOptions(orderCommand, flags);
   addReviewOptions(orderCommand);
   addExamplesHelp(orderCommand, {
     "attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem --dry-run":
@@ -107,8 +101,7 @@ async function runOrder(
   for (const record of freeze) changes.set(record, ["freeze", freezeChange]);
   for (const record of release)
     changes.set(record, ["unfreeze", await buildUnfreezeChanges(client, [register, record], options.of)]);
-  const instruments: string[] = [];
-  for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
+  const instruments = await hashInstruments(options.instrument ?? []);
   if (instruments.length === 0) throw new AttestryError("USAGE", "Give the order's text: --instrument FILE.");
   const timeZone = await fetchZoneFor(options.until, notaryClientOptions(options.server));
   const signer = await getSigner();

@@ -7,7 +7,7 @@ import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp } from "../help.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
-import { addReaderKeyOptions, connectReader, connectReaderWithPass, type ReadingOptions } from "./party-session.ts";
+import { addReaderKeyOptions, connectParty, connectReader, type ReadingOptions } from "./party-session.ts";
 import { printPending } from "./print-application.ts";
 import { addRecordCommand, addRegisterOptions, addSignerOptions } from "./register-client.ts";
 
@@ -26,7 +26,7 @@ export function addOwnRecordsCommands(command: Command): void {
     "attestry register mine land --key ana.pem": "the titles in which that key has a right",
   });
   setAction<ReadingOptions>(mineCommand, async ({ output }, options, register) => {
-    const client = await connectReaderWithPass(options, output);
+    const { client } = await connectParty(options, output);
     const { records, incomplete } = await client.ownRecords(register as string);
     const { applications: pendingApplications } = await client.applications(register as string, { own: true });
     output.printJson({

@@ -40,7 +40,7 @@ async function loadKeyAndOrigin(options: SigningOptions, output: Output): Promis
 
 /** A client that presents a pass if `--key` was given. */
 export async function connectReader(options: ReadingOptions, output: Output): Promise<RegisterClient> {
-  return options.key === undefined ? createReaderClient(options) : connectReaderWithPass(options, output);
+  return options.key === undefined ? createReaderClient(options) : (await connectParty(options, output)).client;
 }
 
 /**
@@ -61,10 +61,6 @@ export async function connectApplicant(
 
 async function isPublic(client: RegisterClient, register: string): Promise<boolean> {
   return isPublicRegister(parseRules((await client.rules(register)).text));
-}
-
-export async function connectReaderWithPass(options: ReadingOptions, output: Output): Promise<RegisterClient> {
-  return (await connectParty(options, output)).client;
 }
 
 /** The user's key, and a client that presents the key's pass. */

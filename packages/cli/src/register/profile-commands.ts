@@ -28,7 +28,7 @@ import {
   createRoleClient,
   type RegisterOptions,
 } from "./register-client.ts";
-import { warnIfVerifiersNeedUpgrade } from "./rules-command.ts";
+import { adminTokenDescription, warnIfVerifiersNeedUpgrade } from "./rules-command.ts";
 
 interface Options extends RegisterOptions {
   readonly out?: string;
@@ -42,7 +42,6 @@ interface Options extends RegisterOptions {
 
 type RegisterFiles = { readonly rules: string; readonly profile: string };
 
-const adminTokenDescription = "the administrator's token";
 const isOffered = ({ renamedTo }: RegisterTemplate): boolean => renamedTo === undefined;
 
 export function addProfiles(command: Command): void {

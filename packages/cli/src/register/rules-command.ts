@@ -8,23 +8,26 @@ import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp } from "../help.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { readText } from "../settings/cli-settings.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { approveProposal, readProposals } from "./approve-proposal.ts";
-import type { SigningOptions } from "./party-session.ts";
+import type { ReadingOptions } from "./party-session.ts";
 import { printChange, printProposal, withoutText } from "./print-proposal.ts";
-import { addRegisterOptions, createReaderClient, createRoleClient, type RegisterOptions } from "./register-client.ts";
+import { addRegisterOptions, createReaderClient, createRoleClient } from "./register-client.ts";
 import { formatNeeds } from "./steps-command.ts";
 
-interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | "data"> {
-  readonly out?: string;
-  readonly propose?: string;
-  readonly update?: boolean;
-  readonly approve?: string;
-  readonly dryRun?: boolean;
-}
+const flags = {
+  "--out <file>": "write the rule file there, for editing; with --dry-run, the proposed one",
+  "--propose <file>": "propose this rule file as the next version; requires an administrator",
+  "--update": "propose what this version of Attestry adds to the shipped rules; requires an administrator",
+  "--approve <id>": "approve a change with your key, as the holder of a position",
+  "--dry-run": "with --approve: sign nothing; show the change, and the command that signs exactly that",
+};
+
+type RulesOptions = ReadingOptions & OptionsOf<typeof flags>;
 
 export const adminTokenDescription = "the administrator's token";
 
@@ -33,14 +36,7 @@ export function addRules(command: Command): void {
   rules.description(
     "Shows the rules in force, who holds each position, and changes awaiting approval. A rule file for a new register creates that register.",
   );
-  rules.option("--out <file>", "write the rule file there, for editing; with --dry-run, the proposed one");
-  rules.option("--propose <file>", "propose this rule file as the next version; requires an administrator");
-  rules.option(
-    "--update",
-    "propose what this version of Attestry adds to the shipped rules; requires an administrator",
-  );
-  rules.option("--approve <id>", "approve a change with your key, as the holder of a position");
-  rules.option("--dry-run", "with --approve: sign nothing; show the change, and the command that signs exactly that");
+  addOptions(rules, flags);
   addExamplesHelp(rules, {
     "attestry register rules land": "the rules in force, and pending changes",
     "attestry register rules land --out land.json": "the rule file, for editing",

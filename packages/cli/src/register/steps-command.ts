@@ -23,8 +23,7 @@ export function addSteps(command: Command): void {
 }
 
 function showSteps({ steps }: Rules, name: string | undefined, output: Output): ExitCode {
-  const selectedSteps =
-    name === undefined ? Object.entries(steps) : Object.entries(steps).filter(([stepName]) => stepName === name);
+  const selectedSteps = Object.entries(steps).filter(([stepName]) => name === undefined || stepName === name);
   if (selectedSteps.length === 0)
     throw new AttestryError(
       "USAGE",
