@@ -138,8 +138,8 @@ export function createRegisters(
   ): Promise<Shown<T>> {
     return viewOf(register, viewer).readWholeRecords(async () => {
       const record = await reader.readRecord(register, number);
-      const { isSealedAway, secrecy = "none" } = record ? await readVisibility(context, viewer, record) : {};
-      if (isSealedAway) throw recordNotFoundError(register, number);
+      const { isHiddenBySeal, secrecy = "none" } = record ? await readVisibility(context, viewer, record) : {};
+      if (isHiddenBySeal) throw recordNotFoundError(register, number);
       if (secrecy === "none" || secrecy === "content") return createDocument();
       const message = `That ${number} exists is confidential, and the public log would show this document's number. The court can lift that.`;
       throw new AttestryError("POLICY_FORBIDDEN", message);
@@ -193,11 +193,13 @@ export function createRegisters(
     },
     async findLinkingRecords(register, number, viewer, viewerOfRegister) {
       const viewerView = viewOf(register, viewer);
-      const record = await viewerView.requireRecord(number);
+      const record = await viewerView.requireVisibleRecord(number);
       return findLinkingRecords(withCachedSecrets(context), record, viewerOfRegister);
     },
-    readDayBook: async (register, query, viewer) =>
-      readDayBook(withCachedSecrets(context), viewOf(register, viewer), query),
+    async readDayBook(register, query, viewer) {
+      const sharedContext = withCachedSecrets(context);
+      return readDayBook(sharedContext, createRegisterView(sharedContext, register, viewer), query);
+    },
     listLostNumbers: async (register, viewer) =>
       viewOf(register, viewer).seesInAllRecords(["record"]) ? listLostNumbers(context, register) : [],
     countSteps: async (register, query, viewer) => countSteps(context, viewOf(register, viewer), query),

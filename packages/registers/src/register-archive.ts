@@ -11,9 +11,10 @@ import { yieldToRequests } from "@attestry/platform/internal/system";
 import { documentsOf } from "./applications/application-documents.ts";
 import type { HistoryStep } from "./model/history-step.ts";
 import type { Viewer } from "./model/viewer.ts";
-import { readImageVisibility } from "./records/audience/read-visibility.ts";
+import { imageFacts, readVisibility, visibilityWithoutValues } from "./records/audience/read-visibility.ts";
 import { isOriginalOpenTo } from "./records/audience/sealed-original.ts";
 import { anonymousViewer } from "./records/audience/viewer.ts";
+import { grantsAllValues } from "./records/audience/visibility.ts";
 import { changesOn } from "./records/mentions.ts";
 import { findRecordedScan } from "./records/record-scans.ts";
 import { scanSubjectOf } from "./records/scan-hashes.ts";
@@ -119,7 +120,8 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   const { register, number } = state;
   const publicView = createRegisterView(context, register, anonymousViewer);
   const record = await view.showRecord(state);
-  if (record === undefined || !(await view.readVisibility(state)).seesAllValues) return { number, state: "sealed" };
+  if (record === undefined || !grantsAllValues(visibilityWithoutValues(context, view.viewer, state).ownGrants))
+    return { number, state: "sealed" };
   const publicRecord = await publicView.showRecord(state);
   // A step may have been registered since the record was read.
   const history = (await context.reader.readSteps(register, number)).slice(0, state.version);
@@ -148,7 +150,7 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
       value: openings.get(digest)?.value,
     })),
   }));
-  const { grants: publicGrants, isScanPublic } = await readImageVisibility(context, anonymousViewer, state);
+  const { grants: publicGrants, isScanPublic } = await readVisibility(context, anonymousViewer, state, imageFacts);
   const seesAsUsual = publicView.grants.every((grant) => publicGrants.includes(grant));
   const archived = {
     record,

@@ -7,10 +7,10 @@ import { tidyText } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { type Change, partyField } from "@attestry/core/register";
-import { anonymousViewer } from "@attestry/registers/internal/records";
+import { anonymousViewer, readVisibility } from "@attestry/registers/internal/records";
 import { localPrincipal } from "../../../../packages/notary/src/access/roles.ts";
 import { applyAsNotary } from "../../../../packages/registers/src/applications/application-actions.ts";
-import { readImageVisibility } from "../../../../packages/registers/src/records/audience/read-visibility.ts";
+import { imageFacts } from "../../../../packages/registers/src/records/audience/read-visibility.ts";
 import { clerk as clerkRequest } from "../../../../packages/registers/test-kit/open-counter.ts";
 import type { ExportPart } from "../../../../packages/server/src/features/export/export-page.ts";
 import { temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
@@ -126,7 +126,7 @@ test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image unt
     });
   }
   const isScanPublic = async () =>
-    (await readImageVisibility(context, anonymousViewer, await readRecord())).isScanPublic;
+    (await readVisibility(context, anonymousViewer, await readRecord(), imageFacts)).isScanPublic;
   await correctGrantor("CEDARS,IDA");
   assert.equal(await isScanPublic(), true);
   await correctGrantor("CONFIDENTIAL");

@@ -99,7 +99,7 @@ export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
 export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
 export { namesFile, parseStepMeaning, parseStepName, type StepMeaning } from "./step-meaning.ts";
-export { canHideRecords, hasPublicCopies, seesSealed } from "./visibility.ts";
+export { canHideRecords, hasPublicCopies, hasSealing, seesSealed } from "./visibility.ts";
 export {
   clearOriginal,
   deceasedKind,

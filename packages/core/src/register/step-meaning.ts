@@ -13,7 +13,7 @@ export interface StepOrigin {
   readonly origin: "application" | "import" | "feed";
   /** Set for a feed's step. */
   readonly feedKind?: FeedStepKind;
-  /** Whether the step opens a record that was made elsewhere: an import, or a feed's `entry`. */
+  /** Whether the step opens a record that was made elsewhere. That is true of every import, and of a feed's `entry`. */
   readonly isImported: boolean;
 }
 

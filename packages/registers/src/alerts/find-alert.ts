@@ -13,6 +13,7 @@ import { isGranted, recordsOf } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
+import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
 import { holdsOffice, isRecordParty, namesAnyParty } from "../records/audience/viewer-grants.ts";
 import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
@@ -119,10 +120,11 @@ async function findPartyAlert(facts: AlertFacts, event: NewsType, isFeedChange: 
   if (event !== undefined) return alertWithPage(event);
 
   // A record's party who may not see the application is still told of a step that they see in the record's history.
-  const visibilities = item.state === "registered" ? await Array.fromAsync(records, view.readVisibility) : [];
+  const visibilities = records.map((record) => visibilityWithoutValues(context, view.viewer, record));
   const isInHistory =
-    visibilities.some(({ grants }) => isGranted(grants, "step", step.name)) &&
-    !visibilities.some(({ isSealedAway }) => isSealedAway);
+    item.state === "registered" &&
+    visibilities.some(({ ownGrants }) => isGranted(ownGrants, "step", step.name)) &&
+    !visibilities.some(({ isHiddenBySeal }) => isHiddenBySeal);
   return isInHistory ? { kind: isFeedChange ? "changed" : "registered", canOpenApplication: false } : undefined;
 }
 

@@ -28,7 +28,7 @@ import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 import type { DocumentVault } from "../applications/application-documents.ts";
 import type { ReadScanHash } from "../model/register-kind.ts";
 import type { Viewer } from "../model/viewer.ts";
-import { readImageVisibility } from "../records/audience/read-visibility.ts";
+import { imageFacts, readVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { readFieldValues, readNamedValues } from "../records/field-values.ts";
@@ -107,7 +107,7 @@ async function readPaperValues(
   record: RecordState,
 ): Promise<Record<string, string | undefined>> {
   const values = await readFieldValues(context, record);
-  const { image } = await readImageVisibility(context, viewer, record);
+  const { image } = await readVisibility(context, viewer, record, imageFacts);
   if (image === "withheld") return { ...values, copy: "withheld" };
   if (image === "as-recorded" || record.fields.some(({ name }) => name === "protected")) return values;
   return { ...values, copy: values["counter-hidden"] === "[]" ? "whole" : "redacted" };
@@ -159,7 +159,7 @@ export function createCounter(
     const officer = isClerk ? ({ act: "issued", name: accountName } as const) : undefined;
     const view = createRegisterView(context, register, viewer);
     const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
-      const storedRecord = await view.requireRecord(number);
+      const storedRecord = await view.requireVisibleRecord(number);
       const checkCopy = async (): Promise<void> => {
         if (kind === "certified")
           await checkNotWithdrawn(context, storedRecord, viewer.roles.length > 0 && isGranted(view.grants, "field"));

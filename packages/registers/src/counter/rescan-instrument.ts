@@ -30,7 +30,7 @@ async function hasHiddenParts(context: ReadContext, record: RecordState): Promis
   return (
     (Object.hasOwn(values, "counter-scan") && values["copy"] !== "whole") ||
     Object.hasOwn(values, "protected") ||
-    (await readVisibility(context, anonymousViewer, record)).access !== "public" ||
+    (await readVisibility(context, anonymousViewer, record, ["access"])).access !== "public" ||
     (await needsRelease(context, record)) ||
     (await context.reader.listErasures(record.register, record.number)).length > 0
   );
@@ -79,7 +79,7 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
     };
     const isAlerted =
       Object.hasOwn(values, "counter-scan") &&
-      (await readVisibility(tx, anonymousViewer, record)).access !== "entitled";
+      (await readVisibility(tx, anonymousViewer, record, ["access"])).access !== "entitled";
     await registerCounterStep(tx, {
       ...header,
       name: rescanStepName,

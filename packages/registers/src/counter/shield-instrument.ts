@@ -8,7 +8,7 @@ import type { HiddenArea, ImageRelease, Shielding } from "@attestry/core/client"
 import { removedState } from "@attestry/core/internal/register";
 import { encodeErasure, type Hash, type RecordState } from "@attestry/core/register";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
-import { readImageVisibility, readVisibility } from "../records/audience/read-visibility.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 import { readFieldValues } from "../records/field-values.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
@@ -48,7 +48,7 @@ function areasMissingFrom(others: readonly HiddenArea[], areas: readonly HiddenA
 /** A fed image that awaits its release is withheld, whatever is stored, until a clerk's step sets `copy`. */
 async function readShownValues(tx: WriteLock, record: RecordState): Promise<FieldValues> {
   const values = await readFieldValues(tx, record);
-  const { isImageWithdrawn } = await readImageVisibility(tx, registrarViewer, record);
+  const { isImageWithdrawn } = await readVisibility(tx, registrarViewer, record, ["withdrawal"]);
   return isImageWithdrawn ? { ...values, copy: "withheld" } : values;
 }
 
@@ -205,7 +205,7 @@ export function releaseImage(
     if (values["counter-scan"] === undefined) throw counterRefusalError(`${number} has no image.`, "no_image");
     const areas = hidden ?? storedAreasOf(values);
     checkAreas(areasMissingFrom(storedAreasOf(values), areas), Number(values["pages"]));
-    if ((await readVisibility(tx, anonymousViewer, record)).access !== "public")
+    if ((await readVisibility(tx, anonymousViewer, record, ["access"])).access !== "public")
       throw counterRefusalError("No image of this kind of document is public.", "restricted_kind");
     if (record.fields.some(({ name }) => name === "protected") && !areas.some(coversAnything))
       throw counterRefusalError("Black out what is protected before you release the image.", "uncovered");

@@ -6,6 +6,7 @@ import { type RecordState, withoutExpiredEntries } from "@attestry/core/register
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { Viewer } from "../model/viewer.ts";
 import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
+import { grantsAllValues } from "../records/audience/visibility.ts";
 import { decryptNames } from "../records/describe-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RecordPage } from "../store/state/register-reader.ts";
@@ -52,7 +53,9 @@ export async function exportRecords(
     await yieldToRequests();
     const chunk: RecordPage = await context.reader.scanRecords(register, cursor, chunkSize);
     damaged.push(...chunk.damagedNumbers);
-    const shownRecords = chunk.records.filter((state) => visibilityWithoutValues(context, viewer, state).seesAllValues);
+    const shownRecords = chunk.records.filter((state) =>
+      grantsAllValues(visibilityWithoutValues(context, viewer, state).ownGrants),
+    );
     records.push(...(await toTableRecords(shownRecords.map((state) => withoutExpiredEntries(state, context.now())))));
     cursor = chunk.nextCursor;
   }

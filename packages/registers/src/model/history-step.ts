@@ -2,6 +2,7 @@
 import { parseStepMeaning, type StepMeaning } from "@attestry/core/internal/register";
 import { parseRegisteredStep, parseStep, type RegisteredStep, type Step } from "@attestry/core/register";
 
+/** A step that is in the log. */
 export interface StoredStep {
   /** The number of its application. */
   readonly number: number;

@@ -1,5 +1,5 @@
 /**
- * All that differs between the kinds of register. `kinds/` has one implementation for each value of `Rules.kind`, and
+ * What the server does differently for each kind of register. `kinds/` has one implementation for each value of `Rules.kind`, and
  * other code reaches it through `ReadContext.kindOf`.
  */
 import type {
@@ -55,7 +55,7 @@ export interface RegisterKind<Context> {
 
   /** Undefined if no record is restricted by its kind of document. Only `decideVisibility` gets the result. */
   readonly classifyRecord?: (context: Context, record: RecordState) => Promise<Access>;
-  showsDocumentHashes(grants: Grants): boolean;
+  showsDocumentHashes(rules: Rules, grants: Grants): boolean;
   /** Whether the values that the step replaces disappear from the public history. */
   isCorrection(step: HistoryStep): boolean;
   /** Whether the field's former values stay public even after a correction. */

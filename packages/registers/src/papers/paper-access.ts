@@ -4,7 +4,7 @@ import type { RecordState } from "@attestry/core/register";
 import type { Paper, PaperClaim } from "@attestry/vault/internal/papers";
 import { documentsOf } from "../applications/application-documents.ts";
 import type { Viewer } from "../model/viewer.ts";
-import { readImageVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
+import { imageFacts, readVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
@@ -38,7 +38,7 @@ export async function isPublicPaper(
     kind === "scan" &&
     (await listScanSubjects(context, record)).at(-1) === subject &&
     (await findRecordedScan(context, record, subject))?.id === originalId &&
-    (await readImageVisibility(context, anonymousViewer, record)).isScanPublic
+    (await readVisibility(context, anonymousViewer, record, imageFacts)).isScanPublic
   );
 }
 
@@ -55,7 +55,7 @@ export async function mayReadPaper(
   if (paper.kind === "document" && viewer.roles.length + viewer.parties.length === 0) return false;
   const record = await reader.readRecord(register, number);
   const visibility = record && visibilityWithoutValues(context, viewer, record);
-  if (visibility?.secrecy === "expunged" || visibility?.isSealedAway) return false;
+  if (visibility?.secrecy === "expunged" || visibility?.isHiddenBySeal) return false;
   const attachment = paper.kind === "document" ? await findAttachment(context, paper, claim) : undefined;
   if (attachment !== undefined) {
     const relation = await findRelation(context, rules, viewer, attachment.application);
@@ -64,7 +64,7 @@ export async function mayReadPaper(
   if (record === undefined) return grantsAllValues(viewerGrantsOf(rules, viewer));
   if (await hasSealedOriginal(context, record))
     return isOriginalOpenTo(context, viewer, record, await reader.readSteps(register, number));
-  return visibility?.seesAllValues || isPublicPaper(context, paper, record);
+  return grantsAllValues(visibility?.ownGrants ?? []) || isPublicPaper(context, paper, record);
 }
 
 /** Undefined for a document that no application has taken, such as a feed's that waits for an officer's decision. */

@@ -40,7 +40,7 @@ async function isCovered(
     [hasPublicCopies(rules), isSealed(rules, record), rules.visibility.confidentialBy].join();
   const earlier = ruleBook.history(register).findLast(({ entryIndex = logSize }) => entryIndex < logSize);
   if (earlier === undefined || effectOf(earlier.rules) !== effectOf(ruleBook.current(register).rules)) return false;
-  const { access } = await readVisibility(context, anonymousViewer, record);
+  const { access } = await readVisibility(context, anonymousViewer, record, ["access"]);
   return access === "public" || (await profiles.read(register)).version === 0;
 }
 

@@ -206,10 +206,11 @@ function describeStep(
   };
   // All steps that the viewer may not see look alike.
   if (!isGranted(grants, "step", name)) return { ...commonFields, name: "change", instruments: [] };
+  const { rules } = context.ruleBook.current(parsedStep.register);
   return {
     ...commonFields,
     name,
-    instruments: context.kindOf(parsedStep.register).showsDocumentHashes(grants) ? instruments : [],
+    instruments: context.kindOf(rules.register).showsDocumentHashes(rules, grants) ? instruments : [],
     ...describeRepresentation(context, parsedStep, registeredStep),
     ...(closed.length > 0 && { closed }),
     ...(opened.length > 0 && { opened }),

@@ -40,6 +40,8 @@ import {
   seesAllRecords,
   viewerGrantsOf,
 } from "../records/audience/viewer-grants.ts";
+import type { RecordVisibility } from "../records/audience/visibility.ts";
+import { restrictTo } from "../records/audience/visibility.ts";
 import { wasEverFed } from "../records/audience/withdrawals.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { ReasonCode, RegisterApplication } from "../store/state/application-state.ts";
@@ -103,12 +105,9 @@ async function findUnsealedRelation(
 ): Promise<ViewerRelation | undefined> {
   const { step, state, approvals } = application;
   const records = viewer.parties.length === 0 ? [] : await readRecordsForRights(context, rules, step);
-  // If records can be made confidential, no application is public: any one may be a request for confidentiality.
-  const publicGrants = canHideRecords(rules) ? [] : await readPublicGrantsOnStep(context, rules, step);
-  const grants = [
-    ...publicGrants,
-    ...viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []),
-  ];
+  const { publicGrants, access } = await readStepVisibility(context, rules, step);
+  const ownGrants = viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []);
+  const grants = [...publicGrants, ...restrictTo(access, ownGrants)];
   const { isParty, hadRight } = await findParticipation(context, rules, viewer, application, records);
   const commonFields = { rules, application, viewer, grants };
   if (!isParty && state === "registered" && decidesNextStep(rules, viewer, step, records))
@@ -133,14 +132,22 @@ async function findUnsealedRelation(
 }
 
 /** An application has the names and values of its record, so they are withheld with that. */
-async function readPublicGrantsOnStep(context: ReadContext, rules: Rules, step: Step): Promise<Grants> {
+async function readStepVisibility(
+  context: ReadContext,
+  rules: Rules,
+  step: Step,
+): Promise<Pick<RecordVisibility, "publicGrants" | "access">> {
   const { register, visibility } = rules;
-  if (context.kindOf(register).classifyRecord === undefined && !wasEverFed(context, register)) return visibility.public;
-  const readGrants = async (): Promise<Grants> => {
+  // If records can be made confidential, no application is public: any one may be a request for confidentiality.
+  const usual = { publicGrants: canHideRecords(rules) ? [] : visibility.public, access: "public" } as const;
+  const mayWithhold = context.kindOf(register).classifyRecord !== undefined || wasEverFed(context, register);
+  if (canHideRecords(rules) || !mayWithhold) return usual;
+
+  const read = async () => {
     const record = await context.reader.readRecord(register, step.record);
-    return record ? (await readVisibility(context, anonymousViewer, record)).publicGrants : visibility.public;
+    return record ? readVisibility(context, anonymousViewer, record) : usual;
   };
-  return isPublicRegister(rules) ? readGrants() : readGrants().catch(skipMismatch([]));
+  return isPublicRegister(rules) ? read() : read().catch(skipMismatch({ ...usual, publicGrants: [] }));
 }
 
 /**

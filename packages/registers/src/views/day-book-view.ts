@@ -11,7 +11,6 @@ import { type Grants, isGranted, type Part, type RecordState } from "@attestry/c
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { Shown } from "../model/viewer.ts";
-import { readVisibility } from "../records/audience/read-visibility.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { readValueSetBy } from "../records/field-values.ts";
@@ -105,8 +104,8 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
       const index = history.findIndex((step) => step.entry === entry);
       const step = history[index];
       if (record === undefined || step === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
-      const { grants: recordGrants, isSealedAway } = await readVisibility(context, view.viewer, record);
-      if (isSealedAway) return undefined;
+      const { listGrants: recordGrants, isHiddenBySeal } = await view.visibilityOf(record);
+      if (isHiddenBySeal) return undefined;
       const changes =
         (await describeChanges(context, record, history, recordGrants, (candidate) => candidate === step))[index] ?? [];
       const { name } = step.parsedStep;

@@ -9,7 +9,7 @@ import { toIsoTime } from "@attestry/platform/internal/system";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { DocumentAnswer, DocumentLookup } from "../model/register-kind.ts";
 import type { Shown, Viewer } from "../model/viewer.ts";
-import { readImageVisibility } from "../records/audience/read-visibility.ts";
+import { readVisibility } from "../records/audience/read-visibility.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { isRemoved, isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
@@ -82,7 +82,7 @@ export function createStepDescriber(lookup: DocumentLookup, describeOutcome: Des
     const [record] = records;
     if (record === undefined) return undefined;
 
-    return view.describeRecord(asIfKept(context, record), async ({ grants }): Promise<PaperStep | undefined> => {
+    return view.describeRecord(withoutRemoval(context, record), async ({ grants }): Promise<PaperStep | undefined> => {
       const located = await locateDocument(context, lookup, { record, grants }, candidate);
       const step = located?.history[located.index];
       if (located === undefined || step === undefined) return undefined;
@@ -104,7 +104,7 @@ export function createStepDescriber(lookup: DocumentLookup, describeOutcome: Des
 }
 
 /** Whoever has a removed record's file must still learn that it has ended, so the removal takes no grant from them. */
-function asIfKept(context: ReadContext, record: RecordState): RecordState {
+function withoutRemoval(context: ReadContext, record: RecordState): RecordState {
   const [state = ""] = context.ruleBook.current(record.register).rules.states;
   return isRemoved(context, record) ? { ...record, state } : record;
 }
@@ -137,7 +137,7 @@ async function confirmsScan(
   { record, history, index, document }: StepInRecord,
 ): Promise<boolean> {
   const isConfirmedWith = async (fields: RecordState["fields"]): Promise<boolean> =>
-    (await readImageVisibility(context, viewer, { ...asIfKept(context, record), fields })).confirmsScan;
+    (await readVisibility(context, viewer, { ...withoutRemoval(context, record), fields }, ["copy"])).confirmsScan;
   if (!(await isConfirmedWith(record.fields))) return false;
 
   const setsOtherScan = ({ setsScan, documents }: HistoryStep): boolean => setsScan && !documents.includes(document);
@@ -154,7 +154,7 @@ async function seesWholeStep(
   records: readonly RecordState[],
 ): Promise<boolean> {
   if (step.registeredStep.orders.length > 0 && view.viewer.roles.length === 0) return false;
-  const visibilities = await Array.fromAsync(records, (record) => view.readVisibility(asIfKept(context, record)));
+  const visibilities = await Array.fromAsync(records, (record) => view.visibilityOf(withoutRemoval(context, record)));
   return visibilities.every(({ grants }) => grantsWholeStep(grants));
 }
 

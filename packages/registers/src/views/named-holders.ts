@@ -28,7 +28,7 @@ export async function findNamedHolders(
       "POLICY_FORBIDDEN",
       "Only registrars, and officials who act for people without a key, can find a holder by name.",
     );
-  const record = await view.requireRecord(number);
+  const record = await view.requireVisibleRecord(number);
   const names = await decryptSuppliedNames(context, record, []);
   const typedWords = new Set(wordsOf(name));
   return [...new Set(record.holders.map(({ party }) => party))].filter((party) => {

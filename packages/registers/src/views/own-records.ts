@@ -83,7 +83,7 @@ export function createOwnRecordService(
 ): OwnRecordService {
   async function readVisibleRecord(register: string, number: string, viewer: Viewer) {
     const view = createRegisterView(context, register, viewer);
-    const record = await view.requireRecord(number);
+    const record = await view.requireVisibleRecord(number);
     return { view, record };
   }
 
@@ -95,7 +95,7 @@ export function createOwnRecordService(
     await checkNotWithdrawn(context, record, false);
     const description = isRecordParty(viewer, [record]) ? await view.showRecord(record) : undefined;
     // The extract's proof contains every step, so the viewer must be allowed to see them all.
-    if (description !== undefined && grantsWholeRecord((await view.readVisibility(record)).grants))
+    if (description !== undefined && grantsWholeRecord((await view.visibilityOf(record)).grants))
       return withOwnNames(context, viewer, record, description);
     const waiting = await context.reader.listWaiting(register, [number]);
     if (waiting.some(({ step }) => partiesIn(step.change).some((party) => viewer.parties.includes(party))))

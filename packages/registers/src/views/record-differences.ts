@@ -58,9 +58,9 @@ export async function showRecordDifferences(
     if (!isGranted(grants, "record"))
       return { differences: [{ field: "content", logged: withheld, stored: withheld }] };
     if (pairs.length === 0) return undefined;
-    const { isSealedAway, showValue } = createValueReader(context, view, damaged, grants);
+    const { isHiddenBySeal, showValue } = createValueReader(context, view, damaged, grants);
     const isVisible = (pair: ValuePair): boolean =>
-      !isSealedAway(pair) &&
+      !isHiddenBySeal(pair) &&
       [pair.logged, pair.stored].every((value) => value === undefined || maySee(view, logged, grants, value));
     const visiblePairs = pairs.filter(isVisible);
     const differences: AuditDifference[] = [];
@@ -112,7 +112,7 @@ function createValueReader(
     const { knownItems } = await reader.findRecords(logged.register, [`party:${party}`], maxOtherRecords);
     const records = await reader.readIntactRecords(logged.register, knownItems);
     for (const record of records) {
-      const { grants } = await view.readVisibility(record);
+      const { grants } = await view.visibilityOf(record);
       if (isGranted(grants, "holders") && isGranted(grants, "names")) return createNameHashLookup(record, [])(party);
     }
     return [];
@@ -140,7 +140,7 @@ function createValueReader(
      * The row may be the sealed original, which somebody has put back. Even the names of the original's fields are
      * sealed.
      */
-    isSealedAway: (pair: ValuePair): boolean =>
+    isHiddenBySeal: (pair: ValuePair): boolean =>
       lastSeal !== undefined && pair.stored !== undefined && (pair.logged === undefined || !pair.stored.hashOf),
     async showValue(value: RecordValue | undefined): Promise<AuditValue> {
       if (value === undefined) return { status: "none" };

@@ -33,7 +33,7 @@ import { createDescriber, describeOutcome } from "../applications/describe-appli
 import { orderNotFoundError, readOrder } from "../applications/orders/court-orders.ts";
 import type { Shown, Viewer } from "../model/viewer.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
-import { readImageVisibility, readVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
+import { readVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import type { RecordVisibility } from "../records/audience/visibility.ts";
@@ -81,7 +81,7 @@ export interface RegisterView {
    */
   readRecord(number: string): Promise<RecordState | undefined>;
   /** As `readRecord`. @throws NOT_FOUND, also if the record is hidden from the viewer */
-  requireRecord(number: string): Promise<RecordState>;
+  requireVisibleRecord(number: string): Promise<RecordState>;
   /** Reads an application to pass to the methods below. Damage is hidden from the viewer as in `readRecord`. */
   readApplication(number: number): Promise<RegisterApplication | undefined>;
   /**
@@ -98,7 +98,7 @@ export interface RegisterView {
   ): Promise<Shown<FoundRecord> | undefined>;
   showMapSummary(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
   /** In a register that is not public, a record whose values are damaged is hidden from the public, and is no error. */
-  readVisibility(record: RecordState): Promise<RecordVisibility>;
+  visibilityOf(record: RecordState): Promise<RecordVisibility>;
   /** Marks the result of `describe` as `Shown`. `describe` must reveal no more than the visibility allows. */
   describeRecord<T>(
     record: RecordState,
@@ -167,15 +167,16 @@ export function createRegisterView(context: ReadContext, register: string, viewe
   const hideDamage = <T>(part: "record" | "application", read: Promise<T>): Promise<T | undefined> =>
     isGranted(universalGrants, part) ? read : read.catch(skipMismatch(undefined));
 
-  function readOwnVisibility(record: RecordState): Promise<RecordVisibility> {
+  async function visibilityOf(record: RecordState): Promise<RecordVisibility> {
     const pending = readVisibility(context, viewer, record);
     // A public register must not deny that a damaged record exists.
     if (isPublicRegister(rules)) return pending;
-    return pending.catch(skipMismatch(visibilityWithoutValues(context, viewer, record)));
+    const visibility = await pending.catch(skipMismatch(undefined));
+    return visibility ?? visibilityWithoutValues(context, viewer, record);
   }
 
   async function grantsOn(record: RecordState): Promise<Grants | undefined> {
-    const { grants: recordGrants } = await readOwnVisibility(record);
+    const { grants: recordGrants } = await visibilityOf(record);
     return recordGrants.length > 0 ? recordGrants : undefined;
   }
 
@@ -232,7 +233,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     fields: RegisterRecord["fields"],
   ): Promise<RegisterRecord["fields"]> {
     const copy = kind.fileType === "scan" && fields.find(({ name, value }) => name === "copy" && value !== undefined);
-    if (!copy || !(await readImageVisibility(context, viewer, record)).isImageWithdrawn) return fields;
+    if (!copy || !(await readVisibility(context, viewer, record, ["withdrawal"])).isImageWithdrawn) return fields;
     return fields.map((field) => (field === copy ? { ...field, value: "withheld" } : field));
   }
 
@@ -241,7 +242,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     viewer,
     grants,
     readRecord: (number) => hideDamage("record", reader.readRecord(register, number)),
-    async requireRecord(number) {
+    async requireVisibleRecord(number) {
       const record = await hideDamage("record", reader.readRecord(register, number));
       if (record === undefined || (await grantsOn(record)) === undefined) throw recordNotFoundError(register, number);
       return record;
@@ -291,7 +292,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       });
     },
     async showSearchSummary(record, matchReason) {
-      const { grants: recordGrants, isNumberOnly, hidesNames, access } = await readOwnVisibility(record);
+      const { grants: recordGrants, isNumberOnly, hidesNames, secrecy } = await visibilityOf(record);
       if (recordGrants.length === 0) return undefined;
       const { state } = await describeState(context, record, recordGrants);
       if (isNumberOnly) return markAsShown({ number: record.number, state, parcels: [] });
@@ -305,7 +306,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
         ...(voidedBy !== undefined && { voidedBy }),
         ...(await markReview(record, recordGrants)),
       };
-      if (hidesNames && access === "entitled") {
+      if (hidesNames && secrecy === "none") {
         const { kind: documentKind, day } = matchReason ?? {};
         return markAsShown({
           ...summary,
@@ -317,9 +318,9 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const details = matchReason && (await kind.describeSearchHit(context, { viewer, record, grants: recordGrants }));
       return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...details, ...matchReason });
     },
-    readVisibility: readOwnVisibility,
+    visibilityOf,
     async describeRecord(record, describe) {
-      const description = await describe(await readOwnVisibility(record));
+      const description = await describe(await visibilityOf(record));
       return description === undefined ? undefined : markAsShown(description);
     },
     seesInAllRecords,
@@ -329,7 +330,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       throw new AttestryError("POLICY_FORBIDDEN", message);
     },
     async showMapSummary(record) {
-      const { grants: recordGrants, isNumberOnly } = await readOwnVisibility(record);
+      const { grants: recordGrants, isNumberOnly } = await visibilityOf(record);
       if (recordGrants.length === 0 || isNumberOnly) return undefined;
       const outline = await decryptOutline(context, record, recordGrants);
       const { state } = await describeState(context, record, recordGrants);

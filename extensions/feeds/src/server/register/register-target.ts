@@ -66,7 +66,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       const view = createRegisterView(context, register, viewer);
       const records = await context.reader.readRecords(register, numbers);
       const grantsByNumber = new Map<string, Grants>();
-      for (const record of records) grantsByNumber.set(record.number, (await view.readVisibility(record)).grants);
+      for (const record of records) grantsByNumber.set(record.number, (await view.visibilityOf(record)).grants);
       return numbers.map((number) => {
         const grants = grantsByNumber.get(number) ?? view.grants;
         if (isGranted(grants, "field") && isGranted(grants, "names")) return "values";

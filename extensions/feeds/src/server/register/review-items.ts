@@ -81,7 +81,7 @@ async function mayShowMore(
   if (isEndedOrderState(rules, record.state) && differences.some(({ part }) => part === "state")) return true;
   const changesField = (names: readonly (string | undefined)[]): boolean =>
     differences.some(({ part, name }) => part === "field" && names.includes(name));
-  const readPublic = () => readVisibility(context, anonymousViewer, record);
+  const readPublic = () => readVisibility(context, anonymousViewer, record, ["access"]);
   if (changesField(kindFields) && (await readPublic()).access !== "public") return true;
   if (changesField([rules.visibility.confidentialBy]) && (await readPublic()).secrecy !== "none") return true;
   return differences.some(

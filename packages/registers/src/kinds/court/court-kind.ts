@@ -34,5 +34,5 @@ export const courtKind: RegisterKind<ReadContext> = {
   },
 
   // Knowing the hash of an order's document counts as having the document, even once the order is sealed.
-  showsDocumentHashes: (grants) => isGranted(grants, "entries"),
+  showsDocumentHashes: (_, grants) => isGranted(grants, "entries"),
 };

@@ -5,7 +5,7 @@ import { type Grants, isGranted, type RecordState } from "@attestry/core/registe
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadScanHash, RecordReading, Standing } from "../../model/register-kind.ts";
-import { readImageVisibility } from "../../records/audience/read-visibility.ts";
+import { readVisibility } from "../../records/audience/read-visibility.ts";
 import { isRemoved, isUnderReview } from "../../records/audience/withdrawals.ts";
 import { findReplacement } from "../../records/find-replacement.ts";
 import { decideEffect } from "../../records/instrument-effect.ts";
@@ -112,7 +112,7 @@ export async function describeInstrumentStanding(
   }
 
   const scanHash = await readScanHash(record);
-  const { confirmsScan } = await readImageVisibility(context, viewer, record);
+  const { confirmsScan } = await readVisibility(context, viewer, record, ["copy"]);
   const dispute =
     scanHash && (await findDispute(context, scanHash, confirmsScan ? undefined : (history[0]?.entry ?? 0)));
   const instrumentsChanged = fate.doubt !== "unsettled" && (await findLaterInstrumentsChanged(context, record));

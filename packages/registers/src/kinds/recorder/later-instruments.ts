@@ -85,7 +85,7 @@ export async function findLaterInstruments(
       step.register === register && step.record !== record.number && !later.has(step.record) ? step.record : [],
     );
     for (const other of await reader.readRecords(register, [...new Set(numbers)])) {
-      const { grants: own, hidesNames } = await view.readVisibility(other);
+      const { grants: own, hidesNames } = await view.visibilityOf(other);
       const read = await readInstrument(context, other, own);
       const isGone = isRemoved(context, other);
       const isHidden = !isGone && (!isGranted(own, "links") || hidesNames);

@@ -4,6 +4,7 @@ import { parcelRole } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import { matchParcel, parcelKeysOf } from "../../fields/names/parcel-numbers.ts";
 import { numberWordsOf } from "../../fields/search-words.ts";
+import { readVisibility } from "../../records/audience/read-visibility.ts";
 import type { RecordVisibility } from "../../records/audience/visibility.ts";
 import { findCandidates } from "../../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
@@ -111,7 +112,7 @@ export async function findNamingInstruments(
   const unlisted: RecordState[] = [];
   let { isComplete } = candidates;
   async function sortIn(record: RecordState): Promise<void> {
-    const visibility = await view.readVisibility(record);
+    const visibility = await readVisibility(context, view.viewer, record, ["access"]);
     const line = await findLine(record, visibility);
     if (line !== undefined && visibility.isNumberOnly) removed.push(record);
     else if (line !== undefined) instruments.push({ record, grants: visibility.grants, line });

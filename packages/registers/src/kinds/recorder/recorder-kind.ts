@@ -1,6 +1,7 @@
 /** A county recorder's index. Its records are scanned instruments, which refer to each other and to parcels. */
 
-import { accessOfRecord, counterFields, kindFields } from "@attestry/core/internal/register";
+import { accessOfRecord, counterFields, hasSealing, kindFields } from "@attestry/core/internal/register";
+import { isGranted } from "@attestry/core/register";
 import type { RegisterKind } from "../../model/register-kind.ts";
 import { readNamedValues } from "../../records/field-values.ts";
 import { dayField } from "../../records/mentions.ts";
@@ -48,7 +49,8 @@ export const recorderKind: RegisterKind<ReadContext> = {
       await context.profiles.readParsed(record.register),
       await readNamedValues(context, record, kindFields),
     ),
-  showsDocumentHashes: () => true,
+  // Rules with sealing may also be a court's.
+  showsDocumentHashes: (rules, grants) => !hasSealing(rules) || isGranted(grants, "entries"),
   isCorrection: () => true,
   // The fees and page counts of the day book name nobody, and must still add up.
   isBookkeeping: (field) => field !== dayField && counterFields.includes(field),

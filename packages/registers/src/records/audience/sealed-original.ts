@@ -109,7 +109,7 @@ export async function findSealedAccess(
   const lastSeal = seals.at(-1) ?? -1;
   const isBeforeSeal = step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
   if (!isOpening && !isBeforeSeal)
-    return !isOwn && visibilityWithoutValues(context, viewer, record).isSealedAway ? "hidden" : undefined;
+    return !isOwn && visibilityWithoutValues(context, viewer, record).isHiddenBySeal ? "hidden" : undefined;
   if (isOriginalOpenTo(context, viewer, record, history)) return "opened";
   const hasSigned = approvals.some((approval) => viewer.parties.includes(partyOf(readApproval(approval).key)));
   return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";

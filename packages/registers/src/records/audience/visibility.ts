@@ -1,9 +1,10 @@
 /**
  * Decides what a viewer may see of a record. Pages, searches, documents, stored files, exports and alerts read the
- * result, and decide nothing themselves. A fact that was not read counts as the one that hides the most.
+ * result. A fact that was not read counts as the one that hides the most.
  */
 import {
   type Access,
+  canHideRecords,
   feedStepNameOf,
   hasPublicCopies,
   isExpunged,
@@ -19,50 +20,46 @@ import { viewerGrantsOf } from "./viewer-grants.ts";
 export interface HidingFacts {
   /** Whether the record has vanished from the agency's own system, and a person has accepted that. */
   readonly isRemoved: boolean;
-  readonly values?: {
-    /** The value of the field that the rule file names under `confidentialBy`. Undefined if it was erased. */
-    readonly confidential: string | undefined;
-    readonly access: Access;
-  };
-  readonly image?: {
-    /** The value of the field `copy`. */
-    readonly copy: string | undefined;
-    readonly isUnderReview: boolean;
-    /** Whether a feed has brought the image, and a clerk must first release it. */
-    readonly awaitsRelease: boolean;
-  };
+  /** The value of the field that the rule file names under `confidentialBy`. */
+  readonly confidential?: string | undefined;
+  readonly access?: Access | undefined;
+  /** The value of the field `copy`. */
+  readonly copy?: string | undefined;
+  readonly isUnderReview?: boolean;
+  /** Whether a feed has brought the image, and a clerk must first release it. */
+  readonly awaitsRelease?: boolean;
 }
 
 /** What a court has hidden from the public. With a seal or an expungement, the record's existence is hidden too. */
 type Secrecy = "none" | "content" | "existence" | "sealed" | "expunged";
 
 export interface RecordVisibility {
-  /** All that the viewer sees of the record. Empty if they may not know that it exists. */
+  /** All that the viewer sees on the record's page. Empty if they may not know that the record exists. */
   readonly grants: Grants;
-  /** What everybody sees of it. */
+  /** The part of `grants` that everybody has. */
   readonly publicGrants: Grants;
+  /** The part that comes from the viewer's roles, offices and rights in the record. */
+  readonly ownGrants: Grants;
+  /** What a list of all records shows, such as the day book. A right in the record does not count there. */
+  readonly listGrants: Grants;
   readonly secrecy: Secrecy;
   /** What the kind of a recorded document allows the public, such as nothing of a military discharge. */
   readonly access: Access;
   /** Whether the record is sealed, and the viewer is not among those who still see it. */
-  readonly isSealedAway: boolean;
-  /** Whether the viewer sees only the number, because the record was removed. */
+  readonly isHiddenBySeal: boolean;
+  /** Whether searches and maps show only the number, because the record was removed. */
   readonly isNumberOnly: boolean;
-  /** Whether the viewer sees the names in the register's other records, but not in this one. */
+  /** Whether the viewer sees the names in a recorder's other documents, but not in this one. */
   readonly hidesNames: boolean;
-  /** Whether the viewer's own role or right shows every name and value, as stored files and exports do. */
-  readonly seesAllValues: boolean;
-}
 
-export interface ImageVisibility {
+  /** Whether the viewer may learn that a file is the record's scan. That could confirm a guess at a hidden part. */
+  readonly confirmsScan: boolean;
   /** What a certified copy shows. `for-clerk`: the image of a restricted kind, since a clerk sees who asks for it. */
   readonly image: "as-recorded" | "for-clerk" | "withheld";
   /** Whether the viewer gets no image for now, whatever the field `copy` says. */
   readonly isImageWithdrawn: boolean;
   /** Whether anybody may have the scan exactly as it is stored: nothing is withheld, blacked out or left out. */
   readonly isScanPublic: boolean;
-  /** Whether the viewer may learn that a file is the record's scan. That could confirm a guess at a hidden part. */
-  readonly confirmsScan: boolean;
 }
 
 export function decideVisibility(
@@ -70,52 +67,56 @@ export function decideVisibility(
   viewer: Viewer,
   record: RecordState,
   facts: HidingFacts,
-): RecordVisibility & ImageVisibility {
-  const secrecy = secrecyOf(rules, record, facts);
-  const access = facts.values?.access ?? "entitled";
-  // A seal takes the place of a removal, so that a judge still sees the entry to end.
-  const isRemoved = facts.isRemoved && secrecy !== "sealed";
+): RecordVisibility {
+  const { isRemoved, access = "entitled", copy, isUnderReview = true, awaitsRelease = true } = facts;
+  const secrecy = secrecyOf(rules, record, facts.confidential);
   const withhold = (grants: Grants): Grants => (isRemoved ? toNumberOnly(grants) : restrictTo(access, grants));
 
-  // Staff are those whose own role or right shows every field. Only a seal takes anything from them.
-  const ownGrants = viewerGrantsOf(rules, viewer, [record]);
-  const isStaff = isGranted(ownGrants, "field");
+  // A removal takes nothing from the viewer's own grants, since a court must still be able to seal the record.
+  const audienceGrants = viewerGrantsOf(rules, viewer, [record]);
+  const ownGrants = restrictTo(access, audienceGrants);
   const publicGrants = secrecy === "none" ? withhold(rules.visibility.public) : toSecretGrants(rules, secrecy);
-  const allGrants = [...publicGrants, ...(isStaff ? ownGrants : withhold(ownGrants))];
-  const grants = isGranted(allGrants, "record") ? allGrants : [];
-  const usualGrants = [...rules.visibility.public, ...viewerGrantsOf(rules, viewer)];
+  const grants = isGranted([...publicGrants, ...ownGrants], "record") ? [...publicGrants, ...ownGrants] : [];
 
-  const { copy, isUnderReview = true, awaitsRelease = true } = facts.image ?? {};
-  const isWithdrawnFromPublic = facts.isRemoved || isUnderReview || awaitsRelease;
+  // Staff are those whose role or office shows every field, in this record and in all others.
+  const registerGrants = viewerGrantsOf(rules, viewer);
+  const officeGrants = audienceGrants.filter((grant) => registerGrants.includes(grant));
+  const isStaff = isGranted(officeGrants, "field");
+  const listedGrants = [...(canHideRecords(rules) ? [] : rules.visibility.public), ...officeGrants];
+  const usuallySeesNames = isGranted([...rules.visibility.public, ...registerGrants], "names");
+
+  const isWithdrawnFromPublic = isRemoved || isUnderReview || awaitsRelease;
   const isImageWithdrawn = isStaff ? awaitsRelease : isWithdrawnFromPublic;
   const isWholeScan = copy === "whole" && !record.fields.some(({ name }) => name === "counter-pages");
 
   return {
     grants,
     publicGrants,
+    ownGrants,
+    listGrants: isStaff ? listedGrants : withhold(listedGrants),
     secrecy,
     access,
-    isSealedAway: isSealed(rules, record) && !seesSealed(ownGrants),
+    isHiddenBySeal: isSealed(rules, record) && !seesSealed(audienceGrants),
     isNumberOnly: isRemoved && !isStaff,
-    hidesNames: isGranted(usualGrants, "names") && !isGranted(grants, "names"),
-    seesAllValues: grantsAllValues(ownGrants),
+    hidesNames: access === "entitled" && usuallySeesNames && !isGranted(grants, "names"),
+
+    confirmsScan: isGranted(grants, "field") || (isGranted(grants, "field", "copy") && copy === "whole"),
     image: imageOf(access, isImageWithdrawn, viewer.roles.includes("officers") && isGranted(grants, "field")),
     isImageWithdrawn,
     isScanPublic: hasPublicCopies(rules) && access === "public" && isWholeScan && !isWithdrawnFromPublic,
-    confirmsScan: isGranted(grants, "field") || (isGranted(grants, "field", "copy") && copy === "whole"),
   };
 }
 
+/** A stored file or an export may show any of its record's names and values. */
 export const grantsAllValues = (grants: Grants): boolean => isGranted(grants, "field") && isGranted(grants, "names");
 
 /** A value that is misspelled or erased counts as the strictest. */
-function secrecyOf(rules: Rules, record: RecordState, { values }: HidingFacts): Secrecy {
+export function secrecyOf(rules: Rules, record: RecordState, confidential: string | undefined): Secrecy {
   if (isExpunged(rules, record)) return "expunged";
   if (isSealed(rules, record)) return "sealed";
-  if (values === undefined) return "existence";
   if (!record.fields.some(({ name }) => name === rules.visibility.confidentialBy)) return "none";
 
-  const value = values.confidential?.trim().toLowerCase();
+  const value = confidential?.trim().toLowerCase();
   if (value === "no") return "none";
   return value === "content" ? value : "existence";
 }
@@ -135,7 +136,7 @@ function toNumberOnly(grants: Grants): Grants {
 }
 
 /** What is left of the grants on a document of a restricted kind. A grant of every field is never restricted. */
-function restrictTo(access: Access, grants: Grants): Grants {
+export function restrictTo(access: Access, grants: Grants): Grants {
   if (access === "public" || isGranted(grants, "field")) return grants;
   // The field `copy` may be older than the restriction, and promise an image.
   if (access === "image-withheld") return grants.filter((grant) => grant !== "field copy");
@@ -146,7 +147,7 @@ function restrictTo(access: Access, grants: Grants): Grants {
   });
 }
 
-function imageOf(access: Access, isWithdrawn: boolean, isClerk: boolean): ImageVisibility["image"] {
+function imageOf(access: Access, isWithdrawn: boolean, isClerk: boolean): RecordVisibility["image"] {
   if (access === "public") return isWithdrawn ? "withheld" : "as-recorded";
   return isClerk ? "for-clerk" : "withheld";
 }

@@ -24,7 +24,6 @@ export interface StoredEntry {
   readonly bytes: Uint8Array;
 }
 
-/** A step that is in the log. */
 export interface LoggedStep extends StoredStep {
   readonly register: string;
 }
