@@ -47,8 +47,8 @@ export function statesTerms(rules: Rules, rule: StepRule | undefined): boolean {
 }
 
 /** Whether the step can change the order's last day, and nothing else. */
-export function isExtension({ expires }: Rules, rule: StepRule | undefined): boolean {
-  return rule?.change.join() === `set ${expires}`;
+export function isExtension({ kind, expires }: Rules, rule: StepRule | undefined): boolean {
+  return kind === "court" && rule?.change.join() === `set ${expires}`;
 }
 
 /**
@@ -67,6 +67,6 @@ export function impliedEntryOf(
 
 /** An extension without a day would leave the order to expire. @throws Refused */
 export function checkExtension(rules: Rules, rule: StepRule, { change }: Step): void {
-  if (change.length === 0 && isExtension(rules, rule) && rules.kind === "court")
+  if (change.length === 0 && isExtension(rules, rule))
     refuseStep("CHANGE", `An extension must set the new last day, "${rules.expires}".`);
 }

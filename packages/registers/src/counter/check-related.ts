@@ -7,7 +7,7 @@ import type { RecordState } from "@attestry/core/register";
 import { parseProtectedNames, protectedField } from "../fields/protected-field.ts";
 import { readFieldValues } from "../records/field-values.ts";
 import { mayBeSameParcel, mayBeSameParty } from "../records/instrument-effect.ts";
-import { decryptRecordTexts } from "../records/record-texts.ts";
+import { readIndexLines } from "../records/record-texts.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** A shielded text has no role, since the index keeps none for it. */
@@ -15,12 +15,8 @@ export type KnownLine = Pick<IndexLine, "name"> & { readonly role?: string };
 
 /** The lines of an instrument as its clerk sees them. */
 export async function readKnownLines(context: ReadContext, record: RecordState): Promise<KnownLine[]> {
-  const { names } = (await decryptRecordTexts(context, [record], ["names"]))(record);
+  const lines = (await readIndexLines(context, record, ["entries", "names"])) ?? [];
   const shielded = parseProtectedNames((await readFieldValues(context, record))[protectedField]);
-  const lines = record.entries.flatMap(({ kind: role, party }) => {
-    const name = party && names.get(party);
-    return name ? { role, name } : [];
-  });
   return [...lines, ...shielded.map((name) => ({ name }))];
 }
 

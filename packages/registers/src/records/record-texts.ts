@@ -1,4 +1,5 @@
 /** The names and values by which people recognize a record, as far as the viewer may see them. */
+import type { FoundRecord } from "@attestry/core/client";
 import {
   type Grants,
   isGranted,
@@ -82,4 +83,18 @@ export async function decryptSuppliedNames(
   );
   const allowedHashes = new Set([...viewerParties, ...hashes.flat()]);
   return (await decryptRecordTexts(context, [record], ["names"], (hash) => allowedHashes.has(hash)))(record).names;
+}
+
+/** The record's entries whose names the grants show, as lines of a recorder's index. */
+export async function readIndexLines(
+  context: ReadContext,
+  record: RecordState,
+  grants: Grants,
+): Promise<FoundRecord["lines"]> {
+  if (!isGranted(grants, "entries")) return undefined;
+  const { names } = (await decryptRecordTexts(context, [record], grants))(record);
+  return record.entries.flatMap(({ kind: role, party }) => {
+    const name = party && names.get(party);
+    return name ? { role, name } : [];
+  });
 }

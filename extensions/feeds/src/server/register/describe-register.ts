@@ -37,7 +37,8 @@ export async function describeRegister(
   const proposed = approved && approved === feed.definitions.at(-1) && (await findRenewal(context, approved));
   // Damage stops the counter too, and must not hide the feed's alarms.
   const counter =
-    rules.kind === "recorder" && (await readCounterState(context, store, feed).catch(skipMismatch("closed" as const)));
+    context.kindOf(feed.name).numbersOnRecording &&
+    (await readCounterState(context, store, feed).catch(skipMismatch("closed" as const)));
   return {
     publication: { shows, needsChoice: shows !== "proofs" && isUnsettled },
     ...(counter && { counter }),

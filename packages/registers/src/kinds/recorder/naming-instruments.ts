@@ -6,13 +6,13 @@ import { matchParcel, parcelKeysOf } from "../../fields/names/parcel-numbers.ts"
 import { numberWordsOf } from "../../fields/search-words.ts";
 import { readVisibility } from "../../records/audience/read-visibility.ts";
 import type { RecordVisibility } from "../../records/audience/visibility.ts";
+import { readIndexLines } from "../../records/record-texts.ts";
 import { findCandidates } from "../../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
 import type { KeyCondition } from "../../store/index/segment-list.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
 import type { RegisterView } from "../../views/register-view.ts";
-import { readIndexLines } from "./index-lines.ts";
 
 export interface NamingInstrument {
   readonly record: RecordState;

@@ -75,7 +75,7 @@ function readParticulars({ form, draft, rules, record, change, errors, setField 
     if (field === "name" && value === "" && sealsOriginal(form.rule)) errors.add("field name");
     if (rule === undefined || value === removedValue) continue;
     const isMissing = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
-    const isRequired = isMissing || (rules.kind === "court" && isExtension(rules, form.rule));
+    const isRequired = isMissing || isExtension(rules, form.rule);
     if (value === "" ? isRequired : findFieldProblem(rule, value, Date.now() / 1000, timeZone))
       errors.add(`field ${field}`);
   }
