@@ -11,6 +11,7 @@ import { type Grants, isGranted, type Part, type RecordState } from "@attestry/c
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { Shown } from "../model/viewer.ts";
+import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
 import { readValueSetBy } from "../records/field-values.ts";
@@ -104,7 +105,11 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
       const index = history.findIndex((step) => step.entry === entry);
       const step = history[index];
       if (record === undefined || step === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
-      const { listGrants: recordGrants, isHiddenBySeal } = await view.visibilityOf(record);
+      // No value hides anything from staff, so a damaged one must not stop their day book.
+      const known = visibilityWithoutValues(context, view.viewer, record);
+      const { listGrants: recordGrants, isHiddenBySeal } = isGranted(known.listGrants, "field")
+        ? known
+        : await view.visibilityOf(record);
       if (isHiddenBySeal) return undefined;
       const changes =
         (await describeChanges(context, record, history, recordGrants, (candidate) => candidate === step))[index] ?? [];

@@ -17,7 +17,7 @@ type ExtraFact = "access" | "copy" | "withdrawal";
 export const imageFacts: readonly ExtraFact[] = ["access", "copy", "withdrawal"];
 
 /**
- * Decrypts no value that cannot change the grants. An error from a damaged value would show that a sealed record exists.
+ * Decrypts nothing of a sealed record, since an error from a damaged value would show that the record exists.
  * @throws UNAVAILABLE_MISMATCH
  */
 export async function readVisibility(

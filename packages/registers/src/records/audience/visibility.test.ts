@@ -93,6 +93,7 @@ const records: [keyof typeof registers, string, Case, string][] = [
   ["instruments", "a deed", {}, "names names names all all"],
   ["instruments", "a kind without a public image", { access: "image-withheld" }, "names names names all all"],
   ["instruments", "a military discharge", { access: "entitled" }, "entries entries entries all all"],
+  ["instruments", "a document whose kind was not read", unread, "- - - all all"],
   ["instruments", "a removed deed", { isRemoved: true }, "state state state all all"],
   [
     "instruments, where auditors see names",

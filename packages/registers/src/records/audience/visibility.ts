@@ -75,7 +75,8 @@ export function decideVisibility(
   // A removal takes nothing from the viewer's own grants, since a court must still be able to seal the record.
   const audienceGrants = viewerGrantsOf(rules, viewer, [record]);
   const ownGrants = restrictTo(access, audienceGrants);
-  const publicGrants = secrecy === "none" ? withhold(rules.visibility.public) : toSecretGrants(rules, secrecy);
+  const isOpen = secrecy === "none" && (isRemoved || facts.access !== undefined);
+  const publicGrants = isOpen ? withhold(rules.visibility.public) : toSecretGrants(rules, secrecy);
   const grants = isGranted([...publicGrants, ...ownGrants], "record") ? [...publicGrants, ...ownGrants] : [];
 
   // Staff are those whose role or office shows every field, in this record and in all others.
