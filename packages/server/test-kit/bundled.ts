@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
+import { fileURLToPath } from "node:url";
 import { bundle } from "../../../scripts/pack/bundle.ts";
 import { v8Options } from "../../../scripts/test/node-options.ts";
 
@@ -13,11 +14,11 @@ export interface BundledProgram {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** The bundle is removed when the test file ends. @param source The program's path below `test-kit/`. */
-export async function bundled(source: string): Promise<BundledProgram> {
+/** The bundle is removed when the test file ends. */
+export async function bundled(source: URL): Promise<BundledProgram> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-bundle-"));
   after(() => rmSync(folder, { recursive: true, force: true }));
-  const entries = { program: join(import.meta.dirname, source) };
+  const entries = { program: fileURLToPath(source) };
   await bundle({ root: join(import.meta.dirname, "../../.."), entries, external: [], folder });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   return {

@@ -17,7 +17,7 @@ import {
 import { playScenario } from "../test-kit/steps.ts";
 import { auditVault } from "./audit/audit-vault.ts";
 
-const child = await bundled("vault/vault-child.ts");
+const child = await bundled(new URL("../test-kit/vault-child.ts", import.meta.url));
 const content = sampleContent(2_200_000, 7);
 
 /** Runs one process, which kills itself at the given step, if any. Returns the lines that it printed. */

@@ -5,7 +5,7 @@ import { bundled } from "../../server/test-kit/bundled.ts";
 import { checkAfterFault, samplePaper } from "../test-kit/sample-papers.ts";
 import { openTestVault, temporaryFolder } from "../test-kit/sample-vault.ts";
 
-const child = await bundled("vault/papers-child.ts");
+const child = await bundled(new URL("../test-kit/papers-child.ts", import.meta.url));
 
 /** The steps of the second group, each with whether recovery completes that group. */
 const isCompletedByStep = {

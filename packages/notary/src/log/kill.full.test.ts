@@ -10,7 +10,7 @@ import { collectAudit, temporaryFolder } from "../../test-kit/log/sample-log.ts"
 import { createLogReader } from "./log-reader.ts";
 import { openSqliteStore } from "./store/sqlite/sqlite-log-store.ts";
 
-const child = await bundled("log/kill-child.ts");
+const child = await bundled(new URL("../../test-kit/log/kill-child.ts", import.meta.url));
 
 // The points at which a process kills itself: at opening, and at each step of a batch. "row" is one SQL statement of
 // the transaction.

@@ -30,7 +30,7 @@ import { allocateAlignedBuffer } from "./fs-draft.ts";
 import { openFsStore } from "./fs-store.ts";
 import { newObjectId, type ObjectStore, segmentLength } from "./object-store.ts";
 
-const child = await bundled("vault/fs-child.ts");
+const child = await bundled(new URL("../../test-kit/fs-child.ts", import.meta.url));
 
 /** A full segment. At random it is in aligned memory, for direct I/O, or in ordinary memory. */
 const full = (): Uint8Array => {
