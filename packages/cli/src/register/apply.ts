@@ -34,7 +34,7 @@ import { buildChange, type ChangeOptions, type CurrentRecord } from "./build-cha
 import { describeRemarks, fetchRules, findRecord, formatApplicationFor, isFullRecord } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
-import { type ApplicationDescription, formatApplication } from "./format-application.ts";
+import { type ApplicationDescription, describePending, formatApplication } from "./format-application.ts";
 import { fetchZoneFor } from "./parse-until.ts";
 import { connectApplicant, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication, printWarnings } from "./print-application.ts";
@@ -61,7 +61,11 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
   const requestOptions = { ...options, timeZone, entitlesApplicant: options.key !== undefined };
   const prepared = await prepareApplication(target, client, requestOptions, getSigner);
   const { request, values, record } = prepared;
-  const { notes } = formatApplication(request.draft.change, values, record);
+  const pending = isFullRecord(record) ? record.applications : [];
+  const notes = [
+    ...formatApplication(request.draft.change, values, record).notes,
+    ...pending.map((other) => `${describePending(other)} may then need its approvals again`),
+  ];
   const show = (step: Step): void => review.show({ ...describeOwnStep(request, step, values), notes });
   review.bind(hashWithoutSalts(request, values));
   if (review.isDryRun) {

@@ -21,8 +21,10 @@ import { describeVacancies, findVacancies, parseRules, type Rules, type Step } f
 import type { CurrentRecord } from "./build-change.ts";
 import {
   type ApplicationDescription,
+  describeChangesSince,
   describeNameAccess,
   describeNextStep,
+  describePending,
   describeRequest,
   formatApplication,
   formatIdentifyingFields,
@@ -59,7 +61,7 @@ export async function describeApplication(
   const record = { holders: holders.map(withName), entries: entries.map(withName) };
   const description = formatApplicationFor(rules, step, application.values, record);
   const fields = formatIdentifyingFields(application.facts ?? (isFullRecord(storedRecord) ? storedRecord.fields : []));
-  const { state, warnings = [], requests = [] } = application;
+  const { state, warnings = [], requests = [], affects = [] } = application;
   // For an identification, the IDENTITY warning already explains the key that has no name.
   const isUnexplained = description.hasUnnamedParty && !warnings.some(({ code }) => code === "IDENTITY");
   const notes = [
@@ -67,6 +69,8 @@ export async function describeApplication(
     ...description.notes,
     ...(state === "received" || state === "waiting" ? describeNameAccess(application, isUnexplained) : []),
     ...requests.map(describeRequest),
+    ...describeChangesSince(application, isFullRecord(storedRecord) ? storedRecord.steps : []),
+    ...affects.map((other) => `${describePending(other)} will then need its approvals again`),
   ];
   const effect = await findLedgerEffect(client, application, rules);
   return {

@@ -146,6 +146,22 @@ export function describeRequest({ text, askedAt, answeredAt }: ApplicationReques
   return `asked for more on ${formatZonedTime(askedAt)}${text && `: ${text}`} (${answerText})`;
 }
 
+export function describePending({ application, name }: Pick<ApplicationState, "application" | "name">): string {
+  return `pending application ${application} (${name})`;
+}
+
+/** Why an application needs its approvals again. @param history the steps of its record */
+export function describeChangesSince({ reapproval }: ApplicationState, history: RegisterRecord["steps"]): string[] {
+  if (reapproval === undefined) return [];
+
+  const laterSteps = history.filter(({ version }) => version > reapproval.signedVersion);
+  const changes = [
+    ...(reapproval.hasNewRules ? ["new rules"] : []),
+    ...laterSteps.map(({ name, application }) => `${name} (application ${application})`),
+  ];
+  return [`earlier approvals no longer count; changed since then: ${changes.join(", ") || "the record"}`];
+}
+
 /** Tells the user who takes the step that must follow, with the command. */
 export function describeNextStep({ register, steps }: Rules, record: string, step: string): string {
   const offices = steps[step]?.needs.map((need) => need.join(" or ")).join(" and ");

@@ -21,6 +21,8 @@ export function printApplication(
     `Application ${application} on ${sanitize(record)}: ${output.style(colour, status)}. ${reason === "APPROVALS" && !state.ledgerWait ? "" : sanitize(message)}`.trimEnd(),
   );
   for (const { question, text } of state.answers ?? []) output.line(sanitize(`  ${question} Answer: ${text}`));
+  if (reason === "IMPOSSIBLE") return 0;
+
   // Leave out blocking entries that no approval can override. Only another step can end those, and the application's
   // message names that step.
   const missingApprovals = missing.filter(

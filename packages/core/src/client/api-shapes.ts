@@ -40,6 +40,11 @@ export const membersOfApplicationPage = (): v.ObjectEntries => ({
       askedAt: v.string(),
       answeredAt: v.optional(v.string()),
     }))),
+    reapproval: v.optional(v.object({
+      since: v.string(),
+      signedVersion: v.number(),
+      hasNewRules: v.boolean(),
+    })),
     ledgerWait: v.optional(v.object({
       members: v.array(v.string()),
       needed: v.number(),
@@ -85,6 +90,11 @@ export const membersOfApplicationState = (): v.ObjectEntries => ({
     askedAt: v.string(),
     answeredAt: v.optional(v.string()),
   }))),
+  reapproval: v.optional(v.object({
+    since: v.string(),
+    signedVersion: v.number(),
+    hasNewRules: v.boolean(),
+  })),
   ledgerWait: v.optional(v.object({
     members: v.array(v.string()),
     needed: v.number(),
@@ -107,6 +117,10 @@ export const membersOfApplicationState = (): v.ObjectEntries => ({
     text: v.string(),
     party: v.string(),
     answeredAt: v.string(),
+  }))),
+  affects: v.optional(v.array(v.object({
+    application: v.number(),
+    name: v.string(),
   }))),
   step: v.string(),
   names: v.optional(v.array(v.object({
@@ -159,6 +173,11 @@ export const membersOfCourtOrder = (): v.ObjectEntries => ({
       askedAt: v.string(),
       answeredAt: v.optional(v.string()),
     }))),
+    reapproval: v.optional(v.object({
+      since: v.string(),
+      signedVersion: v.number(),
+      hasNewRules: v.boolean(),
+    })),
     ledgerWait: v.optional(v.object({
       members: v.array(v.string()),
       needed: v.number(),
@@ -181,6 +200,10 @@ export const membersOfCourtOrder = (): v.ObjectEntries => ({
       text: v.string(),
       party: v.string(),
       answeredAt: v.string(),
+    }))),
+    affects: v.optional(v.array(v.object({
+      application: v.number(),
+      name: v.string(),
     }))),
     step: v.string(),
     names: v.optional(v.array(v.object({
@@ -302,6 +325,11 @@ export const membersOfRegisterRecord = (): v.ObjectEntries => ({
       askedAt: v.string(),
       answeredAt: v.optional(v.string()),
     }))),
+    reapproval: v.optional(v.object({
+      since: v.string(),
+      signedVersion: v.number(),
+      hasNewRules: v.boolean(),
+    })),
     ledgerWait: v.optional(v.object({
       members: v.array(v.string()),
       needed: v.number(),

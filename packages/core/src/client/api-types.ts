@@ -191,6 +191,14 @@ export interface ApplicationState {
   }[];
   /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
+  /** The record or the rules changed while it was pending, so earlier approvals no longer count. Read `step` and sign again, unless `reason` is IMPOSSIBLE */
+  readonly reapproval?: {
+    /** ISO 8601 */
+    readonly since: string;
+    /** The version of the record for which it was first signed */
+    readonly signedVersion: number;
+    readonly hasNewRules: boolean;
+  };
   readonly ledgerWait?: LedgerWait;
   /** The requests for more are answered, and an official has yet to approve */
   readonly officesTurn?: boolean;
@@ -214,6 +222,11 @@ export interface ApplicationState {
     readonly party: string;
     /** ISO 8601 */
     readonly answeredAt: string;
+  }[];
+  /** Other pending applications that will need their approvals again once this one is registered */
+  readonly affects?: readonly {
+    readonly application: number;
+    readonly name: string;
   }[];
   /** The step's bytes, base64url; approvers sign their SHA-256 */
   readonly step: string;
@@ -260,6 +273,14 @@ export interface ApplicationSummary {
   }[];
   /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
+  /** The record or the rules changed while it was pending, so earlier approvals no longer count. Read `step` and sign again, unless `reason` is IMPOSSIBLE */
+  readonly reapproval?: {
+    /** ISO 8601 */
+    readonly since: string;
+    /** The version of the record for which it was first signed */
+    readonly signedVersion: number;
+    readonly hasNewRules: boolean;
+  };
   readonly ledgerWait?: LedgerWait;
   /** The requests for more are answered, and an official has yet to approve */
   readonly officesTurn?: boolean;

@@ -94,7 +94,7 @@ export function withApprovals(text: string, approvals: readonly WrittenApproval[
 
 /**
  * Chooses the rules for a step that was made under the version `namedRules`. The rules in force apply if at most the
- * officials have changed since. Returns undefined if anything else has changed: the step must then be made again.
+ * officials have changed since. Returns undefined if anything else has changed: the step must then be signed again.
  */
 export function rulesFor(namedRules: Rules, currentRules: Rules): Rules | undefined {
   if (namedRules.hash === currentRules.hash) return currentRules;

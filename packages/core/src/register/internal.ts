@@ -20,6 +20,7 @@ export {
   stampSpecimenKind,
   voidLinkKind,
 } from "./counter-fields.ts";
+export { findInterestedOfficials, isSubmitterOnly, neededRolesOf } from "./deciding-offices.ts";
 export { describeVoid } from "./describe-void.ts";
 export { findEndingNotes } from "./ending-notes.ts";
 export { readHistory } from "./extract-history.ts";

@@ -2,7 +2,7 @@
  * Why an application waits or is refused. Codes are for programs and never change; each comes with a readable message.
  */
 
-/** The application is closed and must be made again. Maps each code to its meaning. */
+/** The step cannot be registered as it is. Maps each code to its meaning. */
 export const refusals = {
   RULES: "The step names a rule file that is not in force.",
   STEP: "The register's rules have no such step.",
@@ -27,6 +27,8 @@ export const refusals = {
 export const waits = {
   APPROVALS: "Approvals are missing.",
   SECOND_OFFICIAL: "A second official must approve, since only one has confirmed the applicant's right.",
+  OWN_INTEREST: "An official who is a party to the record or the change cannot also approve it as an official.",
+  IMPOSSIBLE: "The application cannot be registered as things stand. It waits to be withdrawn or refused.",
   EARLIER: "An earlier application on the same record has priority.",
   RESERVED: "Another party has reserved priority.",
   RESTRICTED: "An entry of the record blocks this step until its holder approves, or an order lifts it.",

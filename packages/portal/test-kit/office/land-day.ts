@@ -223,7 +223,7 @@ export async function inherit(day: Day): Promise<void> {
   await sees(desk.page, "No one can give this approval: The registrar.");
   await look(desk.page, "one-officer-form");
   await press(desk.page, "Apply");
-  await approve(desk.page, "Another officer is needed");
+  await approve(desk.page, "Another official must approve");
   await desk.page.locator(".next", { hasText: "a party must apply instead" }).waitFor();
   await look(desk.page, "one-officer");
   await desk.page.locator("summary", { hasText: "Withdraw the application" }).click();

@@ -7,6 +7,7 @@ import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 export type AlertKind =
   | "approval"
   | "asked"
+  | "overtaken"
   | "lodged"
   | "accepted"
   | "ready"
@@ -47,6 +48,10 @@ const en: AlertMailTexts = {
     asked: {
       subject: "The agency needs more information",
       text: "The agency has asked for more information before it decides. Read the request, and add the document.",
+    },
+    overtaken: {
+      subject: "Review an application that you approved",
+      text: "Something has changed since you approved this application. It is still pending, and keeps its place in line. Read what has changed, and approve it again if you still agree.",
     },
     accepted: {
       subject: "An application was accepted",
@@ -100,6 +105,10 @@ const es: AlertMailTexts = {
     asked: {
       subject: "La agencia necesita algo más",
       text: "La agencia pidió algo más antes de decidir. Lea la petición y agregue el documento.",
+    },
+    overtaken: {
+      subject: "Revise una solicitud que aprobó",
+      text: "Algo cambió desde que usted aprobó esta solicitud. Sigue pendiente y conserva su turno. Lea qué cambió y vuelva a aprobarla si sigue de acuerdo.",
     },
     accepted: {
       subject: "Se aceptó una solicitud",

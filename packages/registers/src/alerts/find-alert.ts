@@ -11,12 +11,12 @@ import {
 } from "@attestry/core/internal/register";
 import { isGranted, recordsOf } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
-import { signersOf } from "../applications/approvals.ts";
+import { allSignersOf, signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
 import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
 import { holdsOffice, isRecordParty, namesAnyParty } from "../records/audience/viewer-grants.ts";
-import { isRequestEvent, type NewsItem } from "../store/register-store.ts";
+import { type NewsItem, noteEventsOf, type OvertakenNote } from "../store/register-store.ts";
 import { applyRemovals } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -62,7 +62,8 @@ export async function findAlert(
   const facts = { context, mailbox, application, item, view, profile: await context.profiles.readParsed(register) };
 
   if (mailbox.name !== undefined) return findNameAlert(facts, mailbox.name.text);
-  if (isRequestEvent(item.state)) return findRequestAlert(facts);
+  const note = noteEventsOf(application).get(item.state);
+  if (note !== undefined) return note.kind === "overtaken" ? findOvertakenAlert(facts, note) : findRequestAlert(facts);
 
   const news = await view.showNews(item, "");
   const { origin, isImported } = parseStepMeaning(step);
@@ -87,6 +88,12 @@ async function findNameAlert(facts: AlertFacts, name: string): Promise<Alert | u
 async function findRequestAlert({ context, application, view }: AlertFacts): Promise<Alert | undefined> {
   const isAsked = await mustAnswerRequest(context, application, view.viewer);
   return isAsked && (await view.showApplicationSummary(application)) ? alertWithPage("asked") : undefined;
+}
+
+async function findOvertakenAlert(facts: AlertFacts, { signers }: OvertakenNote): Promise<Alert | undefined> {
+  const { mailbox, application, view } = facts;
+  const hasSigned = mailbox.parties.some((party) => signers.includes(party));
+  return hasSigned && (await view.showApplicationSummary(application)) ? alertWithPage("overtaken") : undefined;
 }
 
 /** For a subscriber who follows their own keys. @param event undefined if they may not see the application */
@@ -129,8 +136,10 @@ async function findPartyAlert(facts: AlertFacts, event: NewsType, isFeedChange: 
 }
 
 /** The notary applies for what a court orders, so the step does not name the court. A ledger may refuse it much later. */
-function hasSignedAsCourt({ rules, viewer }: RegisterView, { approvals }: RegisterApplication): boolean {
-  return holdsOffice(rules, viewer, "court") && signersOf(approvals).some((party) => viewer.parties.includes(party));
+function hasSignedAsCourt({ rules, viewer }: RegisterView, application: RegisterApplication): boolean {
+  return (
+    holdsOffice(rules, viewer, "court") && allSignersOf(application).some((party) => viewer.parties.includes(party))
+  );
 }
 
 function registeredKindOf({ view: { rules }, application: { step }, profile }: AlertFacts): AlertKind {

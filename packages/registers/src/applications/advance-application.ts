@@ -35,6 +35,7 @@ import { awaitingClockStatus, decideOnConfirmedTime } from "./confirmed-time.ts"
 import { applyCourtStep } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { findSupportingOrders } from "./orders-in-force.ts";
+import { keepInQueue, reviseIfOvertaken } from "./overtaken.ts";
 import { withoutRemovedSigners } from "./removed-signers.ts";
 import { holdIfUnlisted } from "./stranger-applications.ts";
 
@@ -114,19 +115,32 @@ export async function advanceApplication(tx: WriteLock, application: RegisterApp
  * transaction need lock only the application's own records.
  */
 export async function advanceInIsolation(tx: WriteLock, application: RegisterApplication): Promise<ApplicationOutcome> {
-  const { register, number, step } = application;
-  const { rules } = tx.ruleBook.current(register);
+  const { rules } = tx.ruleBook.current(application.register);
   if (application.state === "submitted") {
     const status = await tx.ledgers.submit(toLedgerRequest(tx, rules, application));
     if (status === "underway") return { application };
     if (status !== "void") return registerStep(tx, rules, application, status);
   }
+  return decideAndAct(tx, rules, application);
+}
+
+async function decideAndAct(
+  tx: WriteLock,
+  rules: Rules,
+  application: RegisterApplication,
+): Promise<ApplicationOutcome> {
+  const { register, number, step } = application;
   const enteredAt = tx.now();
   const { approvals, decision: decisionByClock } = await evaluateWithNotary(tx, rules, application, enteredAt);
   const decideAt = async (time: number): Promise<Decision> =>
     (await evaluateWithNotary(tx, rules, application, time)).decision;
-  const decision = await decideOnConfirmedTime(tx, step, decisionByClock, decideAt);
-  if (decision === undefined) return { application: await tx.putApplication(application, awaitingClockStatus) };
+  const ruling = await decideOnConfirmedTime(tx, step, decisionByClock, decideAt);
+  if (ruling === undefined) return { application: await tx.putApplication(application, awaitingClockStatus) };
+
+  const revised = await reviseIfOvertaken(tx, rules, application, ruling);
+  if (revised !== undefined) return decideAndAct(tx, rules, await withNotaryAsApplicant(tx, revised));
+
+  const decision = await keepInQueue(tx, rules, application, ruling);
   if (decision.decision !== "register") {
     // A damaged record hides its parties, which could cause a wrong refusal. So the records are read before refusing:
     // if one is damaged this throws, and the application keeps its priority.
@@ -138,6 +152,7 @@ export async function advanceInIsolation(tx: WriteLock, application: RegisterApp
     if (decision.decision === "wait") tx.ledgers.announceNotice(rules, step);
     return { application: await tx.putApplication(application, statusOf(decision)), decision };
   }
+
   const { refusals } = await findBrokenComparisons(tx, rules, { step });
   if (refusals.length > 0) {
     const message = describeComparisons(refusals).en;
@@ -152,11 +167,17 @@ export async function advanceInIsolation(tx: WriteLock, application: RegisterApp
   return { application: submitted };
 }
 
+/** The notary signs its own application again. Those who decide it must still review it. */
+async function withNotaryAsApplicant(context: ReadContext, revised: RegisterApplication): Promise<RegisterApplication> {
+  if (revised.step.applicant !== context.notaryParty) return revised;
+  return { ...revised, approvals: [await approveAsNotary(context, revised)] };
+}
+
 /** @param earlierNumber an application that an urgent step has not waited for */
 function describeSubmission(earlierNumber: number | undefined): string {
   const message = "The ledger has not taken the step yet.";
   if (earlierNumber === undefined) return message;
-  return `${message} Application ${earlierNumber} on the same record was sent first. If that changes a right, this application is refused, and must be made again.`;
+  return `${message} Application ${earlierNumber} on the same record was sent first. If that changes a right, this application must be approved again.`;
 }
 
 function statusOf(decision: Exclude<Decision, { decision: "register" }>): ApplicationStatus {
@@ -232,7 +253,7 @@ async function evaluateWithNotary(
   enteredAt: number,
 ): Promise<Evaluation> {
   const { step, approvals } = application;
-  const approvalInput = toApprovalInput(approvals);
+  const approvalInput = toApprovalInput(application);
   const evaluator = createEvaluator({ ...context, now: () => enteredAt }, rules);
   const decision = await evaluator.evaluate(step, approvalInput);
   const needsNotary = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
@@ -251,7 +272,11 @@ function toLedgerRequest(
   { number, step, bytes, approvals }: RegisterApplication,
 ): LedgerStepRequest {
   const buildInput = (now: number): Promise<DecisionInput> =>
-    createEvaluator({ ...context, now: () => now }, rules).buildDecisionInput(step, toApprovalInput(approvals), true);
+    createEvaluator({ ...context, now: () => now }, rules).buildDecisionInput(
+      step,
+      toApprovalInput({ approvals }),
+      true,
+    );
   return { applicationNumber: number, step, bytes, approvals: approvals.map(readApproval), buildInput };
 }
 

@@ -15,6 +15,7 @@ import {
   parcelsIn,
   parseStep,
   partyOf,
+  type RegisterParty,
   type Rules,
   readApproval,
   recordsOf,
@@ -156,7 +157,7 @@ async function receiveApplication(
       : datedStep;
     const { step, ...commitment } = await addCommitment(tx, evaluator, { rules, step: numberedStep, canSeeRecords });
     const application = createApplication(step, encodeStep(step));
-    const decision = await (canSeeRecords ? evaluator.decide(step, []) : evaluator.evaluate(step, []));
+    const decision = await (canSeeRecords ? evaluator.decide(step, []) : evaluator.evaluate(step, { approvals: [] }));
     if (decision.decision === "refuse" && !isUnsigned(decision)) {
       const { reason: code, message } = decision;
       return { application: transition(application, { state: "refused", code, message }), decision };
@@ -218,7 +219,9 @@ export async function approveApplication(
   await evictUnlisted(context);
   const outcome = await context.transact(async (tx) => {
     await checkNotRemoved(tx, step, party);
-    const application = await withAnswer(tx, await requireUndecided(tx, register, number), party, answer);
+    const current = await requireUndecided(tx, register, number);
+    if (stepHashOf(current) !== stepHashOf(pendingApplication)) throw outdatedSignatureError(number, party);
+    const application = await withAnswer(tx, current, party, answer);
     return advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
   }, step);
   if (outcome.application.state === "submitted") {
@@ -240,13 +243,19 @@ async function checkApproval(
 ): Promise<void> {
   await checkApprovals(stepHashOf(application), [approval], passkeyOrigin, "background").catch(
     async (error: unknown) => {
+      const wasOvertaken = application.notes?.some(({ kind }) => kind === "overtaken") === true;
       await checkApprovals(placeholderStepHash(application.step), [approval], passkeyOrigin).catch(() =>
-        Promise.reject(error),
+        Promise.reject(wasOvertaken ? outdatedSignatureError(application.number, partyOf(approval.key)) : error),
       );
       const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that from version 0.2.0 on.`;
       throw new AttestryError("VERIFY_SIGNATURE", message, { data: { party: partyOf(approval.key) } });
     },
   );
+}
+
+function outdatedSignatureError(number: number, party: RegisterParty): AttestryError {
+  const message = `That signature is not for application ${number} as it is now. Read the application again, and approve it if you still agree.`;
+  return new AttestryError("VERIFY_SIGNATURE", message, { data: { party } });
 }
 
 /** An officer refuses the application, with a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */

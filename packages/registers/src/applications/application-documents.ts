@@ -67,7 +67,7 @@ export function checkAcceptsNotes({ number, state, notes = [] }: RegisterApplica
   // it before they are uploaded.
   if (state === "refused" || (state === "registered" && !isNamedInStep))
     throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was ${state}.`);
-  if (notes.length >= maxNotes)
+  if (notes.filter(({ kind }) => kind !== "overtaken").length >= maxNotes)
     throw new AttestryError("POLICY_TOO_LARGE", `An application has at most ${maxNotes} documents and requests.`);
 }
 

@@ -24,9 +24,10 @@ import { type RegisterApplication, stepHashOf } from "../store/state/application
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import { type ApplicationOutcome, advanceApplication } from "./advance-application.ts";
 import { endApplication, requireUndecided } from "./application-actions.ts";
-import { signersOf } from "./approvals.ts";
+import { toApprovalInput } from "./approvals.ts";
 import { canApprove } from "./describe-application.ts";
 import { createEvaluator } from "./evaluator.ts";
+import { keepInQueue } from "./overtaken.ts";
 import { dropIfUnlisted, isSignedByKnownParty, readKnownParties } from "./stranger-applications.ts";
 
 export interface SignedResponse {
@@ -105,7 +106,8 @@ export const fileObjection: Respond = defineResponse("objection", async (tx, app
  */
 export const refuseAsParty: Respond = defineResponse("refusal", async (tx, application, party, response) => {
   const { rules } = tx.ruleBook.current(application.register);
-  const decision = await createEvaluator(tx, rules).evaluate(application.step, signersOf(application.approvals));
+  const ruling = await createEvaluator(tx, rules).evaluate(application.step, toApprovalInput(application));
+  const decision = await keepInQueue(tx, rules, application, ruling);
   if (decision.decision !== "wait" || !canApprove(party, decision.missing, await withoutRemovedOfficials(tx, rules)))
     throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
   const reason = (await shouldStoreText(tx, application, party)) ? response.reason : "A party has refused it.";

@@ -1,16 +1,35 @@
 import { decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { liftsOf, partyOf, type RegisterParty, readApproval, type WrittenApproval } from "@attestry/core/register";
 import { createBoundedCache } from "@attestry/platform/internal/system";
+import type { StoredApplication } from "../store/register-store.ts";
 
 /** Approvals as input to the engine: who signed, and which blocking entries they waive for the step. */
 export interface ApprovalInput {
   readonly approvals: readonly RegisterParty[];
   readonly lifts?: ReadonlyMap<RegisterParty, readonly string[]> | undefined;
+  /** Who signed before the application was overtaken. They keep it in the queue, but their approvals do not count. */
+  readonly formerSigners?: readonly RegisterParty[];
 }
 
-export function toApprovalInput(approvals: readonly WrittenApproval[]): ApprovalInput {
+type SignedApplication = Pick<StoredApplication, "approvals" | "notes">;
+
+export function toApprovalInput(application: SignedApplication): ApprovalInput {
+  const { approvals } = application;
   const isLifting = approvals.some(({ lifts }) => lifts !== undefined);
-  return { approvals: signersOf(approvals), ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }) };
+  return {
+    approvals: signersOf(approvals),
+    formerSigners: formerSignersOf(application),
+    ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }),
+  };
+}
+
+/** Everybody who has signed the application, including those who must approve it again. */
+export function allSignersOf(application: SignedApplication): RegisterParty[] {
+  return [...signersOf(application.approvals), ...formerSignersOf(application)];
+}
+
+function formerSignersOf({ notes = [] }: SignedApplication): RegisterParty[] {
+  return notes.flatMap((note) => (note.kind === "overtaken" ? note.signers : []));
 }
 
 const maxCachedKeys = 1024;

@@ -188,7 +188,10 @@ async function applyOrderedStep(
   };
   const step = commitStep(await evaluator.buildDecisionInput(draft, []));
   const bytes = encodeStep(step);
-  const application = createApplication(step, bytes);
+  const application = {
+    ...createApplication(step, bytes),
+    ...(existing && { time: existing.time, notes: existing.notes }),
+  };
   const approval = await signApproval(stepHashOf(application), issuer.signer);
   const input = await evaluator.buildDecisionInput(step, [notaryParty]);
   const approvedOrder = {

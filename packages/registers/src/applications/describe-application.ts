@@ -13,6 +13,7 @@ import { findApplicationWarnings, findDuplicates, type WarningCode } from "./app
 import { signersOf, toApprovalInput } from "./approvals.ts";
 import { awaitingClockStatus, decideOnConfirmedTime } from "./confirmed-time.ts";
 import { createEvaluator } from "./evaluator.ts";
+import { describeReapproval, keepInQueue } from "./overtaken.ts";
 import { answersOf } from "./questions.ts";
 
 /** The fields of an application's status that do not depend on the current time. */
@@ -28,6 +29,7 @@ function toApplicationState(application: RegisterApplication): ApplicationState 
     step: encodeBase64Url(bytes),
     ...(state === "received" && signersOf(approvals).includes(step.applicant) && { signedByApplicant: true }),
     ...answersOf(application),
+    ...(isPending(application) && describeReapproval(application)),
   };
 }
 
@@ -67,13 +69,15 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
         ? { ...state, ...(await findDeclarationWarnings(context, application)) }
         : state;
     const { number, step } = application;
-    const approvalInput = toApprovalInput(application.approvals);
+    const approvalInput = toApprovalInput(application);
     const decisionByClock = await evaluator.evaluate(step, approvalInput);
     const evaluateAt = (time: number) =>
       createEvaluator({ ...context, now: () => time }, rules).evaluate(step, approvalInput);
-    const decision = await decideOnConfirmedTime(context, step, decisionByClock, evaluateAt);
-    if (decision === undefined)
+    const confirmed = await decideOnConfirmedTime(context, step, decisionByClock, evaluateAt);
+    if (confirmed === undefined)
       return { ...state, reason: awaitingClockStatus.code, message: awaitingClockStatus.message };
+
+    const decision = await keepInQueue(context, rules, application, confirmed);
     const isHeldBack = application.state === "received" && decision.decision === "wait";
     const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, number);
     // A submitted step is decided: it lacks no approval, even if its officer was removed since.
@@ -121,7 +125,8 @@ export function canApprove(party: RegisterParty, missing: readonly Missing[], { 
 }
 
 export function hasPendingRequest(application: RegisterApplication): boolean {
-  return isPending(application) && application.notes?.findLast(({ kind }) => kind !== "answer")?.kind === "request";
+  const lastNote = application.notes?.findLast(({ kind }) => kind === "request" || kind === "document");
+  return isPending(application) && lastNote?.kind === "request";
 }
 
 /** Whether every request for more is answered, and an official has yet to approve. */

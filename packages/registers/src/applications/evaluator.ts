@@ -1,5 +1,6 @@
 /** Gathers the context of steps and submits them to the rules engine. */
 
+import { findInterestedOfficials } from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,
@@ -27,7 +28,7 @@ import { parcelsOpenedBy } from "../store/register-store.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { type ApprovalInput, signersOf } from "./approvals.ts";
+import { type ApprovalInput, allSignersOf } from "./approvals.ts";
 import { listOrdersOn } from "./orders-in-force.ts";
 
 /**
@@ -48,11 +49,10 @@ export interface Evaluator {
     signed: readonly RegisterParty[] | ApprovalInput,
     wasAllowed?: boolean,
   ): Promise<DecisionInput>;
-  /**
-   * Evaluates the step now, without affecting later decisions. The step is checked against its records only if
-   * `mayCheckAgainstRecords` allows that for its signers.
-   */
-  evaluate(step: Step, signed: readonly RegisterParty[] | ApprovalInput): Promise<Decision>;
+  /** Whether `mayCheckAgainstRecords` allows these signers to have the step checked against its records. */
+  mayExamine(step: Step, signers: readonly RegisterParty[]): Promise<boolean>;
+  /** Evaluates the step now, without affecting later decisions. It is checked against its records only if `mayExamine`. */
+  evaluate(step: Step, signed: ApprovalInput): Promise<Decision>;
   /** Always compares the step with its records; later decisions build on the result. */
   decide(step: Step, approvals: readonly RegisterParty[]): Promise<Decision>;
   /** The number of another application on the step's records that is on its way to the ledger. */
@@ -103,10 +103,12 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
 
   /**
    * Only the signature of an official, or of the records' holders, gives priority: a buyer alone cannot block others.
+   * Neither can an application that has become impossible.
    */
-  function hasPriority(rules: Rules, { step, approvals }: RegisterApplication): boolean {
+  function hasPriority(rules: Rules, application: RegisterApplication): boolean {
+    const { step, code } = application;
     const stepRecords = recordsOf(step).flatMap((number) => records.get(number) ?? []);
-    return hasKnownSigner(rules, signersOf(approvals), step, stepRecords);
+    return code !== "IMPOSSIBLE" && hasKnownSigner(rules, allSignersOf(application), step, stepRecords);
   }
 
   /** Earlier applications that have priority over the step. */
@@ -181,17 +183,20 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     return (await reader.listClaims(register, parcels)).find((number) => number !== step.at.number);
   }
 
-  const evaluate: Evaluator["evaluate"] = async (step, signed) => {
-    const { approvals } = "approvals" in signed ? signed : { approvals: signed };
+  const mayExamine: Evaluator["mayExamine"] = async (step, parties) => {
     const accessRecords = await readRecordsForAccessCheck({ reader }, currentRules, step);
-    if (
-      mayCheckAgainstRecords(await actingRulesOf(currentRules), { roles: [], parties: approvals }, step, accessRecords)
-    )
-      return decideInput(await buildInput(step, signed));
+    return mayCheckAgainstRecords(await actingRulesOf(currentRules), { roles: [], parties }, step, accessRecords);
+  };
+
+  const evaluate: Evaluator["evaluate"] = async (step, signed) => {
+    const { approvals, formerSigners = [] } = signed;
+    if (await mayExamine(step, [...approvals, ...formerSigners]))
+      return decideInput(await buildInput(step, signed), formerSigners.length > 0);
     return decideUnexamined({ rules: await actingRulesOf(rulesOf(step)), step, approvals, now: now() });
   };
 
-  const decideInput = async (input: DecisionInput): Promise<Decision> => {
+  const decideInput = async (fullInput: DecisionInput, wasOvertaken = false): Promise<Decision> => {
+    const input = withoutInterestedOfficials(fullInput);
     const decision = decide(input);
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
     if (competingNumber !== undefined) {
@@ -200,7 +205,8 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     }
     if (decision.decision === "register" && (await dependsOnOneOfficial({ reader, ruleBook }, input)))
       return decideWaitForSecondOfficial(input);
-    return isUnsigned(decision) ? (decideWaitForOthers(input) ?? decision) : decision;
+    const mayWait = isUnsigned(decision) && (wasOvertaken || hasStanding(fullInput));
+    return explainInterest(fullInput, (mayWait && decideWaitForOthers(input)) || decision);
   };
 
   return {
@@ -212,6 +218,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
       await Promise.all([loadRecords(numbers), loadWaiting(numbers), loadTitles(parcels)]);
     },
     buildDecisionInput: buildInput,
+    mayExamine,
     evaluate,
     findSubmitted,
     async decide(step, approvals) {
@@ -240,24 +247,49 @@ export function isUnsigned(decision: Decision): boolean {
   return decision.decision === "refuse" && (decision.reason === "STRANGER" || decision.reason === "OWN_REQUEST");
 }
 
-/**
- * Decides an application that no required approver has signed yet. If an office holder, or somebody with a right in the
- * record, has signed it, it waits on the officers' work list, as when an owner asks for a correction. Otherwise the
- * result is undefined.
- */
-function decideWaitForOthers(input: DecisionInput): Decision | undefined {
-  const { rules, record, step, approvals } = input;
-  const rule = rules.steps[step.name];
+/** Whether an official, or somebody with a right in the record, has signed, as when an owner asks for a correction. */
+function hasStanding(input: DecisionInput): boolean {
+  const { rules, record, approvals } = input;
   const concernedParties = new Set([...Object.values(rules.officials).flat(), ...(record ? partiesOn(record) : [])]);
-  const hasStanding = approvals.some((party) => concernedParties.has(party)) || isReportedDeath(input);
-  const prediction = hasStanding && rule !== undefined ? preview(input) : undefined;
-  if (rule === undefined || prediction?.decision !== "possible") return undefined;
+  return approvals.some((party) => concernedParties.has(party)) || isReportedDeath(input);
+}
+
+/** Puts a step that no required approver has signed yet in the officers' queue. Undefined if the step cannot succeed. */
+function decideWaitForOthers(input: DecisionInput): Decision | undefined {
+  const rule = input.rules.steps[input.step.name];
+  const prediction = preview(input);
+  if (rule === undefined || prediction.decision !== "possible") return undefined;
   return createWaitDecision(
     input,
     "APPROVALS",
     prediction.missing,
     `Still to approve: ${listMissing(prediction.missing, rule)}.`,
   );
+}
+
+/** Tells an official who has signed as a party why an approval of their office is still missing. */
+function explainInterest(input: DecisionInput, decision: Decision): Decision {
+  if (decision.decision !== "wait" || decision.reason !== "APPROVALS") return decision;
+
+  const { rules, step, approvals } = input;
+  const isBarred = ({ as }: Missing): boolean =>
+    findInterestedOfficials(rules, step, stepRecordsOf(input), as).some((party) => approvals.includes(party));
+  if (!decision.missing.some(isBarred)) return decision;
+  return { ...decision, reason: "OWN_INTEREST", message: `${waits.OWN_INTEREST} ${decision.message}` };
+}
+
+/** The input without the officials who have an interest in the step. The audit replays steps without this restriction. */
+function withoutInterestedOfficials(input: DecisionInput): DecisionInput {
+  const { rules, step } = input;
+  const offices = Object.entries(rules.officials).map(([office, parties]) => {
+    const interested = findInterestedOfficials(rules, step, stepRecordsOf(input), office);
+    return [office, parties.filter((party) => !interested.includes(party))];
+  });
+  return { ...input, rules: { ...rules, officials: Object.fromEntries(offices) } };
+}
+
+function stepRecordsOf({ step, record, others = [] }: DecisionInput): RecordState[] {
+  return [...(record ? [record] : []), ...others].filter(({ number }) => recordsOf(step).includes(number));
 }
 
 /** Decides a step that the rules allow, but that rests on one official alone. */

@@ -15,7 +15,7 @@ import type { RegisterApplication } from "../store/state/application-state.ts";
 import { withCachedSecrets } from "../store/state/cached-secrets.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { signersOf } from "./approvals.ts";
+import { allSignersOf } from "./approvals.ts";
 
 /** The most parties in one answer, not counting those on records with a pending application. */
 const maxParties = 1000;
@@ -83,7 +83,7 @@ async function findPartiesInRecord(
 export function isInSameIdentification(rules: Rules, first: RegisterApplication, other: RegisterApplication): boolean {
   if (first.number === other.number) return true;
   if (!isSameIdentification(rules, first.step, other.step)) return false;
-  const commonSigners = new Set(signersOf(first.approvals)).intersection(new Set(signersOf(other.approvals)));
+  const commonSigners = new Set(allSignersOf(first)).intersection(new Set(allSignersOf(other)));
   commonSigners.delete(first.step.applicant);
   return isExaminer(rules, { parties: [...commonSigners] }, first.step);
 }

@@ -23,7 +23,7 @@ import { hasKnownSigner, isOfficial } from "../records/audience/viewer-grants.ts
 import { readActingRules } from "../store/state/agreed-rules.ts";
 import { type ApplicationStatus, type RegisterApplication, transition } from "../store/state/application-state.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
-import { signersOf } from "./approvals.ts";
+import { allSignersOf, signersOf } from "./approvals.ts";
 
 /** Once an application has this many signatures, only officials and holders can add theirs. */
 const maxApprovals = 64;
@@ -49,12 +49,10 @@ export async function findKnownParty(
 }
 
 /** Whether an official or a holder has signed the application. */
-export async function isSignedByKnownParty(
-  context: ReadContext,
-  { step, approvals }: RegisterApplication,
-): Promise<boolean> {
+export async function isSignedByKnownParty(context: ReadContext, application: RegisterApplication): Promise<boolean> {
+  const { step } = application;
   const rules = await readActingRules(context, step.register);
-  return hasKnownSigner(rules, signersOf(approvals), step, await readRecordsForRights(context, rules, step));
+  return hasKnownSigner(rules, allSignersOf(application), step, await readRecordsForRights(context, rules, step));
 }
 
 /**
@@ -120,7 +118,7 @@ async function admitToList(context: ReadContext, application: RegisterApplicatio
   if (isPublicRegister(ruleBook.current(register).rules)) {
     const waiting = await reader.listWaiting(register, recordsOf(step));
     const strangerApplications = waiting.filter(
-      ({ approvals }) => !signersOf(approvals).some((party) => knownPartySet.has(party)),
+      (other) => !allSignersOf(other).some((party) => knownPartySet.has(party)),
     );
     if (strangerApplications.length >= strangerQuota.limits.maxWaitingPerRecord) return false;
   }

@@ -128,6 +128,19 @@ const summaryProperties = {
       { description: "While the application is pending. Only the parties and the officers get their texts" },
     ),
   ),
+  reapproval: Type.Optional(
+    Type.Object(
+      {
+        since: timeSchema,
+        signedVersion: Type.Integer({ description: "The version of the record for which it was first signed" }),
+        hasNewRules: Type.Boolean(),
+      },
+      {
+        description:
+          "The record or the rules changed while it was pending, so earlier approvals no longer count. Read `step` and sign again, unless `reason` is IMPOSSIBLE",
+      },
+    ),
+  ),
   ledgerWait: Type.Optional(ledgerWaitSchema),
   officesTurn: optionalFlag("The requests for more are answered, and an official has yet to approve"),
   until: Type.Optional({ ...timeSchema, description: "When it is decided again at the latest, ISO 8601" }),
@@ -186,6 +199,11 @@ export const applicationSchema = defineResource("ApplicationState", "An applicat
         description: "Officials' answers to questions about its dates; for the parties and the officers",
       },
     ),
+  ),
+  affects: Type.Optional(
+    Type.Array(Type.Object({ application: positiveIntSchema, name: Type.String() }), {
+      description: "Other pending applications that will need their approvals again once this one is registered",
+    }),
   ),
   step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
   names: Type.Optional(

@@ -90,7 +90,7 @@ export async function putInForce(
     if (previous !== undefined) await proposeAgain(writeLock, { ...removal, time: writeLock.now() }, previous.rules);
   }
   await reevaluateInOrder(writeLock, register, recalledNumbers);
-  await reevaluatePending(writeLock, register); // refuses the applications that were made under other rules
+  await reevaluatePending(writeLock, register); // applications under other rules need their approvals again
   return describeChange(writeLock, register);
 }
 

@@ -103,7 +103,7 @@ async function recoverStep(
   const { rules } = writeLock.ruleBook.current(register);
   await checkApprovals(stepHashOf(ledgerApplication), approvals.map(readApproval), rules.page);
   const decision = decide(
-    await createEvaluator(writeLock, rules).buildDecisionInput(step, toApprovalInput(approvals), true),
+    await createEvaluator(writeLock, rules).buildDecisionInput(step, toApprovalInput({ approvals }), true),
   );
   if (decision.decision !== "register") return decision.message;
   const nextRecord = ledgerRecord(rules, decision.record);

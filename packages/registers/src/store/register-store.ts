@@ -15,7 +15,7 @@ import { type RegisterTables, registersSchema } from "./tables/register-schema.t
 import type { RegisterStore } from "./tables/store-types.ts";
 import { checkWritePrivilege, createSharedWriteLock } from "./tables/write-lock.ts";
 
-export { isRequestEvent, requestEventsOf, timeOfEvent } from "./tables/application-events.ts";
+export { noteEventsOf, timeOfEvent } from "./tables/application-events.ts";
 export type { ItemKind, ItemValues, RegisterItemChange } from "./tables/item-kinds.ts";
 export type { NewPendingEntry, PendingEntry } from "./tables/pending-entries.ts";
 export type { RegisterStore } from "./tables/store-types.ts";

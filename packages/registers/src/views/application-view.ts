@@ -17,7 +17,7 @@ import {
   type Step,
   valuesIn,
 } from "@attestry/core/register";
-import { signersOf } from "../applications/approvals.ts";
+import { allSignersOf } from "../applications/approvals.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isOutline, isOutlineField } from "../fields/place-fields.ts";
 import type { Viewer } from "../model/viewer.ts";
@@ -103,7 +103,7 @@ async function findUnsealedRelation(
   application: RegisterApplication,
   sentKind: SentRequestKind | undefined,
 ): Promise<ViewerRelation | undefined> {
-  const { step, state, approvals } = application;
+  const { step, state } = application;
   const records = viewer.parties.length === 0 ? [] : await readRecordsForRights(context, rules, step);
   const { publicGrants, access } = await readStepVisibility(context, rules, step);
   const ownGrants = viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []);
@@ -122,7 +122,7 @@ async function findUnsealedRelation(
   const knownParties = knownPartiesOf(actingRules, touchedRecords);
   const relation: ViewerRelation = { ...commonFields, isParty, readsFreeText, knownParties };
   const isSignedOnlyByStrangers =
-    state !== "registered" && !hasKnownSigner(actingRules, signersOf(approvals), step, touchedRecords);
+    state !== "registered" && !hasKnownSigner(actingRules, allSignersOf(application), step, touchedRecords);
   if (!isSignedOnlyByStrangers || sentKind === "step" || isOfficial(rules, viewer)) return relation;
   // A step with text that a stranger chose is hidden entirely, since even its placeholder shows the record's number.
   // This holds even if an earlier version of Attestry has listed its application.
@@ -163,12 +163,12 @@ async function findParticipation(
   application: RegisterApplication,
   records: readonly RecordState[],
 ): Promise<{ readonly isParty: boolean; readonly hadRight: boolean }> {
-  const { step, approvals } = application;
+  const { step } = application;
   if (namesAnyParty(step, viewer.parties) || isExaminer(rules, viewer, step)) return { isParty: true, hadRight: false };
   const isViewerParty = (party: RegisterParty): boolean => viewer.parties.includes(party);
   // Anybody can make a key, so a key alone does not have a history replayed.
   const mayHaveHadRight =
-    isRecordParty(viewer, records) || (records.length > 0 && signersOf(approvals).some(isViewerParty));
+    isRecordParty(viewer, records) || (records.length > 0 && allSignersOf(application).some(isViewerParty));
   const recordsBeforeStep = mayHaveHadRight ? await readRecordsBeforeStep(context, application, records) : [];
   const hadRight = isRecordParty(viewer, recordsBeforeStep);
   return {
@@ -210,6 +210,7 @@ export function toVisibleApplication(fullState: ApplicationState, relation: View
     requests,
     answers,
     officesTurn,
+    reapproval,
     ledgerWait,
     warnings,
     signedByApplicant,
@@ -248,6 +249,7 @@ export function toVisibleApplication(fullState: ApplicationState, relation: View
     ...(answers && readsFreeText && { answers }),
     // It tells no more than `requests` and the offices in `missing`, which every viewer gets.
     ...(officesTurn && { officesTurn }),
+    ...(reapproval && isWithheld !== true && { reapproval }),
     ...(ledgerWait && { ledgerWait }),
     // Staff get even an empty list of warnings, which tells them that there is nothing to check.
     ...(warnings &&

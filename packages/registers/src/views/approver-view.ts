@@ -15,7 +15,7 @@ import {
 } from "@attestry/core/register";
 import type { DocumentAccess } from "../applications/application-documents.ts";
 import type { WarningCode } from "../applications/application-warnings.ts";
-import { signersOf } from "../applications/approvals.ts";
+import { allSignersOf } from "../applications/approvals.ts";
 import { holdsName } from "../fields/search-words.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { readHiddenValues } from "../records/audience/former-values.ts";
@@ -67,7 +67,7 @@ export async function readVisibleNames(
   relation: ViewerRelation,
 ): Promise<Pick<ApplicationState, "names" | "nameAccess" | "facts">> {
   const { rules, application, viewer, grants, isParty } = relation;
-  const { step, approvals } = application;
+  const { step } = application;
   const seesAllNames = isGranted(grants, "names");
   if (relation.sealedAccess === "opened" && opensOriginal(rules.steps[step.name]))
     return { facts: await readOriginalFacts(context, step.register, step.record) };
@@ -81,7 +81,7 @@ export async function readVisibleNames(
   const records = (await readRecordsForRights(context, rules, step)).filter(({ number }) =>
     [step.record, ...closedRecords].includes(number),
   );
-  const signers = signersOf(approvals);
+  const signers = allSignersOf(application);
   const otherSigners = signers.filter((party) => !viewer.parties.includes(party));
   const actingRules = await withoutRemovedOfficials(context, rules);
   const isExamining = isExaminer(rules, viewer, step) && hasKnownSigner(actingRules, otherSigners, step, records);
@@ -145,12 +145,12 @@ export async function readCertificateFacts(
   relation: ViewerRelation,
 ): Promise<Pick<ApplicationState, "facts" | "names"> | undefined> {
   const { rules, application, viewer } = relation;
-  const { step, approvals } = application;
+  const { step } = application;
   const certificates = Object.values(rules.certificates).filter(({ steps }) => steps.length > 0);
   if (certificates.length === 0 || !isPending(application)) return undefined;
   if (!mayKnowNames(relation) || !isExaminer(rules, viewer, step)) return undefined;
   const record = await context.reader.readRecord(step.register, step.record);
-  const otherSigners = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
+  const otherSigners = allSignersOf(application).filter((party) => !viewer.parties.includes(party));
   if (record === undefined || isSealed(rules, record)) return undefined;
   const entries = await findConfirmedEntries(context, rules, viewer.parties, record);
   const actingRules = await withoutRemovedOfficials(context, rules);

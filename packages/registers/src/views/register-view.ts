@@ -51,6 +51,7 @@ import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { recordNotFoundError } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { listAffectedApplications } from "./affected-applications.ts";
 import {
   findRelation,
   readVisibleValues,
@@ -355,7 +356,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       if (relation === undefined) return undefined;
       const description = await describeApplication(application, listVisibleWarningCodes(relation));
       const names = await readVisibleNames(context, relation);
-      const state = { ...toVisibleApplication(description, relation), ...names };
+      const affected = await listAffectedApplications(context, relation);
+      const state = { ...toVisibleApplication(description, relation), ...names, ...affected };
       const values = await readVisibleValues(context, relation);
       return markAsShown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
     },

@@ -12,7 +12,7 @@ import {
   type Step,
   valuesIn,
 } from "@attestry/core/register";
-import { signersOf } from "../applications/approvals.ts";
+import { allSignersOf } from "../applications/approvals.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isSearchableField } from "../fields/search-words.ts";
 import { isExaminer, isOfficial } from "../records/audience/viewer-grants.ts";
@@ -97,7 +97,7 @@ async function findOtherNames(
 /** Whether only strangers have signed. Anybody can name a key in a step, and must not get a message into its lists. */
 async function isUnsolicited(context: ReadContext, { rules, application, viewer }: ViewerRelation): Promise<boolean> {
   if (viewer.roles.length > 0 || isOfficial(rules, viewer)) return false;
-  const hasSigned = signersOf(application.approvals).some((party) => viewer.parties.includes(party));
+  const hasSigned = allSignersOf(application).some((party) => viewer.parties.includes(party));
   return !hasSigned && !(await isSignedByKnownParty(context, application));
 }
 

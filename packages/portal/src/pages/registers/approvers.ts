@@ -1,29 +1,33 @@
 /** Finds who can give the missing approvals of an application, and whether a request awaits its answer. */
 import type { ApplicationRequest } from "@attestry/core/client";
-import type { Missing, RegisterParty, Rules } from "@attestry/core/register";
+import { findInterestedOfficials } from "@attestry/core/internal/register";
+import type { Missing, RecordState, RegisterParty, Rules, Step } from "@attestry/core/register";
+
+/** A step with the records that it changes. */
+export interface StepToApprove {
+  readonly rules: Rules;
+  readonly step: Step;
+  readonly records: readonly RecordState[];
+}
+
+/** Who can give an approval: the named party, or any holder of the office who is not barred. */
+export function findApprovers(need: Missing, context: StepToApprove): readonly RegisterParty[] {
+  if (need.party !== undefined) return [need.party];
+  const barred = findBarredOfficials(need, context);
+  return context.rules.officials[officeOf(need)]?.filter((official) => !barred.includes(official)) ?? [];
+}
 
 /**
- * Who can give an approval: the named party, or any holder of the office.
- * @param applicant who applied for the step; in the offices of `apart`, nobody can approve their own application
+ * The holders of the needed office who cannot give its approval: parties to the record or the change, and in the offices
+ * of `apart` also the applicant.
  */
-export function findApprovers(
-  { as, party }: Missing,
-  { officials, apart }: Pick<Rules, "officials" | "apart">,
-  applicant: RegisterParty,
-): readonly RegisterParty[] {
-  if (party !== undefined) return [party];
-  const office = officials[as === "order" ? "court" : as] ?? [];
-  return apart.includes(as) ? office.filter((official) => official !== applicant) : office;
+export function findBarredOfficials(need: Missing, { rules, step, records }: StepToApprove): RegisterParty[] {
+  const office = officeOf(need);
+  const isApplicantBarred = rules.apart.includes(office) && rules.officials[office]?.includes(step.applicant);
+  return [...findInterestedOfficials(rules, step, records, office), ...(isApplicantBarred ? [step.applicant] : [])];
 }
 
-/** Whether the applicant holds an office whose approval is missing. Officials may not approve their own application. */
-export function barsApplicant(
-  missing: readonly Missing[],
-  { officials, apart }: Pick<Rules, "officials" | "apart">,
-  applicant: RegisterParty,
-): boolean {
-  return missing.some(({ as }) => apart.includes(as) && officials[as]?.includes(applicant));
-}
+const officeOf = ({ as }: Missing): string => (as === "order" ? "court" : as);
 
 export function hasOpenRequest({
   requests = [],

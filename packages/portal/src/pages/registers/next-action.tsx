@@ -19,7 +19,7 @@ export interface NextActionProps {
   readonly terms: Terms;
   readonly application: Pick<
     ApplicationSummary,
-    "name" | "reason" | "missing" | "requests" | "officesTurn" | "ledgerWait"
+    "name" | "reason" | "missing" | "requests" | "officesTurn" | "ledgerWait" | "reapproval"
   >;
   /** Undefined until the rules are loaded. */
   readonly rules: Rules | undefined;
@@ -49,6 +49,7 @@ function describeNextAction(props: NextActionProps, language: string): string {
   const { name, reason, missing = [], ledgerWait } = application;
   if (ledgerWait !== undefined) return terms.next.members(ledgerWait.needed, ledgerWait.members.join(", "));
   if (reason === undefined) return terms.next.ledger;
+  if (reason === "IMPOSSIBLE") return terms.waits.IMPOSSIBLE;
   const needs = rules?.steps[name]?.needs ?? [];
   if (reason === "STRANGER" && needs.length > 0)
     return terms.next.firstApproval(needs.map((need) => formatOffices(terms, need, language)).join("; "));
@@ -74,6 +75,7 @@ function describeNextAction(props: NextActionProps, language: string): string {
   const isExplainedBelow =
     (stepLabels.length > 0 && reason === "RESTRICTED") || (reason === "APPROVALS" && approvals.length > 0);
   return [
+    application.reapproval !== undefined && approvals.length > 0 ? terms.next.reapproval : "",
     isExplainedBelow ? "" : formatTerm({ ...terms.refusals, ...terms.waits }, reason),
     stepLabels.length > 0
       ? terms.next.mustEndEntry(new Intl.ListFormat(language, { type: "disjunction" }).format(stepLabels))

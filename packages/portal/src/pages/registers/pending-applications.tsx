@@ -96,7 +96,7 @@ export function PendingApplications({
       </p>
       <ul class="found">
         {awaitingApplications?.map(
-          ({ register, application, record, name, about, lodgedAt, requests, officesTurn }) => (
+          ({ register, application, record, name, about, lodgedAt, requests, officesTurn, reason, reapproval }) => (
             <li key={`${register} ${application}`} class="found__one">
               <h3>
                 <a href={applicationHref(register, application)}>
@@ -109,6 +109,11 @@ export function PendingApplications({
                 <Time at={lodgedAt} isDateOnly />
               </p>
               {hasOpenRequest({ requests }) && <p class="next">{words.terms.next.moreRequested}</p>}
+              {reapproval && (
+                <p class="next">
+                  {reason === "IMPOSSIBLE" ? words.terms.waits.IMPOSSIBLE : words.terms.next.reapproval}
+                </p>
+              )}
               {officesTurn && (
                 <p class="next">
                   <strong>{`${words.terms.next.answered} ${words.terms.next.officesTurn}`}</strong>

@@ -1,10 +1,12 @@
 /** English words of the pages on which a change is applied for and approved. */
+import { history } from "./register-history.ts";
 import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
   title: "Application",
   terms: terms as typeof terms,
+  history: history as typeof history,
   loading: "Loading…",
   missing: {
     NOT_FOUND:
@@ -26,6 +28,17 @@ export const words = {
     registeredText: "The change is in the register and in its public audit trail. No one can remove it from there.",
     refused: "Refused",
     refusedText: "Nothing was changed.",
+    impossible: "Cannot be registered",
+    lapsesAfter: "If no one acts, it is refused after",
+  },
+  overtaken: {
+    heading: "What has changed since it was approved",
+    newRules: "The register has new rules.",
+    text: "The application keeps its place in line, its details and its documents. If you still agree with it, approve it again.",
+  },
+  affects: {
+    heading: "Other applications are pending on this record",
+    text: "Once this change is registered, they stay in the queue, but everyone must approve them again:",
   },
   withheld:
     "No owner, lender or officer has signed this application, so only the people involved can see what it would change.",
@@ -133,8 +146,8 @@ export const words = {
       text: "The agency must check your identity. If it has not done so, go there with your identity document and this device.",
     },
     barred: {
-      heading: "You have approved as the applicant. Another officer is needed",
-      text: "An applicant cannot also approve as an officer. If no one else holds your position, a party has to apply instead, such as an heir.",
+      heading: "Another official must approve",
+      text: "You cannot approve as an official if you applied for the change, or are a party to it or to the record. If no one else holds your position, a party has to apply instead, or an administrator must appoint someone.",
     },
     others: { heading: "Your approval is not needed", text: "Others decide about this application." },
     approve: "Approve with your passkey",

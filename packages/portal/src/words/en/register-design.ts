@@ -40,7 +40,7 @@ export const words = {
   },
   proposing: {
     permanenceNote:
-      "This changes the register’s rules, and cannot be undone here. Applications that are pending when it takes effect must be submitted again.",
+      "This changes the register’s rules, and cannot be undone here. Applications that are pending when it takes effect must be approved again.",
     submit: "Propose the change",
   },
   proposed: {

@@ -169,6 +169,9 @@ export const terms = {
   waits: {
     APPROVALS: "Approvals are missing.",
     SECOND_OFFICIAL: "A second official must approve, because the first official also recorded the applicant’s right.",
+    OWN_INTEREST: "An official who is a party to the record or the change cannot also approve it as an official.",
+    IMPOSSIBLE:
+      "The record no longer allows this change. The applicant can withdraw it, or the agency can refuse it. It does not hold up other applications.",
     EARLIER:
       "An earlier application on this record is decided first. Its parties must approve or withdraw it, or a registrar must refuse it.",
     RESERVED:
@@ -188,6 +191,7 @@ export const terms = {
       `The register’s rules and officers await the approval of ${count} more of these agencies, which share its ledger: ${names}.`,
     cannotApprove: (people: string): string =>
       `Cannot approve without a passkey: ${people}. The application has to be withdrawn first; then a registrar can add the passkey.`,
+    reapproval: "Something has changed since it was approved, so it must be approved again.",
     moreRequested: "The agency has asked the parties for more information.",
     answered: "The request for more information was answered.",
     officesTurn: "It is the agency’s turn.",

@@ -54,7 +54,7 @@ export const words = {
         "This version of Attestry comes with new rules. No officers are appointed to approve them, so you decide.",
       newSteps: "The register gets the change types and checks that newer registers have.",
       consequences:
-        "Your records, your officers and your own changes to the rules stay. Applications that are pending when the rules change must be submitted again.",
+        "Your records, your officers and your own changes to the rules stay. Applications that are pending when the rules change must be approved again.",
       kept: (names: string): string => `You have changed these yourself, so your version stays: ${names}.`,
       contradicts:
         "Your own changes to the rules do not fit the new ones. Ask your administrator to combine them in the rule file.",

@@ -1,11 +1,13 @@
 /** Spanish words of the pages on which a change is applied for and approved. */
 import type { words as en } from "../en/register-application.ts";
+import { history } from "./register-history.ts";
 import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
   title: "Solicitud",
   terms,
+  history,
   loading: "Cargando…",
   missing: {
     NOT_FOUND:
@@ -27,6 +29,17 @@ export const words: typeof en = {
     registeredText: "El cambio está en el registro y en el historial público. Nadie puede quitarlo de allí.",
     refused: "Rechazada",
     refusedText: "No se cambió nada.",
+    impossible: "No se puede inscribir",
+    lapsesAfter: "Si nadie actúa, se rechaza después del",
+  },
+  overtaken: {
+    heading: "Qué cambió desde que se aprobó",
+    newRules: "El registro tiene reglas nuevas.",
+    text: "La solicitud conserva su turno, sus datos y sus documentos. Si sigue de acuerdo, vuelva a aprobarla.",
+  },
+  affects: {
+    heading: "Hay otras solicitudes pendientes sobre esta inscripción",
+    text: "Cuando se inscriba este cambio, seguirán en la cola, pero todos deberán aprobarlas de nuevo:",
   },
   changes: "Qué cambia",
   withheld:
@@ -136,8 +149,8 @@ export const words: typeof en = {
       text: "La agencia debe comprobar quién es usted. Si aún no lo ha hecho, acuda con su documento de identidad y este dispositivo.",
     },
     barred: {
-      heading: "Usted lo aprobó como solicitante. Hace falta otro funcionario",
-      text: "Quien solicita no puede aprobar además como funcionario. Si nadie más ocupa su cargo, debe solicitarlo una parte, como el heredero o el progenitor.",
+      heading: "Debe aprobarlo otro funcionario",
+      text: "No puede aprobar como funcionario si solicitó el cambio, o si es parte en él o en la inscripción. Si nadie más ocupa su cargo, debe solicitarlo una parte, o un administrador debe nombrar a alguien.",
     },
     others: { heading: "No hace falta su aprobación", text: "Sobre esta solicitud deciden otros." },
     approve: "Aprobar con su llave de acceso",

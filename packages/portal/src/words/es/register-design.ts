@@ -41,7 +41,7 @@ export const words: typeof en = {
   },
   proposing: {
     permanenceNote:
-      "Esto cambia las reglas del registro, y no se puede deshacer aquí. Las solicitudes pendientes cuando entre en vigor deberán hacerse de nuevo.",
+      "Esto cambia las reglas del registro, y no se puede deshacer aquí. Las solicitudes pendientes cuando entre en vigor deberán aprobarse de nuevo.",
     submit: "Proponer el cambio",
   },
   proposed: {

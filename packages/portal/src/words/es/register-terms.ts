@@ -164,6 +164,10 @@ export const terms: typeof en = {
   waits: {
     APPROVALS: "Faltan aprobaciones.",
     SECOND_OFFICIAL: "Debe aprobarla un segundo funcionario, porque el mismo anotó también el derecho del solicitante.",
+    OWN_INTEREST:
+      "Un funcionario que es parte en la inscripción o en el cambio no puede aprobarlo además como funcionario.",
+    IMPOSSIBLE:
+      "La inscripción ya no permite este cambio. El solicitante puede retirarlo, o la agencia puede rechazarlo. No detiene otras solicitudes.",
     EARLIER:
       "Antes se decide una solicitud anterior sobre esta inscripción. Sus partes deben aprobarla o retirarla, o un registrador rechazarla.",
     RESERVED:
@@ -182,6 +186,7 @@ export const terms: typeof en = {
       `No puede aprobar sin llave de acceso: ${people}. Primero hay que retirar la solicitud; después un registrador puede agregar la llave.`,
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
+    reapproval: "Algo cambió desde que se aprobó, así que debe aprobarse de nuevo.",
     moreRequested: "La agencia pidió algo más a las partes.",
     answered: "Ya se respondió a la petición de la agencia.",
     officesTurn: "Ahora le toca a la agencia.",

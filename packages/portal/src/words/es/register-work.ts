@@ -58,7 +58,7 @@ export const words: typeof en = {
         "Esta versión de Attestry trae reglas nuevas. No hay funcionarios nombrados para aprobarlas, así que decide usted.",
       newSteps: "El registro recibe los trámites y las comprobaciones que tienen los registros más recientes.",
       consequences:
-        "Se conservan sus inscripciones, sus funcionarios y sus propios cambios en las reglas. Las solicitudes que estén pendientes cuando cambien las reglas deben presentarse de nuevo.",
+        "Se conservan sus inscripciones, sus funcionarios y sus propios cambios en las reglas. Las solicitudes que estén pendientes cuando cambien las reglas deben aprobarse de nuevo.",
       kept: (names) => `Su agencia cambió lo siguiente, así que se conserva su versión: ${names}.`,
       contradicts:
         "Sus propios cambios en las reglas no encajan con las nuevas. Pida a su administrador que los combine en el archivo de reglas.",

@@ -27,7 +27,7 @@ type SealContext = Pick<ReadContext, "reader" | "ruleBook">;
 export const parentFields: readonly string[] = ["mother", "father", "parent"];
 
 /** The name under which a step is shown that the viewer may not know. */
-const hiddenStepName = "change";
+export const hiddenStepName = "change";
 
 /** A step is judged by the rules under which it was made, so that no later change of rules opens an original. */
 function ruleOf({ ruleBook }: SealContext, { parsedStep: { register, rules: hash, name } }: HistoryStep) {
@@ -94,7 +94,7 @@ export async function findSealedAccess(
   viewer: Viewer,
   application: RegisterApplication,
 ): Promise<SealedAccess | undefined> {
-  const { register, number, step, state, time, approvals } = application;
+  const { register, number, step, state, approvals } = application;
   // Whoever applies on a record that they cannot see must not learn from their own application that it is sealed.
   const isOwn = namesAnyParty(step, viewer.parties);
   if (!maySealOriginals(context, register) || (isOwn && state === "received")) return undefined;
@@ -106,13 +106,30 @@ export async function findSealedAccess(
   const isOpening = history.some(
     (candidate) => candidate.number === number && opensOriginal(ruleOf(context, candidate)),
   );
-  const lastSeal = seals.at(-1) ?? -1;
-  const isBeforeSeal = step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
-  if (!isOpening && !isBeforeSeal)
+  if (!isOpening && !precedesLastSeal(application, history, seals))
     return !isOwn && visibilityWithoutValues(context, viewer, record).isHiddenBySeal ? "hidden" : undefined;
   if (isOriginalOpenTo(context, viewer, record, history)) return "opened";
   const hasSigned = approvals.some((approval) => viewer.parties.includes(partyOf(readApproval(approval).key)));
   return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";
+}
+
+/** Whether the application belongs to its record's sealed original. @throws UNAVAILABLE_MISMATCH */
+export async function isMadeBeforeSeal(context: SealContext, application: RegisterApplication): Promise<boolean> {
+  const { register, record: number } = application;
+  const record = maySealOriginals(context, register) ? await context.reader.readRecord(register, number) : undefined;
+  if (record === undefined) return false;
+
+  const history = await context.reader.readSteps(register, number);
+  return precedesLastSeal(application, history, findSeals(context, record, history));
+}
+
+function precedesLastSeal(
+  { step, time }: RegisterApplication,
+  history: readonly HistoryStep[],
+  seals: readonly number[],
+): boolean {
+  const lastSeal = seals.at(-1) ?? -1;
+  return step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
 }
 
 /**

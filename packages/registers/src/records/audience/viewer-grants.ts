@@ -1,6 +1,6 @@
 /** Finds the audiences of a rule file that a viewer belongs to, and their grants. */
 
-import { isSealed, legalForceOf, seesSealed } from "@attestry/core/internal/register";
+import { isSealed, isSubmitterOnly, legalForceOf, neededRolesOf, seesSealed } from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -103,22 +103,9 @@ function mayBeRequiredApprover(rules: Rules, viewer: Viewer, step: Step, records
 
 /** Whether the viewer holds an office that decides the step, whoever has lodged it. */
 export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, step: Step): boolean {
-  const needs = rules.steps[step.name]?.needs.flat().map((role) => (role === "order" ? "court" : role)) ?? [];
-  return needs.some((office) => holdsOffice(rules, viewer, office) && !isSubmitterOnly(rules, office, step, needs));
-}
-
-/**
- * Whether the office only brings such steps to the register, as a hospital or a conveyancer does. Its members are
- * strangers to each other's cases. Either it acts for the parties before offices that decide, or the step needs nobody's
- * approval but that of offices and the rule file does not show it the applications.
- */
-function isSubmitterOnly(rules: Rules, office: string, { name }: Step, needs: readonly string[]): boolean {
-  const { apart, amend, officials, steps, visibility } = rules;
-  const rule = steps[name];
-  if (apart.includes(office)) return false;
-  if (rule !== undefined && isRepresented(rule) && needs.some((role) => apart.includes(role))) return true;
-  if (office === "court" || amend.flat().includes(office) || !needs.every((role) => role in officials)) return false;
-  return !isGranted([...visibility.public, ...(visibility.offices[office] ?? [])], "application", name);
+  return neededRolesOf(rules, step.name).some(
+    (office) => holdsOffice(rules, viewer, office) && !isSubmitterOnly(rules, office, step.name),
+  );
 }
 
 /**

@@ -24,7 +24,6 @@ import {
   type History,
   hashesIn,
   isGranted,
-  isPublicRegister,
   type RecordState,
   type Rules,
   recordSubject,
@@ -56,6 +55,7 @@ import { readRelatedSteps } from "../related-steps.ts";
 import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
 import { type PendingBlock, proveOnLedger } from "./ledger-proof.ts";
 import { laterDigestOf, listDigestOf } from "./list-digest.ts";
+import { listPendingForExtract } from "./list-pending.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -179,20 +179,12 @@ async function renderExtract(
   context: ReadContext,
   record: RegisterRecord,
   { parcelIndexes, laterInstruments }: ExtractLists,
-  { notary, language, baseUrl }: IssueExtractOptions,
+  { notary, language, baseUrl, describeRecord: describeOwnRecord }: IssueExtractOptions,
 ): Promise<RenderedExtract> {
-  const { reader, ruleBook, profiles, issuer, now } = context;
+  const { ruleBook, profiles, issuer, now } = context;
   const currentRules = ruleBook.current(record.register).rules;
   const { title } = currentRules;
-  // Extracts are passed on to third parties, so they list pending applications only if the register is public.
-  const waiting = isPublicRegister(currentRules)
-    ? await reader.listWaiting(record.register, [record.number])
-    : undefined;
-  const pending = waiting?.map(({ number, step, time }) => ({
-    application: number,
-    name: step.name,
-    lodgedAt: toIsoTime(time),
-  }));
+  const pending = await listPendingForExtract(context, record, describeOwnRecord !== undefined);
   const issuedAt = now();
   const profile = await profiles.readParsed(record.register);
   const availableLength = remainingQrBytes(buildExtractLink(baseUrl, record, language));

@@ -6,14 +6,7 @@
 import { recordsOf } from "@attestry/core/register";
 import type { SealCheck, SealedContent } from "@attestry/platform/internal/keys";
 import { selectRows } from "@attestry/platform/internal/sql";
-import {
-  type Delivery,
-  isRequestEvent,
-  type NewsItem,
-  type RegisterStore,
-  requestEventsOf,
-  timeOfEvent,
-} from "../register-store.ts";
+import { type Delivery, type NewsItem, noteEventsOf, type RegisterStore, timeOfEvent } from "../register-store.ts";
 import type { RegisterTables } from "../tables/register-schema.ts";
 import { partyTargetsOf } from "../tables/stored-types.ts";
 import type { RegisterApplication } from "./application-state.ts";
@@ -61,7 +54,7 @@ export function newsOf(
   aboutRecord?: string,
 ): NewsItem | undefined {
   if (application?.signedAt === undefined) return undefined;
-  if (state !== "waiting" && state !== application.state && !isRequestEvent(state)) return undefined;
+  if ((state === "registered" || state === "refused") && state !== application.state) return undefined;
   const { register, record, number, step, signedAt, decidedAt = signedAt, message } = application;
   const time = timeOfEvent(state, { ...application, decidedAt });
   if (time === undefined || (aboutRecord !== undefined && !recordsOf(step).includes(aboutRecord))) return undefined;
@@ -70,7 +63,7 @@ export function newsOf(
 
 /** The events that the application has had, in their order, without their ids. */
 export function eventsOf(application: RegisterApplication): NewsItem[] {
-  const states = ["waiting", ...requestEventsOf(application).keys(), "registered", "refused"] as const;
+  const states = ["waiting", ...noteEventsOf(application).keys(), "registered", "refused"] as const;
   return states.flatMap((state) => newsOf({ id: 0, state }, application) ?? []);
 }
 

@@ -1,13 +1,21 @@
 /** The events of an application, as its row implies them. */
-import type { ApplicationNote, NewsItem, RequestEvent, StoredApplication } from "./stored-types.ts";
+import type { ApplicationNote, NewsItem, NoteEvent, StoredApplication } from "./stored-types.ts";
 
-export function isRequestEvent(state: string): state is RequestEvent {
-  return state.startsWith("asked ");
-}
+const eventNames: Readonly<Partial<Record<ApplicationNote["kind"], "asked" | "overtaken">>> = {
+  request: "asked",
+  overtaken: "overtaken",
+};
 
-/** An application's requests, by their events. */
-export function requestEventsOf({ notes = [] }: Pick<StoredApplication, "notes">): Map<RequestEvent, ApplicationNote> {
-  return new Map(notes.flatMap((note, index) => (note.kind === "request" ? [[`asked ${index}`, note] as const] : [])));
+/** The notes that an application's parties are told of, by their events. */
+export function noteEventsOf({
+  notes = [],
+}: Pick<StoredApplication, "notes">): Map<NewsItem["state"], ApplicationNote> {
+  const events = new Map<NoteEvent, ApplicationNote>();
+  for (const [index, note] of notes.entries()) {
+    const name = eventNames[note.kind];
+    if (name !== undefined) events.set(`${name} ${index}`, note);
+  }
+  return events;
 }
 
 /** When the application had that event, in seconds of Unix time; undefined if it has no such time. */
@@ -15,6 +23,7 @@ export function timeOfEvent(
   state: NewsItem["state"],
   application: Pick<StoredApplication, "notes" | "signedAt" | "decidedAt">,
 ): number | undefined {
-  if (isRequestEvent(state)) return requestEventsOf(application).get(state)?.time;
-  return state === "waiting" ? application.signedAt : application.decidedAt;
+  if (state === "waiting") return application.signedAt;
+  if (state === "registered" || state === "refused") return application.decidedAt;
+  return noteEventsOf(application).get(state)?.time;
 }

@@ -3,7 +3,7 @@ import { ifValid } from "@attestry/core/internal/fallback";
 import type { Step } from "@attestry/core/register";
 import { deleteRows, selectRows } from "@attestry/platform/internal/sql";
 import { parseStoredStep } from "../../fields/stored-step.ts";
-import { requestEventsOf } from "./application-events.ts";
+import { noteEventsOf } from "./application-events.ts";
 import { addNews } from "./news-rows.ts";
 import type { RegisterTables } from "./register-schema.ts";
 import { putSecrets } from "./secret-rows.ts";
@@ -37,7 +37,7 @@ export function fromApplicationRow(row: ApplicationRow): StoredApplication {
 export async function writeApplicationEffects(sql: RegisterSql, application: StoredApplication): Promise<void> {
   const { register, number, state, signedAt } = application;
   if (signedAt) await addNews(sql, "waiting", application);
-  for (const event of requestEventsOf(application).keys()) await addNews(sql, event, application);
+  for (const event of noteEventsOf(application).keys()) await addNews(sql, event, application);
   if (state !== "registered" && state !== "refused") return;
   await addNews(sql, state, application);
   const appliedSecrets = await selectRows(sql, "applied_secrets", { register, number });

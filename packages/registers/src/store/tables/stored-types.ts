@@ -67,7 +67,20 @@ export type ApplicationNote =
       readonly party: RegisterParty;
       readonly time: number;
     }
-  | DocumentNote;
+  | DocumentNote
+  | OvertakenNote;
+
+/** Another change came first, so the application's approvals no longer count (`applications/overtaken.ts`). */
+export interface OvertakenNote {
+  readonly kind: "overtaken";
+  /** What has changed. */
+  readonly cause: "record" | "rules";
+  /** The version of the record that the approvals were given for. */
+  readonly version: number;
+  /** Who gave them. */
+  readonly signers: readonly RegisterParty[];
+  readonly time: number;
+}
 
 export interface DocumentNote {
   readonly kind: "document";
@@ -157,10 +170,13 @@ export interface KeyReplacement {
   readonly extraSecrets: readonly EncryptedSecret[];
 }
 
-/** The event that an examiner has asked for more. The number is the request's position in the application's notes. */
-export type RequestEvent = `asked ${number}`;
+/**
+ * The event that an examiner has asked for more, or that another change has overtaken the application. The number is a
+ * position in the application's notes.
+ */
+export type NoteEvent = `${"asked" | "overtaken"} ${number}`;
 
-/** An event: an application's change of state, or a request for more. */
+/** An event: an application's change of state, or a note that its parties are told of. */
 export interface NewsItem {
   /** Increasing. */
   readonly id: number;
@@ -168,7 +184,7 @@ export interface NewsItem {
   readonly record: string;
   readonly application: number;
   /** `waiting`: the application was lodged, and one of its parties has signed it. */
-  readonly state: "waiting" | "registered" | "refused" | RequestEvent;
+  readonly state: "waiting" | "registered" | "refused" | NoteEvent;
   /** Why the application was refused. */
   readonly reason: string;
   /** Seconds of Unix time. */

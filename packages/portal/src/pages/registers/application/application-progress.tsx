@@ -38,6 +38,17 @@ export function ApplicationProgress({
         <p>{progress.refusedText}</p>
       </Notice>
     );
+  if (reason === "IMPOSSIBLE")
+    return (
+      <Notice tone="caution" heading={progress.impossible} headingRef={headingRef}>
+        {children}
+        {until !== undefined && (
+          <p>
+            {progress.lapsesAfter} <Time at={until} isDateOnly />.
+          </p>
+        )}
+      </Notice>
+    );
   const isReceived = state === "received";
   const receivedText = application.signedByApplicant ? progress.receivedSigned : progress.received;
   return (

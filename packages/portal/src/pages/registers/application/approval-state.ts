@@ -12,7 +12,7 @@ import {
 } from "@attestry/core/register";
 import type { ComponentProps } from "preact";
 import { readOwnPasskeys } from "../../../passkeys.ts";
-import { barsApplicant, findApprovers, hasOpenRequest } from "../approvers.ts";
+import { findApprovers, findBarredOfficials, hasOpenRequest } from "../approvers.ts";
 import type { People } from "../people.ts";
 import type { ApproveSection } from "./approve-section.tsx";
 import type { ApplicationData } from "./load-application.ts";
@@ -34,9 +34,14 @@ interface ApprovalState {
 
 /** @param hasUnsent whether the visitor has documents that the office still lacks */
 export function approvalStateOf(applicationData: ApplicationData, people: People, hasUnsent: boolean): ApprovalState {
-  const { application, step, rules, record } = applicationData;
+  const { application, step, rules, record, mergedRecords } = applicationData;
   const rule = rules.steps[step.name];
   const recordBefore = record && recordStateOf(record);
+  const context = {
+    rules,
+    step,
+    records: [...(recordBefore ? [recordBefore] : []), ...mergedRecords.map(recordStateOf)],
+  };
   const isStillPending = isPending(application);
   const stepPreview = isStillPending ? previewStep(applicationData) : undefined;
   const requiredApprovals = stepPreview?.decision === "possible" ? stepPreview.missing : [];
@@ -51,7 +56,7 @@ export function approvalStateOf(applicationData: ApplicationData, people: People
       (party ?? entry) === undefined && recordEntry.kind === as ? (recordEntry.party ?? []) : [],
     );
   const approversOf = (need: Missing): readonly RegisterParty[] => [
-    ...findApprovers(need, rules, step.applicant),
+    ...findApprovers(need, context),
     ...holdersOf(need),
   ];
   const canViewerApprove = (needs: readonly Missing[]): boolean => needs.flatMap(approversOf).some(people.isYou);
@@ -59,7 +64,7 @@ export function approvalStateOf(applicationData: ApplicationData, people: People
     ...[...requiredApprovals, ...missingApprovals].flatMap(approversOf),
     step.applicant,
   ]);
-  const isBarred = people.isYou(step.applicant) && barsApplicant(missingApprovals, rules, step.applicant);
+  const isBarred = missingApprovals.flatMap((need) => findBarredOfficials(need, context)).some(people.isYou);
   const findViewerStatus = (): "yours" | "barred" | "done" | "others" => {
     // If this browser knows no passkey, the visitor is assumed to be a required approver.
     if (readOwnPasskeys().length === 0 || canViewerApprove(missingApprovals)) return "yours";

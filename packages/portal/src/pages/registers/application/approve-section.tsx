@@ -23,7 +23,7 @@ export interface ApproveSectionProps {
   /** The possible approvers, among whom the passkey's owner is looked up. */
   readonly involvedParties: ReadonlySet<RegisterParty>;
   /**
-   * How the person at this device is involved. `yours`: must approve. `barred`: may not approve, being the applicant.
+   * How the person at this device is involved. `yours`: must approve. `barred`: may not approve, being the applicant or a party.
    * `done`: has approved. `unchecked`: has approved, and the office must still check who they are.
    * `asked`: must answer a request for more. `unsent`: must send documents again. `others`: is not involved.
    */

@@ -45,6 +45,7 @@ import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { sharedHrefOf, useEncryptedFragment, useLinkValues } from "./link-values.ts";
 import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
+import { AffectedApplications, ChangedSinceNotice } from "./overlap-notices.tsx";
 import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
 import { RelatedApplications } from "./related-applications.tsx";
 import { SignedData, WordingNote } from "./signed-data.tsx";
@@ -116,7 +117,7 @@ function ApplicationHeading({
       title={`${formatTerm(words.terms.steps, step.name)}: ${recordTitle}`}
       tabTitle={`${formatTerm(words.terms.steps, step.name)}: ${recordName}`}
     >
-      {words.application(application.application)}, {words.lodged} <Time at={step.at.time} />
+      {words.application(application.application)}, {words.lodged} <Time at={application.lodgedAt} />
     </RecordHeading>
   );
 }
@@ -193,8 +194,10 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const isStranger =
     !isRecognized(rules, session) && !(session && hasPermissionIn(session, step.register, "register:read"));
   const blocker = isPending ? findVisibilityBlocker(applicationData, people, isStranger) : undefined;
+  const isImpossible = application.reason === "IMPOSSIBLE";
   // While the ledger takes a step, its record may already be the resulting one.
-  const effect = isPending && !isAwaitingLedger(application) ? applicationData.ledgerEffect : undefined;
+  const effect =
+    isPending && !isImpossible && !isAwaitingLedger(application) ? applicationData.ledgerEffect : undefined;
   const isMismatch = effect?.status === "mismatch";
   // The page has said already if the record has changed, and only an approver needs to know what cannot be checked.
   const needsEffectNotice = isMismatch
@@ -222,6 +225,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       >
         <NextAction {...displayContext} application={effectiveApplication} rules={rules} applicant={step.applicant} />
       </ApplicationProgress>
+      <ChangedSinceNotice words={words} applicationData={applicationData} />
       {application.state === "registered" && record && (
         <>
           {people.isYou(step.applicant) && !isByOffice && (
@@ -290,7 +294,8 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       {rule?.replaces && !blocker && (
         <RelatedApplications words={words} applicationData={applicationData} onSigned={onChanged} />
       )}
-      {isPending && !isMismatch && !(blocker === "official" && viewerStatus === "yours") && (
+      <AffectedApplications words={words} applicationData={applicationData} />
+      {isPending && !isImpossible && !isMismatch && !(blocker === "official" && viewerStatus === "yours") && (
         <ApproveSection
           words={words}
           applicationData={applicationData}

@@ -25,7 +25,7 @@ import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { ownFragmentOf } from "../application/link-values.ts";
 import { setPendingFiles } from "../application/pending-files.ts";
-import { barsApplicant } from "../approvers.ts";
+import { findBarredOfficials } from "../approvers.ts";
 import { KnownPeopleContext } from "../naming/party-picker.tsx";
 import { NewPasskey } from "../new-passkey.tsx";
 import { describeVacancies } from "../next-action.tsx";
@@ -106,7 +106,12 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
     now,
   };
   const stepPreview = preview({ ...previewInput, step: commitStep(previewInput), approvals: [] });
-  const isBarred = stepPreview.decision === "possible" && barsApplicant(stepPreview.missing, rules, applicant);
+  const recordsBefore = recordBefore === undefined ? [] : [recordBefore, ...mergedStates];
+  const isBarred =
+    stepPreview.decision === "possible" &&
+    stepPreview.missing.some((need) =>
+      findBarredOfficials(need, { rules, step, records: recordsBefore }).includes(applicant),
+    );
   const vacantOffices = isSample ? [] : findVacancies(rules, form.rule.needs);
   // An official cannot approve their own application, so an office can be vacant for this applicant alone.
   const vacancies = vacantOffices.length > 0 || isSample ? [] : findVacancies(rules, form.rule.needs, applicant);
@@ -243,7 +248,7 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
         <StepPreview
           words={words}
           people={people}
-          recordsBefore={recordBefore === undefined ? [] : [recordBefore, ...mergedStates]}
+          recordsBefore={recordsBefore}
           result={stepPreview}
           approvalRules={form.rule.needs}
           isEmpty={requestedChange.errors.has("nothing")}

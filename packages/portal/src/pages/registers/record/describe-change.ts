@@ -1,15 +1,35 @@
 /** What a step changed, in words: from whom, to whom and how much. */
 
-import type { StepChange } from "@attestry/core/client";
+import type { RegisterRecord, RegisterStep, StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
+import { isNotableChange } from "@attestry/core/internal/day-book";
 import { localeOf } from "@attestry/core/internal/format";
 import { hasCounter } from "@attestry/core/internal/register";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import type { RegisterWords } from "../display-context.ts";
 import { formatFieldValue, formatTerm } from "../terms.ts";
 
+type HistoryWords = Pick<RegisterWords, "terms" | "history">;
+
+/** A line for each of the step's changes that a reader of the history cares about. */
+export function describeStepChanges(
+  words: HistoryWords,
+  record: RegisterRecord,
+  { changes = [], version }: RegisterStep,
+  language: string,
+): string[] {
+  return changes
+    .filter((change) => isNotableChange(change, version, record) && !promisesImage(change))
+    .map((change) => describeChange(words, change, language));
+}
+
+/** More than a step decides whether the public gets an image, so only the record's own line says that it does. */
+function promisesImage({ verb, role, text }: StepChange): boolean {
+  return verb === "set" && role === "copy" && (text === "whole" || text === "redacted");
+}
+
 /** "Mortgage, $80,000.00, from Kent Bank to Third Bank" */
-export function describeChange({ terms, history }: RegisterWords, change: StepChange, language: string): string {
+export function describeChange({ terms, history }: HistoryWords, change: StepChange, language: string): string {
   const { verb, role, from, to, share, amount, currency, text, correctedAt } = change;
   const labels = history.change;
   if (verb === "set") return `${formatTerm(terms.fields, role)}: ${formatFieldValue(terms, text)}`;

@@ -1,7 +1,6 @@
 /** A record's history: each step, newest first, with its log entry and supporting documents. */
 
-import type { RegisterRecord, RegisterStep, StepChange } from "@attestry/core/client";
-import { isNotableChange } from "@attestry/core/internal/day-book";
+import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import { hasCounter, parseStepMeaning } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { HashText } from "../../../parts/hash-text.tsx";
@@ -11,7 +10,7 @@ import { useShell } from "../../../shell.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { formatTerm } from "../terms.ts";
-import { describeChange } from "./describe-change.ts";
+import { describeStepChanges } from "./describe-change.ts";
 import { shownNameOf } from "./feed-origin.tsx";
 import { RecordLinks } from "./record-links.tsx";
 
@@ -44,16 +43,10 @@ interface HistoryStepProps {
   readonly step: RegisterStep;
 }
 
-/** More than a step decides whether the public gets an image, so only the record's own line says that it does. */
-function promisesImage({ verb, role, text }: StepChange): boolean {
-  return verb === "set" && role === "copy" && (text === "whole" || text === "redacted");
-}
-
 function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
   const { register } = record;
   const { language } = useShell();
-  const changes =
-    step.changes?.filter((change) => isNotableChange(change, step.version, record) && !promisesImage(change)) ?? [];
+  const changes = describeStepChanges(words, record, step, language);
   const { record: labels, terms } = words;
   const {
     version,
@@ -82,7 +75,7 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
       {changes.length > 0 && (
         <ul class="history__changes">
           {changes.map((change, index) => (
-            <li key={index}>{describeChange(words, change, language)}</li>
+            <li key={index}>{change}</li>
           ))}
         </ul>
       )}

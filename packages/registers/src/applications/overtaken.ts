@@ -1,0 +1,152 @@
+/**
+ * Keeps an application in the queue when another change to its record, or a change of the rules, comes first.
+ *
+ * Approvals hold only for the version of the record that their signers saw, so they are set aside. If the change still
+ * makes sense, the step is rewritten for the current record, and is approved again. If not, the application waits until
+ * somebody withdraws or refuses it. Either way it keeps its number, values and documents.
+ */
+
+import type { ApplicationState } from "@attestry/core/client";
+import { isExpunged, neededRolesOf, orderSteps } from "@attestry/core/internal/register";
+import { type Decision, deadline, encodeStep, type Rules, recordsOf, type Step, waits } from "@attestry/core/register";
+import { toIsoTime } from "@attestry/platform/internal/system";
+import { isMadeBeforeSeal } from "../records/audience/sealed-original.ts";
+import type { OvertakenNote } from "../store/register-store.ts";
+import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { addCommitment } from "./add-commitment.ts";
+import { allSignersOf, signersOf, toApprovalInput } from "./approvals.ts";
+import { createEvaluator, type Evaluator, isUnsigned } from "./evaluator.ts";
+import { isSignedByKnownParty } from "./stranger-applications.ts";
+
+/** The signers of a rewritten step have at least this many working days to approve it again. */
+const minReapprovalDays = 5;
+
+/**
+ * The application with its approvals set aside, and with its step rewritten if that makes it possible again. Undefined if
+ * nothing has overtaken the application, or if it must end.
+ * @param decision the rules' decision on the application as it was signed
+ */
+export async function reviseIfOvertaken(
+  context: ReadContext,
+  rules: Rules,
+  application: RegisterApplication,
+  decision: Decision,
+): Promise<RegisterApplication | undefined> {
+  if (!isObstacle(decision) || !(await mayStayInQueue(context, rules, application))) return undefined;
+
+  const { step, approvals, notes = [] } = application;
+  const cause = decision.reason === "RULES" ? "rules" : "record";
+  const signers = signersOf(approvals);
+  const note: OvertakenNote = { kind: "overtaken", cause, version: step.version, signers, time: context.now() };
+  const unsigned = { ...application, approvals: [], notes: [...notes, note] };
+
+  const evaluator = createEvaluator(context, rules);
+  const newStep = await rewriteStep(context, evaluator, rules, application);
+  const newDecision = await evaluator.evaluate(newStep, toApprovalInput(unsigned));
+  if (newDecision.decision !== "refuse" || isUnsigned(newDecision))
+    return { ...unsigned, step: newStep, bytes: encodeStep(newStep) };
+
+  return isPending(application) && application.code !== "IMPOSSIBLE" ? { ...unsigned, code: "IMPOSSIBLE" } : undefined;
+}
+
+/** The decision on an application in the queue: a refusal by the rules leaves it there until its deadline. */
+export async function keepInQueue(
+  context: ReadContext,
+  rules: Rules,
+  application: RegisterApplication,
+  decision: Decision,
+): Promise<Decision> {
+  if (decision.decision !== "refuse" || decision.reason === "LAPSED") return decision;
+
+  const { step } = application;
+  const overtakenAt = overtakenNotesOf(application).at(-1)?.time;
+  const until = deadline(overtakenAt ?? context.now(), rules.days, rules.holidays);
+  const isKept = isUnsigned(decision)
+    ? overtakenAt !== undefined
+    : isPending(application) && (await mayStayInQueue(context, rules, application));
+  if (!isKept) return decision;
+  if (context.now() - context.unconfirmedSeconds() > until)
+    return { decision: "refuse", reason: "LAPSED", message: "It could not be registered before its deadline." };
+
+  if (isUnsigned(decision)) {
+    const missing = [{ as: "applicant", party: step.applicant }];
+    return { decision: "wait", reason: "APPROVALS", message: "Still to approve: applicant.", missing, until };
+  }
+  const offices = neededRolesOf(rules, step.name).filter((role) => role !== "keeper" && role in rules.officials);
+  const message = `${waits.IMPOSSIBLE} ${decision.message}`;
+  return { decision: "wait", reason: "IMPOSSIBLE", message, missing: offices.map((as) => ({ as })), until };
+}
+
+/** Whether the rules refuse the step itself, whoever approves it and whenever they do. */
+function isObstacle(decision: Decision): decision is Extract<Decision, { decision: "refuse" }> {
+  return decision.decision === "refuse" && decision.reason !== "LAPSED" && !isUnsigned(decision);
+}
+
+async function mayStayInQueue(context: ReadContext, rules: Rules, application: RegisterApplication): Promise<boolean> {
+  const { register, step } = application;
+  if (!isPending(application) && !(await isSignedByKnownParty(context, application))) return false;
+
+  // A step that only the notary signs has nobody to review it, and the notary proposes closing an order when that is due.
+  const isUnreviewed = neededRolesOf(rules, step.name).join() === "keeper";
+  if (isUnreviewed || (step.applicant === context.notaryParty && step.name === orderSteps.expire)) return false;
+
+  // A new address or ledger ends the pending applications, if the operator has agreed to that (`rules/pending-work.ts`).
+  const signedRules = context.ruleBook.history(register).find((file) => file.rules.hash === step.rules)?.rules;
+  if (signedRules?.ownRules === rules.ownRules && signedRules.terms !== rules.terms) return false;
+
+  // After an expungement or an adoption, the application's values must not remain or reach the new parents.
+  const records = await context.reader.readRecords(register, recordsOf(step));
+  return !records.some((record) => isExpunged(rules, record)) && !(await isMadeBeforeSeal(context, application));
+}
+
+/** The same change, for the current rules and the current versions of its records. */
+async function rewriteStep(
+  context: ReadContext,
+  evaluator: Evaluator,
+  rules: Rules,
+  application: RegisterApplication,
+): Promise<Step> {
+  const { ledger: _, ...signedStep } = application.step;
+  const draft = { ...signedStep, rules: rules.hash, at: arrivalAfterRewriting(context, rules, signedStep) };
+
+  // Signers who may not see a record must not learn its version.
+  const canSeeRecords = await evaluator.mayExamine(draft, allSignersOf(application));
+  const step = canSeeRecords ? await withCurrentVersions(evaluator, draft) : draft;
+
+  return (await addCommitment(context, evaluator, { rules, step, canSeeRecords })).step;
+}
+
+/** A step's periods run from its time of arrival. That time stays, unless a period must begin again. */
+function arrivalAfterRewriting({ now }: ReadContext, { steps, holidays }: Rules, { name, at }: Step): Step["at"] {
+  const { days = 0, notice = 0 } = steps[name] ?? {};
+  const hasTimeLeft = deadline(now(), minReapprovalDays, holidays) <= deadline(at.time, days, holidays);
+  return notice === 0 && hasTimeLeft ? at : { number: at.number, time: now() };
+}
+
+async function withCurrentVersions({ readRecord }: Evaluator, step: Step): Promise<Step> {
+  const currentVersion = async (number: string, signedVersion = 0): Promise<number> =>
+    signedVersion === 0 ? 0 : ((await readRecord(number))?.version ?? signedVersion);
+
+  const change = step.change.map(async (item) =>
+    item.verb === "close" && item.record !== undefined
+      ? { ...item, version: await currentVersion(item.record, item.version) }
+      : item,
+  );
+  return { ...step, change: await Promise.all(change), version: await currentVersion(step.record, step.version) };
+}
+
+function overtakenNotesOf({ notes = [] }: RegisterApplication): OvertakenNote[] {
+  return notes.filter((note) => note.kind === "overtaken");
+}
+
+/** What has changed since the application was first signed. */
+export function describeReapproval(application: RegisterApplication): Pick<ApplicationState, "reapproval"> {
+  const notes = overtakenNotesOf(application);
+  const [first] = notes;
+  const last = notes.at(-1);
+  if (first === undefined || last === undefined) return {};
+
+  const hasNewRules = notes.some(({ cause }) => cause === "rules");
+  return { reapproval: { since: toIsoTime(last.time), signedVersion: first.version, hasNewRules } };
+}

@@ -1,0 +1,32 @@
+/** The other pending applications that would need their approvals again once an application is registered. */
+
+import type { ApplicationState } from "@attestry/core/client";
+import { coversDecisions, preview, recordsOf } from "@attestry/core/register";
+import { createEvaluator } from "../applications/evaluator.ts";
+import { isDecided } from "../store/state/application-state.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { findRelation, type ViewerRelation } from "./application-view.ts";
+
+/** Lists only the applications that the viewer may see. */
+export async function listAffectedApplications(
+  context: ReadContext,
+  { rules, application, viewer, grants, isWithheld }: ViewerRelation,
+): Promise<Pick<ApplicationState, "affects">> {
+  const { register, number, step } = application;
+  if (isDecided(application) || isWithheld === true || !coversDecisions(grants)) return {};
+
+  const others = (await context.reader.listWaiting(register, recordsOf(step))).filter(
+    (other) => other.number !== number && other.code !== "IMPOSSIBLE",
+  );
+  if (others.length === 0) return {};
+
+  // A step such as a freeze leaves the record's `base` as it is, so earlier approvals stay valid.
+  const result = preview(await createEvaluator(context, rules).buildDecisionInput(step, []));
+  if (result.decision !== "possible" || result.record.base < result.record.version) return {};
+
+  const relations = await Promise.all(others.map((other) => findRelation(context, rules, viewer, other)));
+  const affects = others.flatMap((other, index) =>
+    relations[index] === undefined ? [] : { application: other.number, name: other.step.name },
+  );
+  return affects.length === 0 ? {} : { affects };
+}
