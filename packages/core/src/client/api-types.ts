@@ -1278,6 +1278,8 @@ export interface ImportAnswer {
   readonly imported: number;
   /** In the register already, and the same */
   readonly unchanged: number;
+  /** In a dry run: how many of the imported records would be in force today */
+  readonly inForce?: number;
   readonly refused: readonly {
     /** Its index among those that were sent */
     readonly at: number;

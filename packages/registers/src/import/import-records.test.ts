@@ -102,3 +102,24 @@ for (const [timeZone, start] of [
     for (const number of ["NEW", "OLD"]) assert.equal((await importLease(number, "2090-03-01")).unchanged, 1, number);
     assert.equal((await importLease("NEW", "2090-03-02")).refused[0]?.reason, "EXISTS");
   });
+
+test("a dry run counts the orders in force, and an ended order is unchanged when it is imported again", async (t) => {
+  const { url, token } = await startTestServer(t);
+  const registrar = createRegisterClient({ url, token });
+  const records = [
+    { fields: { "last-day": "2090-01-01" } },
+    {},
+    { fields: { "last-day": "2020-01-01" } },
+    { state: "expired", fields: { "last-day": "2090-01-01" } },
+    { state: "stayed" },
+    { state: "vacated" },
+    { state: "Dismissed" },
+    { state: "" },
+  ].map((record, at) => ({ number: `CV-${at}`, holders: [], ...record }));
+
+  const { imported, inForce, refused } = await registrar.importRecords("court-orders", { records, dryRun: true });
+  assert.deepEqual([imported, inForce, refused.map(({ number }) => number)], [6, 2, ["CV-6", "CV-7"]]);
+
+  await registrar.importRecords("court-orders", { records });
+  assert.equal((await registrar.importRecords("court-orders", { records })).unchanged, 6);
+});

@@ -5,6 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { readComparisons } from "../applications/compare-dates.ts";
@@ -17,6 +18,7 @@ import { importStepName } from "../store/state/imported-step.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { encryptAhead } from "./encrypt-ahead.ts";
 import { createImportStepBuilder, type ImportedStep, type ImportRefusal } from "./import-step.ts";
+import { findImportedState, isImportedInForce } from "./imported-states.ts";
 import { type BeforeCommitHook, registerImportedSteps } from "./register-imported-steps.ts";
 import { isSameRecord, toTableRecord } from "./table-record.ts";
 
@@ -69,6 +71,8 @@ export async function importRecords(
     });
     const chunks = await prepareChunks(evaluator, secrets, records);
     const outcome = { imported: 0, unchanged: 0, refused: [] as ImportResult["refused"][number][] };
+    const today = formatLocalDay(tx.now(), tx.timeZone ?? "UTC");
+    let inForce = 0;
 
     async function decideChunk({ startIndex, namesOf, pendingEncryptors }: ImportChunk): Promise<ImportedStep[]> {
       const encryptorOf = await pendingEncryptors;
@@ -80,14 +84,21 @@ export async function importRecords(
         const stored = currentRecord && toTableRecord(currentRecord, namesOf(currentRecord));
         // A name may have been protected elsewhere since this record was imported.
         const forms = [record, options.records[startIndex + offset] as OldRecord];
-        if (stored !== undefined && forms.some((form) => isSameRecord(form, stored, tx.timeZone))) {
+        const state = record.state && (findImportedState(rules, record, today) ?? record.state);
+        if (
+          stored !== undefined &&
+          forms.some((form) => isSameRecord({ ...form, ...(state && { state }) }, stored, tx.timeZone))
+        ) {
           outcome.unchanged += 1;
           continue;
         }
         const result =
           existingRecord === undefined ? await buildStep(record, encryptorOf(record)) : toExistsRefusal(existingRecord);
         if ("why" in result) outcome.refused.push({ at: startIndex + offset, number: record.number, ...result });
-        else importedSteps.push(result);
+        else {
+          importedSteps.push(result);
+          if (isImportedInForce(rules, record, today)) inForce += 1;
+        }
       }
       outcome.imported += importedSteps.length;
       return importedSteps;
@@ -100,7 +111,7 @@ export async function importRecords(
 
     if (dryRun) for (const chunk of chunks) await decideChunk(chunk);
     else await registerImportedSteps(tx, register, decideAll(), options.onBeforeCommit);
-    return outcome;
+    return dryRun ? { ...outcome, inForce } : outcome;
   });
 }
 

@@ -1,5 +1,6 @@
 /** Chooses the step that opens an imported record, by the state that the office's table gives it. */
-import { expiredState, otherImportedStates } from "@attestry/core/internal/register";
+import type { OldRecord } from "@attestry/core/client";
+import { expiredState, isExpiredOn, legalForceOf, otherImportedStates } from "@attestry/core/internal/register";
 import { isDay, type Rules } from "@attestry/core/register";
 import { importStepName } from "../store/state/imported-step.ts";
 
@@ -15,13 +16,23 @@ export function findImportStep(
 ): string | undefined {
   const usualState = rules.steps[importStepName]?.to;
   if (state === usualState) return importStepName;
-  const otherStates = otherImportedStates(rules);
-  if (otherStates.length === 0) return undefined;
   const word = state.trim().toLowerCase();
   const lastDay = fields[rules.expires ?? ""]?.trim() ?? "";
-  // An order that has only passed its last day can still be extended, so it is imported in the usual state. An expired
-  // order without such a day would seem to be in force in that state, so it is imported as ended.
+  // A record that has only passed its last day can still be extended, so it is imported in the usual state. An expired
+  // record without such a day would seem to be in force in that state, so it is imported as ended, or not at all.
   if (word === usualState || (word === expiredState && isDay(lastDay) && lastDay < today)) return importStepName;
   const otherState = word === expiredState ? "ended" : word;
-  return otherStates.includes(otherState) ? `${importStepName}-${otherState}` : undefined;
+  return otherImportedStates(rules).includes(otherState) ? `${importStepName}-${otherState}` : undefined;
+}
+
+/** The state that the register gives an imported record: "ended" for "vacated". Undefined if it would refuse the record. */
+export function findImportedState(rules: Rules, { state, fields = {} }: OldRecord, today: string): string | undefined {
+  const stepName = state === undefined ? importStepName : findImportStep(rules, state, fields, today);
+  return stepName && rules.steps[stepName]?.to;
+}
+
+export function isImportedInForce(rules: Rules, record: OldRecord, today: string): boolean {
+  const lastDay = record.fields?.[rules.expires ?? ""]?.trim();
+  const hasExpired = lastDay !== undefined && isExpiredOn(lastDay, today);
+  return !hasExpired && legalForceOf(rules, findImportedState(rules, record, today) ?? "") === "full";
 }

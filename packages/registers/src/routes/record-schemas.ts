@@ -41,6 +41,10 @@ export const importBody = Type.Object(
 export const importResponse = defineResource("ImportAnswer", "What became of imported records", {
   imported: uintSchema,
   unchanged: { ...uintSchema, description: "In the register already, and the same" },
+  inForce: Type.Optional({
+    ...uintSchema,
+    description: "In a dry run: how many of the imported records would be in force today",
+  }),
   refused: Type.Array(
     Type.Object({
       at: { ...uintSchema, description: "Its index among those that were sent" },
