@@ -32,7 +32,7 @@ export {
   type MappingQuestion as Question,
 } from "./register/mapping-question.ts";
 export type { DecimalMark } from "./register/parse-number.ts";
-export { chooseMapping, type ImportWarning, planImport, planOptionsOf, readFiles } from "./register/plan-import.ts";
+export { chooseMapping, fetchPlanOptions, type ImportWarning, planImport, readFiles } from "./register/plan-import.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export {
   acceptedRecordsOf,
@@ -43,6 +43,7 @@ export {
   sendRecords,
 } from "./register/send-records.ts";
 export { parseShare, type Share } from "./register/share.ts";
+export type { StandingTerms } from "./register/standing.ts";
 export { detectFileKind } from "./table/files/file-kind.ts";
 export type { SqliteDatabase, SqliteDatabase as Database } from "./table/files/geopackage.ts";
 export { isSameName, readTable, type Table } from "./table/read-table.ts";

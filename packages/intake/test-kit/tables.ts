@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { OldRecord } from "@attestry/core/client";
 import { parseMapping } from "../src/register/mapping-file.ts";
 import { chooseMapping, type ImportPlan, readFiles } from "../src/register/plan-import.ts";
+import type { StandingTerms } from "../src/register/standing.ts";
 import type { Table } from "../src/table/read-table.ts";
 import { type Worded, wholePlan } from "./whole.ts";
 import { type SampleSheet, workbookOf } from "./workbook.ts";
@@ -12,6 +13,7 @@ interface Given {
   readonly headerRows?: string;
   readonly sheet?: string;
   readonly hasHolders?: boolean;
+  readonly standing?: StandingTerms;
 }
 
 interface Planned extends Omit<Worded<ImportPlan>, "records">, Pick<Table, "columns"> {
@@ -21,12 +23,15 @@ interface Planned extends Omit<Worded<ImportPlan>, "records">, Pick<Table, "colu
 
 export async function plan(
   file: string | Uint8Array,
-  { mapping: json, hasHolders = false, ...options }: Given = {},
+  { mapping: json, hasHolders = false, standing, ...options }: Given = {},
 ): Promise<Planned> {
   const named = json && parseMapping(JSON.stringify(json), "mapping");
   const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
   const read = await readFiles(bytes, { ...options, mapping: named, openDatabase: () => assert.fail() });
-  const done = await wholePlan(read, chooseMapping(read.table, named, hasHolders).mapping, { hasHolders });
+  const done = await wholePlan(read, chooseMapping(read.table, named, hasHolders, standing?.fields, standing).mapping, {
+    hasHolders,
+    standing,
+  });
   const { columns, header } = read.table;
   return { ...done, columns, header, records: done.records.map(({ record }) => record) };
 }

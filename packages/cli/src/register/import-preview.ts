@@ -58,8 +58,9 @@ export function printRecords(records: readonly GatheredRecord[], output: Output)
   output.line();
 }
 
-function formatRecordLines({ holders, parcels = [], entries = [], fields = {} }: OldRecord): string[] {
+function formatRecordLines({ state, holders, parcels = [], entries = [], fields = {} }: OldRecord): string[] {
   return [
+    ...(state === undefined ? [] : [`state: ${state}`]),
     ...holders.map(
       ({ name, key, share, joint }) =>
         `${name ?? key} holds ${share.join("/")}${joint === undefined ? "" : ", jointly"}`,

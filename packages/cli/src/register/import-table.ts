@@ -2,17 +2,16 @@
 import { setFlagsFromString } from "node:v8";
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
-import { parseRules } from "@attestry/core/register";
 import {
   acceptedRecordsOf,
   chooseMapping,
   type DecimalMark,
+  fetchPlanOptions,
   formatReason,
   type ImportOutcome,
   type ImportWarning,
   parseMapping,
   planImport,
-  planOptionsOf,
   readFiles,
   sendRecords,
   type Table,
@@ -54,14 +53,15 @@ export async function importTable(
   const { table } = tables;
   const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
   const client = createRegisterClient({ url: serverUrl(options.server), ...tokenOptions, timeout: 120_000 });
-  const { hasHolders, expected, fields } = planOptionsOf(parseRules((await client.rules(register)).text));
+  const { hasHolders, expected, fields, standing } = await fetchPlanOptions(client, register);
   const dryRun = options.dryRun === true;
-  const { mapping, isProposed } = chooseMapping(table, explicitMapping, hasHolders, fields);
+  const { mapping, isProposed } = chooseMapping(table, explicitMapping, hasHolders, fields, standing, true);
   if (isProposed && !dryRun) throw noMappingError(table, hasHolders, [register, path], options);
   const crs = options.crs !== undefined && /\.prj$/i.test(options.crs) ? readText(options.crs).trim() : options.crs;
   const planning = await planImport(tables, mapping, {
     hasHolders,
     expected,
+    standing,
     decimal: parseDecimalMark(options.decimal),
     crs,
   });
@@ -165,7 +165,7 @@ function printWarnings(warnings: readonly ImportWarning[], output: Output): void
 const maxRowsShown = 50;
 
 function printOutcome(
-  { imported, unchanged, refused }: ImportOutcome,
+  { imported, inForce, unchanged, refused }: ImportOutcome,
   table: Table,
   isDryRun: boolean,
   output: Output,
@@ -185,6 +185,7 @@ function printOutcome(
   printQuestions(shownRows, table, output);
   const parts = [
     `${formatCount(imported, "record")} ${isDryRun ? "could be imported" : "imported"}`,
+    ...(inForce === undefined ? [] : [`${formatNumber(inForce)} of them in force`]),
     ...(unchanged > 0 ? [`${formatCount(unchanged, "record")} already there`] : []),
     ...(refused.length > 0 ? [`${formatCount(refused.length, "row")} refused`] : []),
   ];

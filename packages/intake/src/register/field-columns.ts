@@ -1,7 +1,13 @@
 /** Reads the cells of a row that become a record's fields. */
 
 import { hasShortYear, listFittingPatterns } from "../table/cells/date-pattern.ts";
-import { type CellUse, createEmptyTest, isEmptyPlaceholder, isOwnNameField } from "../table/cells/no-value.ts";
+import {
+  type CellUse,
+  createEmptyTest,
+  isDatabaseNull,
+  isEmptyPlaceholder,
+  isOwnNameField,
+} from "../table/cells/no-value.ts";
 import type { Table } from "../table/read-table.ts";
 import type { Reason } from "../words/reason.ts";
 import { personNameFields } from "./empty-cells.ts";
@@ -22,16 +28,19 @@ type ReadField = (cells: readonly string[]) => FieldEntry;
 /**
  * Returns a function that reads a row's fields, or throws `UnreadableRowError`.
  * @param createReader like `createTextReader`, but reads placeholders such as NULL as empty
+ * @param endField the field with a record's last day
  */
 export function createFieldsReader(
   table: Table,
   createTextReader: ReaderFactory,
   createReader: (use: CellUse) => ReaderFactory,
   { fields = {}, empty }: Mapping,
+  endField?: string,
 ): (cells: readonly string[]) => FieldEntry[] {
   const readers = Object.entries(fields).map(([name, mappedSource]): ReadField => {
-    const source = name === "date-of-birth" ? toDaySource(table, mappedSource, true) : mappedSource;
-    if ("date" in source) return createDayFieldReader(table, name, source, createTextReader, fields);
+    const source =
+      name === "date-of-birth" || name === endField ? toDaySource(table, mappedSource, true) : mappedSource;
+    if ("date" in source) return createDayFieldReader(table, name, source, createTextReader, fields, name === endField);
     if (personNameFields.has(name)) {
       const read = createReader(isOwnNameField(name) ? "name" : "text")(source);
       return (cells) => [name, read(cells)];
@@ -53,13 +62,17 @@ export function createFieldsReader(
   return (cells) => readers.map((read) => read(cells));
 }
 
-/** Old registers have partial dates and ages among their dates. Those are never guessed, but can be kept as text. */
+/**
+ * Old registers have partial dates and ages among their dates. Those are never guessed, but can be kept as text. An end
+ * date cannot, since its record would then be in force forever.
+ */
 function createDayFieldReader(
   table: Table,
   name: string,
   source: DaySource,
   createTextReader: ReaderFactory,
   fields: object,
+  isEndDate: boolean,
 ): ReadField {
   const toMappingPatch = (newSource: object) => ({ fields: { [name]: newSource } });
   const readDay = createTextReader(source, toMappingPatch);
@@ -79,7 +92,7 @@ function createDayFieldReader(
         ),
       );
     }),
-    createAnswer("date", toMappingPatch({ ...source, otherwise: fallbackField })),
+    ...(isEndDate ? [] : [createAnswer("date", toMappingPatch({ ...source, otherwise: fallbackField }))]),
   ];
   const question: MappingQuestion = { code: "date", about: sourceColumnsOf(source).join(", "), answers };
   return (cells) => {
@@ -87,6 +100,8 @@ function createDayFieldReader(
       return [name, readDay(cells)];
     } catch (error) {
       if (!(error instanceof InvalidDayError)) throw error;
+      if (isEndDate && !isDatabaseNull(readRawText(cells)))
+        throw new UnreadableRowError(["not-an-end", error.reason], answers.length > 0 ? question : undefined);
       if (isEmptyPlaceholder(readRawText(cells))) return [name, ""];
       if (source.otherwise !== undefined) return [source.otherwise, readRawText(cells)];
       throw new UnreadableRowError(error.reason, question);

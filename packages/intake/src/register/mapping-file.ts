@@ -86,6 +86,7 @@ const mappingFileSchema = v.pipe(
     ),
     holderSeparator: v.exactOptional(textMatching(/./s, 'a text such as ";"')),
     doubtfulNames: v.exactOptional(v.picklist(doubtfulNameModes)),
+    states: v.exactOptional(recordSchemaOf(textMatching(/\S/, 'a state, "in force" or "not imported"'))),
     inForce: v.exactOptional(v.message(textsSchema, inForceMessage)),
     fields: v.optional(recordSchemaOf(sourceSchema), {}),
   }),

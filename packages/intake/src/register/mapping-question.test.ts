@@ -60,7 +60,7 @@ test("every answer settles its question, and no reason quotes JSON", async () =>
     ["APN,OWNER1,OWNER2\n1,Al Ash,Acme LLC", true],
     ["APN,OWNER\n1,Al Ash; Bo Elm", true],
     ["APN,OWNER,SPOUSE,PCT,Mortgage\n1,Al Ash,Bo Elm,,\n2,Cy Oak,,50,\n3,Di Fir,,,Kent Bank", true],
-    ["APN,OWNER,Role,Status\n1,Al Ash,Seller,\n2,Bo Elm,,Retired", true],
+    ["APN,OWNER,Role,Remarks\n1,Al Ash,Seller,\n2,Bo Elm,,Canceled", true],
     ["APN,OWNER,AREA\n1,Al Ash,1000", true],
     ["APN,OWNER,Acres\n1,Al Ash,1.234", true],
     ["APN,OWNER,Acres,Roods\n1,Al Ash,2,3", true, { area: "Acres" }],

@@ -8,6 +8,8 @@ export type MappingJson = Readonly<Record<string, unknown>>;
 type FormatSettingCode = "unit" | "currency" | "order" | "mark" | "date";
 /** What a column outside the mapping may say. */
 type UnmappedColumnCode = "further-holder" | "share" | "lender" | "role" | "ended";
+/** Which columns decide a record's standing, and what a text of the state's column means. */
+type StandingCode = "state" | "end-date" | "meaning";
 
 export interface MappingAnswer {
   readonly code:
@@ -20,6 +22,9 @@ export interface MappingAnswer {
     | "yes"
     | "ignore"
     | "pattern"
+    | "no-state"
+    | "no-end-date"
+    | "meaning"
     | FormatSettingCode;
   /** What the answer's words name: holders, columns, a unit. */
   readonly names: readonly string[];
@@ -27,8 +32,8 @@ export interface MappingAnswer {
 }
 
 export interface MappingQuestion {
-  readonly code: "names" | "number" | "holder" | "area-parts" | UnmappedColumnCode | FormatSettingCode;
-  /** The column that is asked about; for `names`, the row's names as written. */
+  readonly code: "names" | "number" | "holder" | "area-parts" | StandingCode | UnmappedColumnCode | FormatSettingCode;
+  /** The column that is asked about; for `names`, the row's names as written; for `meaning`, the cell's text. */
   readonly about: string;
   readonly answers: readonly MappingAnswer[];
 }
@@ -57,11 +62,16 @@ export const createIgnoreAnswer = (...columns: string[]): MappingAnswer =>
 /** The mapping with an answer. Other answers stay, but a column that gets a meaning is no longer kept as a field. */
 export function applyAnswer(mapping: MappingJson, { mapping: change }: Pick<MappingAnswer, "mapping">): MappingJson {
   const mergeMember = (member: string): object => ({ ...Object(mapping[member]), ...Object(change[member]) });
-  const fields = Object.entries(mergeMember("fields")).filter(([, source]) => !Object.values(change).includes(source));
+  const changedFields: MappingJson = Object(change["fields"]);
+  const claimedColumns = [...Object.values(change), ...Object.values(changedFields)];
+  const fields = Object.entries(mergeMember("fields")).filter(
+    ([name, source]) => name in changedFields || !claimedColumns.includes(source.date ?? source),
+  );
   const ignore = [mapping["ignore"] ?? [], change["ignore"] ?? []].flat();
   const mergedMembers = {
     fields: Object.fromEntries(fields),
     names: mergeMember("names"),
+    ...("states" in change && { states: mergeMember("states") }),
     ...(ignore.length > 0 && { ignore }),
   };
   return { ...mapping, ...change, ...mergedMembers };

@@ -45,6 +45,10 @@ export const doubtfulNameModes = ["one holder", "a holder in each cell"] as cons
 /** The placeholder in a proposed mapping for a value that only the user knows. Rows that need the value are refused. */
 export const unansweredPlaceholder = "?";
 
+/** What `states` may say of a text, besides the name of a state. */
+export const inForceMeaning = "in force";
+export const notImportedMeaning = "not imported";
+
 export interface Mapping {
   readonly number: ColumnSource;
   /**
@@ -54,9 +58,11 @@ export interface Mapping {
   readonly rowPrefix?: string;
   /** A text before each number of the table, so that two books may both begin at 1. */
   readonly numberPrefix?: string;
-  /** The record's status. Only records that are in force are imported. */
+  /** The record's status. An empty constant text says that the table has none. */
   readonly state?: ColumnSource;
-  /** The texts of `state` that mean "in force". Default: the name that the rules have for that state. */
+  /** What the texts of `state` mean. The register's own names of states need no explanation. */
+  readonly states?: Readonly<Record<string, string>>;
+  /** The texts of `state` that mean "in force". Rows with a text that is neither here nor in `states` are refused. */
   readonly inForce?: readonly string[];
   readonly holder?: ColumnSource;
   /** Columns with further holders in the same row. All hold the row's share jointly. */

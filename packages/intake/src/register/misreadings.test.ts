@@ -193,13 +193,9 @@ test("an area's unit is taken from the header, a unit column or the outlines, an
   assert.match(await whyOf("APN;OWNER;Acres\n1;Al;0.5\n2;Bo;12,5"), /not a number with the decimal mark "\."/);
 });
 
-test("a record or entry that has ended is not imported as in force", async () => {
+test("a former owner, a discharged loan or a status outside inForce is not imported", async () => {
   for (const [head, live, ended] of [
-    ["STATUS", "Active", "RETIRED"],
-    ["Parcel Status", "A", "I"],
-    ["ACTIVE", "Y", "N"],
-    ["Discharged", "", "2019-01-01"],
-    ["Valid To", "9999-12-31", "2019-01-01"],
+    ["Lender,Discharged", "Kent Bank,", "Kent Bank,2019-01-01"],
     ["Role", "Joint tenant", "Former owner"],
   ] as const) {
     const { records, refused } = await plan(`APN,OWNER,${head}\n1,Al,${live}\n2,Bo,${ended}`);

@@ -1,6 +1,9 @@
-/** Plans an import: turns an office's files into the records to send. Nothing here contacts the notary. */
+/** Plans an import: turns an office's files into the records to send. It changes nothing at the notary. */
 
-import type { Rules } from "@attestry/core/register";
+import type { RegisterClient } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { type Profile, parseProfile } from "@attestry/core/internal/register";
+import { parseRules, type Rules } from "@attestry/core/register";
 import { convertOutlines } from "../outline/outline-column.ts";
 import { findOutlineFaults } from "../outline/outline-faults.ts";
 import { type Polygon, readShape } from "../outline/polygons.ts";
@@ -18,6 +21,7 @@ import { defaultMapping, headerOf, type Mapping, mappedColumnsOf } from "./mappi
 import type { DecimalMark } from "./parse-number.ts";
 import { findDefaultMapping, proposeMapping, type RuleFields } from "./propose-mapping.ts";
 import { createNumberReader } from "./row-reader.ts";
+import { findStandingNotes, type StandingTerms, standingTermsOf, withStanding } from "./standing.ts";
 
 export interface ImportFileOptions extends Omit<TableFileOptions, "wanted"> {
   readonly mapping?: Mapping | undefined;
@@ -42,15 +46,27 @@ export async function readFiles(
   );
 }
 
-/** Returns the mapping to use, and whether it is only proposed. A person must review a proposed mapping. */
+/**
+ * Returns the mapping to use, and whether it is only proposed. A person must review a proposed mapping.
+ * @param mayBeScript a table with the usual columns then only gets a warning about its others, unless records expire
+ */
 export function chooseMapping(
   table: Table,
   userMapping: Mapping | undefined,
   hasHolders: boolean,
   fields?: RuleFields,
+  standing?: StandingTerms,
+  mayBeScript = false,
 ): { readonly mapping: Mapping; readonly isProposed: boolean } {
-  const knownMapping = userMapping ?? findExportMapping(table) ?? findDefaultMapping(table, hasHolders, fields);
-  return { mapping: knownMapping ?? proposeMapping(table, hasHolders, fields), isProposed: knownMapping === undefined };
+  const completeMapping = userMapping ?? findExportMapping(table);
+  if (completeMapping !== undefined) return { mapping: completeMapping, isProposed: false };
+
+  const usualMapping = findDefaultMapping(table, hasHolders, fields);
+  if (usualMapping && mayBeScript && standing?.endField === undefined)
+    return { mapping: usualMapping, isProposed: false };
+
+  const mapping = usualMapping ?? proposeMapping(table, hasHolders, fields);
+  return { mapping: standing ? withStanding(table, mapping, standing) : mapping, isProposed: !usualMapping };
 }
 
 /**
@@ -87,24 +103,41 @@ export interface PlanOptions {
   readonly expected?: readonly string[] | undefined;
   readonly decimal?: DecimalMark | undefined;
   readonly crs?: string | undefined;
+  readonly standing?: StandingTerms | undefined;
+}
+
+type RegisterOptions = Pick<PlanOptions, "hasHolders" | "expected"> & {
+  readonly fields: RuleFields;
+  readonly standing: StandingTerms;
+};
+
+export async function fetchPlanOptions(
+  client: RegisterClient,
+  register: string,
+): Promise<RegisterOptions & { readonly rules: Rules }> {
+  const rules = parseRules((await client.rules(register)).text);
+  const profile = await client.profile(register).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  return { rules, ...planOptionsOf(rules, profile && parseProfile(profile.text)) };
 }
 
 /**
  * Derives an import's options from a register's rules. Earlier rule files require no field, but a date of birth that
  * their steps can set is expected under them too.
  */
-export function planOptionsOf({
-  held,
-  fields,
-  steps,
-}: Rules): Pick<PlanOptions, "hasHolders" | "expected"> & { readonly fields: RuleFields } {
+export function planOptionsOf(rules: Rules, profile?: Profile): RegisterOptions {
+  const { held, fields, steps } = rules;
   const required = Object.entries(fields).flatMap(([name, rule]) => (rule.required.length > 0 ? name : []));
   const settableFields = Object.values(steps).flatMap(({ change }) =>
     change.flatMap((instruction) => /^set (?!ranks$)(.+)/.exec(instruction)?.[1] ?? []),
   );
   const fieldNames = [...new Set([...Object.keys(fields), ...settableFields])];
   const expected = required.length > 0 ? required : fieldNames.filter((name) => name === "date-of-birth");
-  return { hasHolders: held.length > 0, expected, fields: fieldNames };
+  return {
+    hasHolders: held.length > 0,
+    expected,
+    fields: fieldNames,
+    standing: standingTermsOf(rules, fieldNames, profile),
+  };
 }
 
 /** A plan that is made in small steps, so that its first records can be sent while the others are still being read. */
@@ -149,6 +182,7 @@ export async function planImport(
       notes: [
         ...(table.notes ?? []),
         ...notes,
+        ...(options.standing ? findStandingNotes(table, mapping, options.standing) : []),
         ...findNamePartNotes(table, mapping),
         ...findYear1900Warnings(gatherResult.records),
         ...(options.hasHolders ? findAddressWarnings(table, mapping) : []),

@@ -79,15 +79,7 @@ function availableColumnsOf({ columns }: Table, mapping: Mapping): string[] {
   );
 }
 
-/** A court's register takes orders that are stayed or vacated too. Elsewhere, "state" is usually part of an address. */
-function withOrderState(table: Table, mapping: Mapping, ruleFields: RuleFields): Mapping {
-  const keepsOrders = ["case-number", "last-day"].every((field) => ruleFields.includes(field));
-  const state = availableColumnsOf(table, mapping).find((column) => /^(order )?(state|status)$/i.test(column.trim()));
-  return keepsOrders && state !== undefined ? { ...mapping, state: [state] } : mapping;
-}
-
-function addFieldMappings(table: Table, given: Mapping, hasHolders: boolean, ruleFields: RuleFields): Mapping {
-  const mapping = withOrderState(table, given, ruleFields);
+function addFieldMappings(table: Table, mapping: Mapping, hasHolders: boolean, ruleFields: RuleFields): Mapping {
   const questionableColumns = findUnmappedColumns(table, mapping, hasHolders).map(({ column }) => column);
   const rest = availableColumnsOf(table, mapping).filter((column) => !questionableColumns.includes(column));
   return { ...mapping, ...(rest.length > 0 && { fields: proposeFields(table, rest, hasHolders, ruleFields) }) };

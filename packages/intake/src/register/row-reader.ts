@@ -30,6 +30,7 @@ import { createMergedCellCheck } from "./merged-cells.ts";
 import { findMisplacedRows, type MisplacedRow } from "./misplaced-rows.ts";
 import { createParcelReader } from "./parcel-reader.ts";
 import type { DecimalMark } from "./parse-number.ts";
+import { createStateReader, findStandingRefusal, type StandingTerms } from "./standing.ts";
 import { findUnmappedColumns } from "./unmapped-columns.ts";
 
 /** A row that cannot be imported. */
@@ -49,6 +50,7 @@ export interface GatherOptions {
   readonly hasHolders?: boolean | undefined;
   /** The decimal mark. Default: inferred from the table. */
   readonly decimal?: DecimalMark | undefined;
+  readonly standing?: StandingTerms | undefined;
 }
 
 interface RowReader {
@@ -74,12 +76,13 @@ export function createNumberReader(table: Table, { number, rowPrefix }: Mapping)
 export function createRowReader(
   table: Table,
   mapping: Mapping,
-  { hasHolders = true, decimal }: GatherOptions,
+  { hasHolders = true, decimal, standing }: GatherOptions,
 ): RowReader {
   const createPlainReader: ReaderFactory = (source, toPatch) => createTextReader(table, source, toPatch);
   const numberOf = createNumberReader(table, mapping);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
-  const readState = createStateReader(createPlainReader, mapping);
+  const readState = createStateReader(createPlainReader(mapping.state), mapping, standing);
+  const standingRefusal = standing && findStandingRefusal(table, mapping, standing);
   const createReader = (use: CellUse): ReaderFactory =>
     mapping.isOwn ? createPlainReader : ignorePlaceholders(createPlainReader, mapping, use);
   const readHolders = createHoldersReader(table, createReader, mapping, hasHolders);
@@ -89,7 +92,7 @@ export function createRowReader(
     ...mapping,
     ...(mapping.until && { until: toDaySource(table, mapping.until) }),
   });
-  const readFields = createFieldsReader(table, createPlainReader, createReader, mapping);
+  const readFields = createFieldsReader(table, createPlainReader, createReader, mapping, standing?.endField);
   const findSurplus = createExtraCellsCheck(table);
   const rawNumbers = table.rows.map(numberOf);
   const misplacedRows = mapping.isOwn
@@ -98,7 +101,7 @@ export function createRowReader(
   const checks = mapping.isOwn
     ? []
     : [createDittoCheck(table, mapping), createMergedCellCheck(table, mapping, numberOf)];
-  const checkEnded = mapping.isOwn ? undefined : createEndedCheck(table, mapping);
+  const checkEnded = mapping.isOwn ? undefined : createEndedCheck(table, mapping, standing);
   const noNumberRefusal: Omit<RefusedRow, "row"> = hasNumber
     ? { why: ["no-number"] }
     : { why: ["no-number-column"], question: createColumnQuestion(table, "number") };
@@ -125,6 +128,7 @@ export function createRowReader(
         const reason = check(tableRow);
         if (reason !== undefined) throw new UnreadableRowError(reason);
       }
+      if (standingRefusal !== undefined) throw standingRefusal;
       const refusal =
         checkEnded?.(tableRow) ??
         unmappedColumns.map(({ findRefusal }) => findRefusal(cells)).find((candidate) => candidate !== undefined);
@@ -152,16 +156,6 @@ export function createRowReader(
     addPrefix(misplacedRows.get(row)?.number ?? rawNumbers[index] ?? ""),
   );
   return { read, recordNumbers, notes: parcelReader.notes };
-}
-
-/** Reads a row's state. If the mapping has `inForce`, the state is checked here and not sent to the notary. */
-function createStateReader(createPlainReader: ReaderFactory, { state, inForce }: Mapping): CellReader {
-  const read = createPlainReader(state);
-  if (inForce === undefined) return read;
-  return (cells) => {
-    if (inForce.some((stateText) => stateText.toLowerCase() === read(cells).toLowerCase())) return "";
-    throw new UnreadableRowError(["not-in-force", read(cells), inForce.join(", ")]);
-  };
 }
 
 function createEntryReader(

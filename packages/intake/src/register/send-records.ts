@@ -14,6 +14,8 @@ const stepsPerTick = 200;
 export interface ImportOutcome {
   readonly imported: number;
   readonly unchanged: number;
+  /** In a dry run: how many of `imported` would be in force today. Notaries up to version 0.6.0 do not say. */
+  readonly inForce?: number;
   /** Rows refused by the notary or before sending, in row order. */
   readonly refused: readonly RefusedRow[];
 }
@@ -65,6 +67,7 @@ export async function sendRecords(
   let sentCount = 0;
   let imported = 0;
   let unchanged = 0;
+  let inForce: number | undefined;
   const refused: RefusedRow[] = [];
   for (;;) {
     const batch = nextBatch();
@@ -72,7 +75,12 @@ export async function sendRecords(
     if (plan !== undefined && batch.length === 0)
       return {
         plan,
-        outcome: { imported, unchanged, refused: [...plan.refused, ...refused].sort((a, b) => a.row - b.row) },
+        outcome: {
+          imported,
+          unchanged,
+          ...(inForce !== undefined && { inForce }),
+          refused: [...plan.refused, ...refused].sort((a, b) => a.row - b.row),
+        },
       };
     const request = client.importRecords(register, { source, dryRun, records: batch.map(({ record }) => record) });
     await advanceDuring(request);
@@ -80,6 +88,7 @@ export async function sendRecords(
     sentCount += batch.length;
     imported += response.imported;
     unchanged += response.unchanged;
+    if (response.inForce !== undefined) inForce = (inForce ?? 0) + response.inForce;
     for (const { at: index, number, why, reason, field, problem } of response.refused)
       for (const row of batch[index]?.rows ?? [])
         refused.push({ row, number, why: ["notary", why, reason, field, problem] });
@@ -94,12 +103,13 @@ export function acceptedRecordsOf({ records }: GatherResult, { refused }: Import
 
 /**
  * A sample for a person to check. It has up to three records of each kind: from one row or several, with one holder or
- * several, with or without entries.
+ * several, with or without entries, in each state.
  */
 export function sampleOf(records: readonly GatheredRecord[]): GatheredRecord[] {
   const kinds = Map.groupBy(
     records,
-    ({ rows, record }) => `${rows.length > 1} ${record.holders.length > 1} ${record.entries !== undefined}`,
+    ({ rows, record }) =>
+      `${rows.length > 1} ${record.holders.length > 1} ${record.entries !== undefined} ${record.state}`,
   );
   return [...kinds.values()].flatMap((group) => group.slice(0, 3)).sort((a, b) => (a.rows[0] ?? 0) - (b.rows[0] ?? 0));
 }

@@ -1,12 +1,10 @@
 /**
- * Finds the columns that a mapping does not name, although they may change who holds a record or whether it is in
- * force. A row with a value in such a column is refused, with a question to the user, until the mapping names or
- * ignores the column.
+ * Finds the columns that a mapping does not name, although they may change who holds a record or an entry. A row with a
+ * value in such a column is refused, with a question to the user, until the mapping names or ignores the column.
  */
 
 import { isPerson, splitCareOf, wordsOfName } from "../table/cells/holder-names.ts";
 import { isEmptyPlaceholder, isNegativeAnswer } from "../table/cells/no-value.ts";
-import { parseDay, stripTimeOfDay } from "../table/cells/parse-day.ts";
 import { isSameName, type Table } from "../table/read-table.ts";
 import { isReason, type Reason } from "../words/reason.ts";
 import { headerWordsOf } from "./column-units.ts";
@@ -39,7 +37,7 @@ export type RowRefusalArgs = ConstructorParameters<typeof UnreadableRowError>;
 type CellCheck = (cell: string, cells: readonly string[]) => RowRefusalArgs | undefined;
 
 /** @param confirmPatch what the mapping needs if the column is what it seems */
-function createRefusal(
+export function createRefusal(
   code: MappingQuestion["code"],
   column: string,
   reason: Reason,
@@ -57,9 +55,9 @@ function createRefusal(
 
 /** The unmapped columns that raise a question in at least one row. */
 export function findUnmappedColumns(table: Table, mapping: Mapping, hasHolders: boolean): UnmappedColumn[] {
-  if (mapping.isOwn) return [];
+  if (mapping.isOwn || !hasHolders) return [];
   const mappedColumns = mappedColumnsOf(mapping);
-  const readHolder = hasHolders && Array.isArray(mapping.holder) ? createCellReader(table, mapping.holder) : undefined;
+  const readHolder = Array.isArray(mapping.holder) ? createCellReader(table, mapping.holder) : undefined;
   return table.columns.flatMap((column, index) => {
     if (column === "" || mappedColumns.some((mappedColumn) => isSameName(mappedColumn, column))) return [];
     const read: CellReader = (cells) => {
@@ -67,8 +65,7 @@ export function findUnmappedColumns(table: Table, mapping: Mapping, hasHolders: 
       return isEmptyPlaceholder(cell) ? "" : cell;
     };
     const checkCell =
-      createStateCheck(column) ??
-      (hasHolders ? createEntryCheck(column, mapping) : undefined) ??
+      createEntryCheck(column, mapping) ??
       (readHolder &&
         (createRoleCheck(column) ??
           createShareCheck(table, column, mapping) ??
@@ -78,40 +75,6 @@ export function findUnmappedColumns(table: Table, mapping: Mapping, hasHolders: 
       read(cells) === "" ? undefined : checkCell(read(cells), cells);
     return table.rows.some(({ cells }) => findRefusal(cells) !== undefined) ? [{ column, findRefusal }] : [];
   });
-}
-
-export const endedWords =
-  "closed|retired|inactive|deleted|cancell?ed|void(ed)?|historic(al)?|expired|merged|superseded|revoked|annulled|terminated|discharged|released|satisfied|paid( off)?|repaid|former|gel(oe|ö|o)scht|geschlossen|erloschen|radi[eé]e?|cancelad[oa]|anulad[oa]";
-const endedValuePattern = new RegExp(`^(${endedWords})(?!\\p{L})`, "iu");
-const endedHeaderPattern = new RegExp(
-  `^(is |date |date of )?(${endedWords}|retire|discharge|release|satisfaction|cancellation|deactivated?)( on| date| dt| flag| am| year)?$`,
-);
-
-/** Pairs of a header's pattern and a test of whether a cell in that column means that the record has ended. */
-const endedTests: readonly (readonly [head: RegExp, hasEnded: (cell: string) => boolean])[] = [
-  [endedHeaderPattern, (cell) => !isNegativeAnswer(cell) && !/^9999/.test(cell)],
-  [/^(valid (to|until|thru)|end date|date ended|gultig bis)$/, isPast],
-  [/^(is )?(active|current|aktiv)( flag)?$/, isNegativeAnswer],
-  [
-    /^((parcel|record|title|rec|owner) ?)?status( code)?$/,
-    (cell) => endedValuePattern.test(cell) || /^[IRDHX]$/.test(cell),
-  ],
-  [/\b(state|stat|zustand|estado|statut|etat)\b|status/, (cell) => endedValuePattern.test(cell)],
-];
-
-function isPast(cell: string): boolean {
-  const day = parseDay(stripTimeOfDay(cell), "day-month-year") ?? parseDay(stripTimeOfDay(cell), "month-day-year");
-  return day !== undefined && Date.parse(day) < Date.now();
-}
-
-function createStateCheck(column: string): CellCheck | undefined {
-  const [, hasEnded] = endedTests.find(([headerPattern]) => headerPattern.test(headerWordsOf(column))) ?? [];
-  if (hasEnded === undefined) return undefined;
-  return (cell) => (hasEnded(cell) ? createEndedRefusal(column, cell) : undefined);
-}
-
-export function createEndedRefusal(column: string, cell: string): RowRefusalArgs {
-  return createRefusal("ended", column, ["ended", column, cell]);
 }
 
 const nonOwnerRolePattern =
@@ -140,7 +103,15 @@ function isSibling(column: string, source: ColumnSource | undefined): boolean {
 const lenderHeaderPattern =
   /^(mortgage(e|holder|company)?|lender|lienholder|creditor|chargee|glaeubiger(in)?|creancier|acreedor)(name)?1?$/;
 
+const dischargeHeaderPattern =
+  /^(is |date |date of )?(discharged?|released?|satisf(ied|action)|paid( off)?|repaid)( on| date| dt| flag| year)?$/;
+
 function createEntryCheck(column: string, { entry, entryHolder }: Mapping): CellCheck | undefined {
+  if (entry !== undefined && dischargeHeaderPattern.test(headerWordsOf(column)))
+    return (cell) =>
+      isNegativeAnswer(cell) || /^9999/.test(cell)
+        ? undefined
+        : createRefusal("ended", column, ["ended", column, cell]);
   if (entry === undefined && lenderHeaderPattern.test(normalizeHeader(column))) {
     const confirmPatch = { entry: { text: "mortgage" }, entryHolder: column };
     const refusal = createRefusal("lender", column, ["maybe-lender", column], confirmPatch);

@@ -35,6 +35,13 @@ export const reasonMessages = {
   struck: "its {0} is struck through; remove what has ended from the table, or else the line through it",
   ended: 'its "{0}" is "{1}", so the record or its entry may have ended; remove what has ended from the table',
   "not-in-force": 'its state "{0}" is not one of those in force: {1}',
+  "no-state-column": "it is not known which column has its status",
+  "no-end-date-column": "it is not known which column has its end date",
+  "unknown-state": 'it is not known what its status "{0}" means',
+  "not-imported": 'records with the status "{0}" are not imported, as you chose',
+  "not-an-end": "{0}. If the record has no end date, leave the cell empty",
+  "standing-not-read":
+    "No column is chosen for the status or for the end date. Check that none of these says that a record has ended: {0}.",
   "long-field": "its {0} is longer than {1} characters",
   "day-order": '"{0}" does not tell whether the day or the month comes first in {1}',
   "not-a-day": 'its {0} "{1}" is not a date; write it like 2008-11-10 or 10.11.2008',

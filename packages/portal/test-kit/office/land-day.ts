@@ -38,11 +38,13 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
   await desk.open(people.officer, "/registers/land/work");
   await follow(page, importing.title);
   await page.locator("input[type=file]").first().setInputFiles(testFile("owners.xlsx", owners));
+  await press(page, importing.answerTexts["no-state"]([]));
   await heading(page, importing.importable(2));
   await page
     .locator("input[type=file]")
     .nth(1)
     .setInputFiles(join(import.meta.dirname, "../../../intake/samples/shapefile.zip"));
+  await press(page, importing.answerTexts["no-state"]([]));
   await sees(page, "4711, 1.23 acres (4,994 m²)");
   await page.getByLabel(importing.parts.parcel, { exact: true }).selectOption("APN");
   await sees(page, "02-022-001, 1.23 acres (4,994 m²)");

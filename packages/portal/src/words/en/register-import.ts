@@ -17,10 +17,22 @@ const areaUnits = {
   ha: "Hectares",
 };
 
+const states: Readonly<Record<string, string>> = {
+  "in force": "In force",
+  "not imported": "Not in force: do not import",
+  stayed: "Stayed",
+  vacated: "Vacated",
+  ended: "Ended",
+  expired: "Expired",
+};
+
 const ask: Readonly<Record<MappingQuestion["code"], Say<string>>> = {
   names: (names) => `Who is meant by “${names}”?`,
   number: () => "Which column has the record’s number?",
   holder: () => "Which column names the owner?",
+  state: () => "Which column says whether a record is in force?",
+  "end-date": () => "Which column has the last day on which a record is in force?",
+  meaning: (text) => (text === "" ? "What does an empty status mean?" : `What does the status “${text}” mean?`),
   "further-holder": (column) => `Does ${column} name another owner?`,
   share: (column) => `Is ${column} an owner’s share?`,
   lender: (column) => `Does ${column} name a lender? Each loan needs a row of its own.`,
@@ -31,7 +43,7 @@ const ask: Readonly<Record<MappingQuestion["code"], Say<string>>> = {
   currency: (column) => `In which currency is ${column}? Others are listed under “Currency”.`,
   order: (column) => `Does the day or the month come first in ${column}?`,
   mark: (column) => `Which mark comes before the decimals in ${column}?`,
-  date: (column) => `Some cells of ${column} are not complete dates. Correct the table, or keep them as text?`,
+  date: (column) => `Some cells of ${column} are not complete dates. Correct the table, or choose how to read them.`,
 };
 
 const answer: Readonly<Record<MappingAnswer["code"], Say<readonly string[]>>> = {
@@ -41,6 +53,9 @@ const answer: Readonly<Record<MappingAnswer["code"], Say<readonly string[]>>> = 
   separator: ([mark]) => `In all rows: split at ${mark === "\n" ? "each line" : `“${mark}”`}`,
   column: ([column]) => `The column ${column}`,
   rows: () => "None: number the rows",
+  "no-state": () => "None: the table has no status",
+  "no-end-date": () => "None: these records do not expire",
+  meaning: ([state = ""]) => states[state] ?? state,
   yes: () => "Yes",
   ignore: () => "No",
   unit: ([unit]) => areaUnits[unit as keyof typeof areaUnits],
@@ -85,7 +100,7 @@ export const words = {
   inEveryRow: (text: string): string => `“${text}” in every row`,
   byRow: "The row’s number",
   rowPrefix: { label: "Text before each number", hint: "If several books begin at 1: B2-" },
-  inForce: { label: "Statuses that are in force", hint: "With commas between them: A, Active" },
+  states: states as typeof states,
   otherColumns: "Other columns",
   keepColumn: (column: string): string => `Keep ${column}`,
   holders: "Owners",
@@ -159,6 +174,8 @@ export const words = {
   importing: "Importing. Keep this page open.",
   interrupted: "The import stopped. Preview and import the same files again: no record is imported twice.",
   importable: (count: number): string => `${counted(count, "record")} can be imported`,
+  inForceCount: (inForce: number, others: number): string =>
+    `In force after the import: ${counted(inForce, "record")}. Not in force: ${counted(others, "record")}.`,
   imported: (count: number): string => `${counted(count, "record")} imported`,
   unchanged: (count: number): string => `In the register already: ${counted(count, "record")}.`,
   refused: (count: number): string => `${counted(count, "row")} rejected`,

@@ -38,6 +38,13 @@ export const reasons: ReasonMessages = {
   ended:
     "“{0}” dice “{1}”, así que la inscripción o su gravamen puede haber terminado; quite de la tabla lo que haya terminado",
   "not-in-force": "su estado “{0}” no es uno de los vigentes: {1}",
+  "no-state-column": "no se sabe qué columna tiene su estado",
+  "no-end-date-column": "no se sabe qué columna tiene su fecha de fin",
+  "unknown-state": "no se sabe qué significa su estado “{0}”",
+  "not-imported": "las inscripciones con el estado “{0}” no se importan, como usted eligió",
+  "not-an-end": "{0}. Si la inscripción no tiene fecha de fin, deje la celda vacía",
+  "standing-not-read":
+    "No se eligió una columna para el estado o para la fecha de fin. Compruebe que ninguna de estas diga que una inscripción ha terminado: {0}.",
   "long-field": "{0} tiene más de {1} caracteres",
   "day-order": "“{0}” no indica si en {1} va primero el día o el mes",
   "not-a-day": "en {0}, “{1}” no es una fecha; escríbala como 2008-11-10 o 10.11.2008",

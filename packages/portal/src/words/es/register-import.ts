@@ -17,6 +17,19 @@ const areaUnits = {
   ha: "Hectáreas",
 };
 
+const states: Readonly<Record<string, string>> = {
+  "in force": "Vigente",
+  "not imported": "No vigente: no importar",
+  stayed: "Suspendida",
+  vacated: "Anulada",
+  ended: "Terminada",
+  expired: "Vencida",
+  active: "Activa",
+  open: "Abierta",
+  registered: "Inscrita",
+  recorded: "Registrada",
+};
+
 const problems: Readonly<Record<string, string>> = {
   date: "no es un día del calendario; escríbalo como 2026-11-02",
   time: "no es una hora con su diferencia respecto a UTC; escríbala como 2026-11-02T14:05:00-08:00",
@@ -64,7 +77,7 @@ export const words: typeof en = {
   inEveryRow: (text) => `“${text}” en todas las filas`,
   byRow: "El número de fila",
   rowPrefix: { label: "Texto antes de cada número", hint: "Si varios libros empiezan por 1: L2-" },
-  inForce: { label: "Estados vigentes", hint: "Separados por comas: A, Activo" },
+  states,
   otherColumns: "Otras columnas",
   keepColumn: (column) => `Conservar ${column}`,
   holders: "Titulares",
@@ -132,6 +145,9 @@ export const words: typeof en = {
     names: (names) => `¿A quién se refiere “${names}”?`,
     number: () => "¿Qué columna tiene el número de la inscripción?",
     holder: () => "¿Qué columna nombra al titular?",
+    state: () => "¿Qué columna dice si una inscripción está vigente?",
+    "end-date": () => "¿Qué columna tiene el último día de vigencia?",
+    meaning: (text) => (text === "" ? "¿Qué significa un estado vacío?" : `¿Qué significa el estado “${text}”?`),
     "further-holder": (column) => `¿Nombra ${column} a otro titular?`,
     share: (column) => `¿Es ${column} la participación de un titular?`,
     lender: (column) => `¿Nombra ${column} a un acreedor? Cada préstamo necesita su propia fila.`,
@@ -142,8 +158,7 @@ export const words: typeof en = {
     currency: (column) => `¿En qué moneda está ${column}? Hay otras en “Moneda”.`,
     order: (column) => `¿Va primero el día o el mes en ${column}?`,
     mark: (column) => `¿Qué signo precede a los decimales en ${column}?`,
-    date: (column) =>
-      `Algunas celdas de ${column} no son una fecha completa. ¿Corrige la tabla o las conserva como texto?`,
+    date: (column) => `Algunas celdas de ${column} no son una fecha completa. Corrija la tabla o elija cómo leerlas.`,
   },
   answerTexts: {
     holders: (names) => `${counted(names.length, "titular", "titulares")}: ${names.join(" + ")}`,
@@ -152,6 +167,9 @@ export const words: typeof en = {
     separator: ([mark]) => `En todas las filas: separar en ${mark === "\n" ? "cada línea" : `“${mark}”`}`,
     column: ([column]) => `La columna ${column}`,
     rows: () => "Ninguna: numerar las filas",
+    "no-state": () => "Ninguna: la tabla no indica el estado",
+    "no-end-date": () => "Ninguna: estas inscripciones no vencen",
+    meaning: ([state = ""]) => states[state] ?? state,
     yes: () => "Sí",
     ignore: () => "No",
     unit: ([unit]) => areaUnits[unit as keyof typeof areaUnits],
@@ -170,6 +188,8 @@ export const words: typeof en = {
   interrupted:
     "La importación se detuvo. Repita la vista previa e importe los mismos archivos: nada se importa dos veces.",
   importable: (count) => `Se ${count === 1 ? "puede" : "pueden"} importar ${records(count)}`,
+  inForceCount: (inForce, others) =>
+    `Vigentes tras la importación: ${records(inForce)}. No vigentes: ${records(others)}.`,
   imported: (count) => counted(count, "inscripción importada", "inscripciones importadas"),
   unchanged: (count) => `Ya en el registro: ${records(count)}.`,
   refused: (count) => counted(count, "fila rechazada", "filas rechazadas"),

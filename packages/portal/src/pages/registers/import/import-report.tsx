@@ -81,7 +81,7 @@ export function SampleRecords({ words, records, register }: SampleRecordsProps):
   return (
     <section>
       <h2>{words.sample}</h2>
-      {records.map(({ rows, record: { number, holders, parcels = [], entries = [], fields = {} } }) => {
+      {records.map(({ rows, record: { number, state, holders, parcels = [], entries = [], fields = {} } }) => {
         const { outline, ...otherFields } = fields;
         return (
           <div key={number} class="import__record">
@@ -96,6 +96,7 @@ export function SampleRecords({ words, records, register }: SampleRecordsProps):
               <LabeledRows
                 rows={[
                   { label: words.rows, value: rows.join(", ") },
+                  state === undefined ? undefined : { label: parts.state, value: formatTerm(words.states, state) },
                   ...holders.map(({ name, key, share, joint }) => ({
                     label: parts.holder,
                     value: `${name ?? key}, ${share.join("/")}${joint === undefined ? "" : `, ${words.jointly}`}`,

@@ -30,6 +30,8 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   const couples = "Book entry,OWNER,Clerk\n1,MILLER JOHN A & MARY B,Jo\n2,ASH AL ET UX,Jo";
   await table.setInputFiles(testFile("couples.csv", new TextEncoder().encode(couples)));
   await answer(words.questionTexts.number(""), "The column Book entry");
+  const noStatus = (): Promise<void> => answer(words.questionTexts.state(""), words.answerTexts["no-state"]([]));
+  await noStatus();
   const couple = words.questionTexts.names("MILLER JOHN A & MARY B");
   await page.getByRole("group", { name: couple }).getByText("Row 2").waitFor();
   await look(page, "register-import-questions");
@@ -56,6 +58,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByRole("button", { name: `${words.addColumn}: ${words.parts.holder}` }).click();
   await choose(words.nthColumn(words.parts.holder, 2), "(column C)");
   await choose(words.parts.number, words.byRow);
+  await choose(words.parts.state, words.noColumn);
   await page.getByText("Di Fir, 1/1").waitFor();
   await choose(words.nthHolder(2), "(column D)");
   await choose(words.doubtfulNames.label, words.doubtfulNames.options["a holder in each cell"]);
@@ -88,12 +91,15 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   assert.doesNotMatch(await page.locator("main").innerText(), /--[a-z]/, "the page names no option of the command");
   await page.getByLabel(words.settings.headerRows.label).fill("3");
   await page.getByRole("button", { name: words.previewAgain }).click();
+  await noStatus();
   await heading(words.importable(5));
 
   await parcels.setInputFiles(sample("geopackage.zip"));
+  await noStatus();
   await heading(words.importable(4));
   await parcels.setInputFiles(sample("shapefile.zip"));
   await page.getByText("shapefile.zip, or").waitFor();
+  await noStatus();
   await heading(words.importable(4));
   await page.getByText('the file of parcels has no APN "02-022-009"').waitFor();
   await page.getByText("its outline overlaps that of 4713").waitFor();
@@ -155,4 +161,40 @@ test("a registrar previews and imports a county, and its parcels are on the inde
 
   const auditor = await openPage(t, `${server.url}/registers/land/import`, await sessionOf(server, "Al", "auditor"));
   await auditor?.getByRole("heading", { name: words.forbidden.heading }).waitFor();
+});
+
+test("a clerk says which columns have an order's status and last day, and sees how many will be in force", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const session = await sessionOf(server, "Rita", "registrar");
+  const page = await openPage(t, `${server.url}/registers/court-orders/import`, session);
+  assert.ok(page);
+  const orders = [
+    "number,Respondent,Ends,Outcome",
+    "1,Al Ash,03/14/2020,Active",
+    "2,Bo Elm,11/25/2090,Active",
+    "3,Cy Oak,05/16/2090,Dismissed",
+  ];
+  const file = testFile("orders.csv", new TextEncoder().encode(orders.join("\n")));
+  await page.locator("input[type=file]").first().setInputFiles(file);
+  const answer = (question: string, name: string): Promise<void> =>
+    page.getByRole("group", { name: question }).getByRole("button", { name, exact: true }).click();
+
+  await answer(words.questionTexts.state(""), "The column Outcome");
+  await answer(words.questionTexts["end-date"](""), "The column Ends");
+  await answer(words.questionTexts.meaning("Active"), "In force");
+  await answer(words.questionTexts.meaning("Dismissed"), "In force");
+  await page.getByText(words.inForceCount(2, 1)).waitFor();
+  await page.getByLabel(words.questionTexts.meaning("Dismissed")).selectOption("Ended");
+  await page.getByText(words.inForceCount(1, 2)).waitFor();
+  await look(page, "register-import-standing");
+
+  await page.getByRole("button", { name: words.submit(3) }).click();
+  await page.getByRole("heading", { name: words.imported(3) }).waitFor();
+  const notary = createRegisterClient({ url: server.url, token: server.token });
+  const records = await Promise.all(["1", "2", "3"].map((number) => notary.record("court-orders", number)));
+  assert.deepEqual(
+    records.map(({ state }) => state),
+    ["expired", "in force", "ended"],
+  );
 });

@@ -131,6 +131,9 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
       <div role="status">
         {mustChoose && <p>{words.mustChoose}</p>}
         {report && <h2>{isImporting ? words.imported(report.imported) : words.importable(report.imported)}</h2>}
+        {report?.inForce !== undefined && report.imported > 0 && (
+          <p>{words.inForceCount(report.inForce, report.imported - report.inForce)}</p>
+        )}
       </div>
       {request && report && (
         <>

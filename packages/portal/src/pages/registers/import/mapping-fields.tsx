@@ -34,12 +34,14 @@ type MappingFile = { readonly [part in MappingPart | "jointHolders"]?: MappingSo
   readonly empty?: Readonly<Record<string, readonly string[]>>;
   readonly positions?: ColumnPositions | undefined;
   readonly inForce?: readonly string[] | undefined;
+  readonly states?: Readonly<Record<string, string>> | undefined;
   readonly fields?: Readonly<Record<string, MappingSource | undefined>>;
 };
 
 type SourceFieldOptions = Pick<SourceFieldProps, "fixedSources" | "noneLabel" | "mayJoin" | "isDate">;
 
 const askUserSource = { text: "?" };
+const noSource = { text: "" };
 const joinable = { mayJoin: true };
 
 /** Whether a field only keeps a column, and means nothing to the register. */
@@ -141,10 +143,24 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
     const columns = columnsIn(source);
     return { number: text === "" || columns.length === 0 ? columns : [{ text }, ...columns] };
   };
-  const inForceText = mapping.inForce?.join(", ") ?? "";
-  const withInForce = (text: string): MappingFile => ({
-    inForce: text.trim() === "" ? undefined : text.split(",").map((item) => item.trim()),
-  });
+  // The state and the end date have an explicit "none", and no source until the user has chosen.
+  const renderStanding = (
+    id: string,
+    label: string,
+    source: MappingSource | undefined,
+    toPatch: (next: MappingSource) => MappingFile,
+  ): VNode =>
+    renderSource(
+      id,
+      label,
+      JSON.stringify(source) === JSON.stringify(askUserSource) ? undefined : (source ?? noSource),
+      (next) => toPatch(next ?? askUserSource),
+      {
+        noneLabel: words.notChosen,
+        fixedSources: [[noSource, words.noColumn]],
+      },
+    );
+  const { endField, meanings } = readResult.standing;
   const numberFields = (
     <>
       {renderSource(
@@ -164,20 +180,32 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
         value={prefix}
         onChange={(text) => updateMapping(withNumber(text, mapping.number))}
       />
-      {renderPart("state")}
-      {mapping.state && (
-        <CommitOnChangeField
-          key={inForceText}
-          id="in-force"
-          {...words.inForce}
-          value={inForceText}
-          onChange={(text) => updateMapping(withInForce(text))}
+      {renderStanding("state", words.parts.state, mapping.state, (state) => ({
+        state,
+        states: undefined,
+        inForce: undefined,
+      }))}
+      {Object.entries(mapping.states ?? {}).map(([text, meaning], index) => (
+        <ChoiceField
+          key={text}
+          id={`meaning-${index}`}
+          label={words.questionTexts.meaning(text)}
+          options={meanings.map((name) => [name, formatTerm(words.states, name)] as const)}
+          value={meaning}
+          onChange={(next) => updateMapping({ states: { ...mapping.states, [text]: next } })}
         />
-      )}
+      ))}
+      {endField &&
+        renderStanding(
+          `field-${endField}`,
+          formatTerm(words.terms.fields, endField),
+          mapping.fields?.[endField],
+          (next) => ({ fields: { [endField]: next } }),
+        )}
     </>
   );
   const ruleFields = readResult.fields
-    .filter((name) => !(readResult.hasHolders && ["name", "address", "outline"].includes(name)))
+    .filter((name) => name !== endField && !(readResult.hasHolders && ["name", "address", "outline"].includes(name)))
     .map((name) =>
       renderField(name, formatTerm(words.terms.fields, name), {
         ...joinable,
@@ -188,7 +216,16 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
   const setPositions = (positions: ColumnPositions | undefined): void =>
     mapping.positions && positions
       ? updateMapping({ positions })
-      : onChange(positions ? JSON.stringify({ number: [], positions }) : "");
+      : onChange(
+          positions
+            ? JSON.stringify({
+                number: [],
+                state: askUserSource,
+                fields: endField && { [endField]: askUserSource },
+                positions,
+              })
+            : "",
+        );
   const otherColumns = (
     <>
       <OtherColumns
@@ -324,7 +361,6 @@ function withPart(
   source: MappingSource | undefined,
   defaultEntry = "",
 ): MappingFile {
-  if (name === "state") return { state: source, inForce: undefined };
   // Another area column has another unit. The user is asked for it, unless the heading or the outlines show it.
   if (name === "area") return { area: source, areaUnit: source && askUserSource };
   // Without a currency, whole amounts would be read as cents.

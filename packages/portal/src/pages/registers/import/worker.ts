@@ -1,10 +1,10 @@
 /** Reads an office's files and sends their records. It runs in a worker, since a county's records take a minute. */
 import { AttestryError, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
-import { parseRules } from "@attestry/core/register";
 import {
   acceptedRecordsOf,
   chooseMapping,
+  fetchPlanOptions,
   type GatheredRecord,
   type ImportOutcome,
   type ImportWarning,
@@ -13,10 +13,10 @@ import {
   type PlaceholderChoice,
   parseMapping,
   planImport,
-  planOptionsOf,
   type Reason,
   readFiles,
   type SqliteDatabase,
+  type StandingTerms,
   sampleOf,
   sendRecords,
   type Table,
@@ -73,6 +73,7 @@ export type ImportMessage =
       /** The fields that the rules name, and those of them that are dates. */
       readonly fields: readonly string[];
       readonly dateFields: readonly string[];
+      readonly standing: StandingTerms;
       /** Whether the file is text, which may have fixed widths. */
       readonly isText: boolean;
       readonly placeholders: readonly PlaceholderChoice[];
@@ -110,8 +111,7 @@ async function runImport({ register, session, table, parcels, settings, dryRun }
     Object.entries(settings).flatMap(([name, value]) => (value.trim() === "" ? [] : [[name, value.trim()]])),
   );
   const client = createRegisterClient({ url: location.origin, fetch: fetchAs(session), timeout: 120_000 });
-  const rules = parseRules((await client.rules(register)).text);
-  const { hasHolders, expected, fields } = planOptionsOf(rules);
+  const { rules, hasHolders, expected, fields, standing } = await fetchPlanOptions(client, register);
   const suppliedMapping = mappingText === undefined ? undefined : parseMapping(mappingText, "The mapping");
   const bytes = await readFileBytes(table);
   const parsedFiles = await readFiles(bytes, {
@@ -121,7 +121,7 @@ async function runImport({ register, session, table, parcels, settings, dryRun }
     parcels: parcels && (await readFileBytes(parcels)),
     openDatabase,
   });
-  const { mapping } = chooseMapping(parsedFiles.table, suppliedMapping, hasHolders, fields);
+  const { mapping } = chooseMapping(parsedFiles.table, suppliedMapping, hasHolders, fields, standing);
   const { columns, header, sheets } = parsedFiles.table;
   if (sheets && sheets.names.length > 1) post({ type: "choices", choices: { sheet: sheets.names }, mustChoose: false });
   post({
@@ -133,6 +133,7 @@ async function runImport({ register, session, table, parcels, settings, dryRun }
     isRegisterExport: mapping.isOwn === true,
     hasHolders,
     fields,
+    standing,
     dateFields: fields.filter((name) => (rules.fields[name]?.type ?? name.split("-")[0]) === "date"),
     isText: parsedFiles.table.separator !== undefined || mapping.positions !== undefined,
     placeholders: listPlaceholderChoices(parsedFiles.table, mapping),
@@ -141,6 +142,7 @@ async function runImport({ register, session, table, parcels, settings, dryRun }
   const planning = await planImport(parsedFiles, mapping, {
     hasHolders,
     expected,
+    standing,
     crs,
     decimal: decimal === "," || decimal === "." ? decimal : undefined,
   });
