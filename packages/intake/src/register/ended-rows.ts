@@ -6,8 +6,9 @@ import type { Row } from "../table/split-rows.ts";
 import { headerWordsOf } from "./column-units.ts";
 import type { Mapping } from "./mapping.ts";
 import { holderSourcesOf, joinCellsAt, mappedPositionsOf, positionsOf } from "./row-cells.ts";
-import { findForeignColumns, type StandingTerms } from "./standing.ts";
+import type { StandingTerms } from "./standing.ts";
 import { createRefusal, type RowRefusalArgs } from "./unmapped-columns.ts";
+import { createEndedStateFinder } from "./unstated-standing.ts";
 
 const voidWords =
   "cancell?ed|void(ed)?|deleted|revoked|annulled|superseded|closed|merged|struck (off|out)|not (used|issued)|unused|spoil(ed|t)|gel(oe|ö)scht|annul[eé]e?|anulad[oa]|cancelad[oa]";
@@ -15,8 +16,6 @@ const voidWords =
 const voidStatement = `((entry|title|record|number|no\\.) )?(${voidWords})($| ?[-–:;.()]| (in|into|on|by|with|see)\\b| \\d)`;
 const voidRemarkPattern = new RegExp(`^\\W*${voidStatement}`, "i");
 const voidNamePattern = new RegExp(`(^\\W*|\\(| [-–] )${voidStatement}|^see (\\w+\\.? )?\\S*\\d`, "i");
-const endedStatePattern = /^(dismissed|vacated|expired|terminated|suspended|stayed|retired|inactive|historic(al)?)$/i;
-const endedCellPattern = new RegExp(`${voidRemarkPattern.source}|${endedStatePattern.source}`, "i");
 const paidPattern =
   /\b(paid( off| in full|$| \d)|repaid|discharged|released|satisfied|redeemed|cancell?ed|void|gel(oe|ö)scht|getilgt)\b/i;
 const remarkHeaderPattern = /\b(remarks?|notes?|comments?|memo|observations?|observaciones|bemerkung(en)?)\b/;
@@ -32,9 +31,6 @@ export function createEndedCheck(
   const remarkPositions = table.columns.flatMap((column, position) =>
     remarkHeaderPattern.test(headerWordsOf(column)) ? position : [],
   );
-  // A mapping of an earlier version may not say where the state is, so any foreign column may have it.
-  const foreignPositions =
-    terms && mapping.state === undefined ? positionsOf(table, findForeignColumns(table, mapping, terms)) : [];
   const createCellFinder = (positions: readonly number[], pattern: RegExp) => {
     const checkedPositions = positions.filter((position) => !ignoredPositions.includes(position));
     return (cells: readonly string[]) =>
@@ -46,7 +42,7 @@ export function createEndedCheck(
   ];
   const findVoidName = createCellFinder(positionsOf(table, ...nameSources), voidNamePattern);
   const findVoidRemark = createCellFinder(remarkPositions, voidRemarkPattern);
-  const findEndedState = createCellFinder(foreignPositions, endedCellPattern);
+  const findEndedState = createEndedStateFinder(table, mapping, terms);
   const findPaidEntry = createCellFinder(
     [...lenderPositions, ...positionsOf(table, mapping.text), ...remarkPositions],
     paidPattern,

@@ -21,7 +21,8 @@ import { defaultMapping, headerOf, type Mapping, mappedColumnsOf } from "./mappi
 import type { DecimalMark } from "./parse-number.ts";
 import { findDefaultMapping, proposeMapping, type RuleFields } from "./propose-mapping.ts";
 import { createNumberReader } from "./row-reader.ts";
-import { findStandingNotes, type StandingTerms, standingTermsOf, withStanding } from "./standing.ts";
+import { type StandingTerms, standingTermsOf, withStanding } from "./standing.ts";
+import { findStandingNotes } from "./unstated-standing.ts";
 
 export interface ImportFileOptions extends Omit<TableFileOptions, "wanted"> {
   readonly mapping?: Mapping | undefined;

@@ -78,3 +78,17 @@ test("a mapping of version 0.6.0 keeps working, but warns, and asks about a row 
   assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"]);
   assert.match(notes.join(), /has ended: Clerk, Outcome\./);
 });
+
+test("a mapping of version 0.6.0 still holds back a row whose flag, code or date says that it has ended", async () => {
+  const mapping = { number: "APN", holder: "OWNER", share: { text: "1" } };
+  for (const [header, live, ended] of [
+    ["STATUS", "Active", "RETIRED"],
+    ["Parcel Status", "A", "I"],
+    ["ACTIVE", "Y", "N"],
+    ["Discharged", "", "2019-01-01"],
+    ["Valid To", "9999-12-31", "2019-01-01"],
+  ]) {
+    const { records, refused } = await plan(`APN,OWNER,${header}\n1,Al,${live}\n2,Bo,${ended}`, { ...land, mapping });
+    assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"], header);
+  }
+});

@@ -2,7 +2,6 @@
 import { expiredState, otherImportedStates, type Profile } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import { isSameName, type Table } from "../table/read-table.ts";
-import type { Reason } from "../words/reason.ts";
 import {
   type CellReader,
   type ColumnSource,
@@ -93,13 +92,6 @@ export function findStandingRefusal(
   if (isUnanswered(mapping.state)) return ask("state", (state) => ({ state }));
   if (isUnanswered(mapping.fields?.[endField])) return ask("end-date", (end) => ({ fields: { [endField]: end } }));
   return undefined;
-}
-
-/** Mappings of earlier versions may be silent about the state and the end date. They keep working, with a warning. */
-export function findStandingNotes(table: Table, mapping: Mapping, terms: StandingTerms): Reason[] {
-  const isSilent = mapping.state === undefined || (terms.endField && mapping.fields?.[terms.endField] === undefined);
-  const columns = isSilent && !mapping.isOwn ? findForeignColumns(table, mapping, terms) : [];
-  return columns.length === 0 ? [] : [["standing-not-read", columns.join(", ")]];
 }
 
 /** Returns a function that reads a row's state for the notary. It is empty for the state that imports usually get. */
