@@ -266,17 +266,10 @@ async function evaluateWithNotary(
   return { approvals: [...approvals, await approveAsNotary(context, application)], decision: decisionWithNotary };
 }
 
-function toLedgerRequest(
-  context: ReadContext,
-  rules: Rules,
-  { number, step, bytes, approvals }: RegisterApplication,
-): LedgerStepRequest {
+function toLedgerRequest(context: ReadContext, rules: Rules, application: RegisterApplication): LedgerStepRequest {
+  const { number, step, bytes, approvals } = application;
   const buildInput = (now: number): Promise<DecisionInput> =>
-    createEvaluator({ ...context, now: () => now }, rules).buildDecisionInput(
-      step,
-      toApprovalInput({ approvals }),
-      true,
-    );
+    createEvaluator({ ...context, now: () => now }, rules).buildDecisionInput(step, toApprovalInput(application), true);
   return { applicationNumber: number, step, bytes, approvals: approvals.map(readApproval), buildInput };
 }
 

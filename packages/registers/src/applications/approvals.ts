@@ -2,23 +2,28 @@ import { decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { liftsOf, partyOf, type RegisterParty, readApproval, type WrittenApproval } from "@attestry/core/register";
 import { createBoundedCache } from "@attestry/platform/internal/system";
 import type { StoredApplication } from "../store/register-store.ts";
+import { isPending } from "../store/state/application-state.ts";
 
 /** Approvals as input to the engine: who signed, and which blocking entries they waive for the step. */
 export interface ApprovalInput {
   readonly approvals: readonly RegisterParty[];
   readonly lifts?: ReadonlyMap<RegisterParty, readonly string[]> | undefined;
-  /** Who signed before the application was overtaken. They keep it in the queue, but their approvals do not count. */
+  /** Who signed before the application was overtaken. Their approvals no longer count. */
   readonly formerSigners?: readonly RegisterParty[];
+  /** Whether the application has entered the queue. It then stays there, even without any approval that counts. */
+  readonly isQueued?: boolean;
 }
 
 type SignedApplication = Pick<StoredApplication, "approvals" | "notes">;
 
-export function toApprovalInput(application: SignedApplication): ApprovalInput {
+export function toApprovalInput(application: SignedApplication & Pick<StoredApplication, "state">): ApprovalInput {
   const { approvals } = application;
+  const formerSigners = formerSignersOf(application);
   const isLifting = approvals.some(({ lifts }) => lifts !== undefined);
   return {
     approvals: signersOf(approvals),
-    formerSigners: formerSignersOf(application),
+    formerSigners,
+    isQueued: isPending(application) || formerSigners.length > 0,
     ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }),
   };
 }

@@ -1,4 +1,4 @@
-// Two sales of one title: one succeeds and the other is refused, even if the notary is interrupted.
+// Two sales of one title: one succeeds and the other becomes impossible, even if the notary is interrupted.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -29,7 +29,7 @@ test("when the last approvals of two sales arrive at the same moment, the earlie
   await Promise.allSettled([approve(sales[1], officer), approve(sales[0], officer)]);
   assert.equal((await anybody.record("land", "1")).holders[0]?.party, first.party);
   const told = await anybody.application("land", sales[1].application);
-  assert.deepEqual([told.state, /make it again/.test(told.message)], ["refused", true]);
+  assert.deepEqual([told.state, told.reason], ["waiting", "IMPOSSIBLE"]);
 });
 
 test("a buyer who signs alone does not keep the owner from selling to somebody else", async (t) => {
@@ -107,7 +107,7 @@ for (const heard of [false, true]) {
       ({ application, type }) => `${application} ${type}`,
     );
     assert.equal(news.filter((one) => one === `${sale.application} registered`).length, 1);
-    assert.equal((await again.getApplication("land", other.application, publicViewer)).state, "refused");
+    assert.equal((await again.getApplication("land", other.application, publicViewer)).reason, "IMPOSSIBLE");
     const { entries } = await notary.find({ subject: recordSubject("land", "1"), limit: 10 });
     assert.equal(entries.length, 3, "its step is in the log once");
     await again.close();

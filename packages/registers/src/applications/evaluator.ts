@@ -189,13 +189,13 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   };
 
   const evaluate: Evaluator["evaluate"] = async (step, signed) => {
-    const { approvals, formerSigners = [] } = signed;
+    const { approvals, formerSigners = [], isQueued } = signed;
     if (await mayExamine(step, [...approvals, ...formerSigners]))
-      return decideInput(await buildInput(step, signed), formerSigners.length > 0);
+      return decideInput(await buildInput(step, signed), isQueued);
     return decideUnexamined({ rules: await actingRulesOf(rulesOf(step)), step, approvals, now: now() });
   };
 
-  const decideInput = async (fullInput: DecisionInput, wasOvertaken = false): Promise<Decision> => {
+  const decideInput = async (fullInput: DecisionInput, isQueued = false): Promise<Decision> => {
     const input = withoutInterestedOfficials(fullInput);
     const decision = decide(input);
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
@@ -205,7 +205,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     }
     if (decision.decision === "register" && (await dependsOnOneOfficial({ reader, ruleBook }, input)))
       return decideWaitForSecondOfficial(input);
-    const mayWait = isUnsigned(decision) && (wasOvertaken || hasStanding(fullInput));
+    const mayWait = isUnsigned(decision) && (isQueued || hasStanding(fullInput));
     return explainInterest(fullInput, (mayWait && decideWaitForOthers(input)) || decision);
   };
 

@@ -8,7 +8,18 @@
 
 import type { ApplicationState } from "@attestry/core/client";
 import { isExpunged, neededRolesOf, orderSteps } from "@attestry/core/internal/register";
-import { type Decision, deadline, encodeStep, type Rules, recordsOf, type Step, waits } from "@attestry/core/register";
+import {
+  changeHash,
+  type Decision,
+  deadline,
+  encodeStep,
+  type RefusalReason,
+  type Rules,
+  recordsOf,
+  refusals,
+  type Step,
+  waits,
+} from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { isMadeBeforeSeal } from "../records/audience/sealed-original.ts";
 import type { OvertakenNote } from "../store/register-store.ts";
@@ -18,6 +29,8 @@ import { addCommitment } from "./add-commitment.ts";
 import { allSignersOf, signersOf, toApprovalInput } from "./approvals.ts";
 import { createEvaluator, type Evaluator, isUnsigned } from "./evaluator.ts";
 import { isSignedByKnownParty } from "./stranger-applications.ts";
+
+type Refusal = Extract<Decision, { decision: "refuse" }>;
 
 /** The signers of a rewritten step have at least this many working days to approve it again. */
 const minReapprovalDays = 5;
@@ -33,7 +46,7 @@ export async function reviseIfOvertaken(
   application: RegisterApplication,
   decision: Decision,
 ): Promise<RegisterApplication | undefined> {
-  if (!isObstacle(decision) || !(await mayStayInQueue(context, rules, application))) return undefined;
+  if (!isObstacle(decision) || !(await mayStayInQueue(context, rules, application, decision))) return undefined;
 
   const { step, approvals, notes = [] } = application;
   const cause = decision.reason === "RULES" ? "rules" : "record";
@@ -58,34 +71,55 @@ export async function keepInQueue(
   decision: Decision,
 ): Promise<Decision> {
   if (decision.decision !== "refuse" || decision.reason === "LAPSED") return decision;
+  if (!toApprovalInput(application).isQueued) return decision;
+  if (!(await mayStayInQueue(context, rules, application, decision)))
+    return isUnsigned(decision) ? refusal("STATE") : decision;
 
-  const { step } = application;
+  const { step, approvals } = application;
   const overtakenAt = overtakenNotesOf(application).at(-1)?.time;
-  const until = deadline(overtakenAt ?? context.now(), rules.days, rules.holidays);
-  const isKept = isUnsigned(decision)
-    ? overtakenAt !== undefined
-    : isPending(application) && (await mayStayInQueue(context, rules, application));
-  if (!isKept) return decision;
-  if (context.now() - context.unconfirmedSeconds() > until)
-    return { decision: "refuse", reason: "LAPSED", message: "It could not be registered before its deadline." };
+  const until = deadline(
+    overtakenAt ?? (isUnsigned(decision) ? step.at.time : context.now()),
+    rules.days,
+    rules.holidays,
+  );
+  if (context.now() - context.unconfirmedSeconds() > until) return refusal("LAPSED");
 
-  if (isUnsigned(decision)) {
-    const missing = [{ as: "applicant", party: step.applicant }];
-    return { decision: "wait", reason: "APPROVALS", message: "Still to approve: applicant.", missing, until };
+  const offices = neededRolesOf(rules, step.name).flatMap((as) =>
+    as !== "keeper" && as in rules.officials ? { as } : [],
+  );
+  if (!isUnsigned(decision)) {
+    const message = `${waits.IMPOSSIBLE} ${refusals[decision.reason]}`;
+    return { decision: "wait", reason: "IMPOSSIBLE", message, missing: offices, until };
   }
-  const offices = neededRolesOf(rules, step.name).filter((role) => role !== "keeper" && role in rules.officials);
-  const message = `${waits.IMPOSSIBLE} ${decision.message}`;
-  return { decision: "wait", reason: "IMPOSSIBLE", message, missing: offices.map((as) => ({ as })), until };
+
+  // The step is on a record that its signers may not see, so only the rule says who must approve.
+  const applicant = signersOf(approvals).includes(step.applicant) ? [] : [{ as: "applicant", party: step.applicant }];
+  return {
+    decision: "wait",
+    reason: "APPROVALS",
+    message: waits.APPROVALS,
+    missing: [...applicant, ...offices],
+    until,
+  };
 }
 
+const refusal = (reason: RefusalReason): Refusal => ({ decision: "refuse", reason, message: refusals[reason] });
+
 /** Whether the rules refuse the step itself, whoever approves it and whenever they do. */
-function isObstacle(decision: Decision): decision is Extract<Decision, { decision: "refuse" }> {
+function isObstacle(decision: Decision): decision is Refusal {
   return decision.decision === "refuse" && decision.reason !== "LAPSED" && !isUnsigned(decision);
 }
 
-async function mayStayInQueue(context: ReadContext, rules: Rules, application: RegisterApplication): Promise<boolean> {
+async function mayStayInQueue(
+  context: ReadContext,
+  rules: Rules,
+  application: RegisterApplication,
+  decision: Refusal,
+): Promise<boolean> {
   const { register, step } = application;
   if (!isPending(application) && !(await isSignedByKnownParty(context, application))) return false;
+  const isAboutRecords = decision.reason !== "RULES" && !isUnsigned(decision);
+  if (isAboutRecords && !(await wasExamined(context, rules, application))) return false;
 
   // A step that only the notary signs has nobody to review it, and the notary proposes closing an order when that is due.
   const isUnreviewed = neededRolesOf(rules, step.name).join() === "keeper";
@@ -100,6 +134,17 @@ async function mayStayInQueue(context: ReadContext, rules: Rules, application: R
   return !records.some((record) => isExpunged(rules, record)) && !(await isMadeBeforeSeal(context, application));
 }
 
+/**
+ * Whether the step had been checked against its records before this request, or its applicant may see them. A stranger's
+ * claim about a hidden record is first checked when an official signs. If it fails then, nothing has overtaken it.
+ */
+async function wasExamined(context: ReadContext, rules: Rules, application: RegisterApplication): Promise<boolean> {
+  const { register, number, step } = application;
+  const stored = await context.reader.readApplication(register, number);
+  const applicant = allSignersOf(application).filter((party) => party === step.applicant);
+  return createEvaluator(context, rules).mayExamine(step, [...applicant, ...(stored ? allSignersOf(stored) : [])]);
+}
+
 /** The same change, for the current rules and the current versions of its records. */
 async function rewriteStep(
   context: ReadContext,
@@ -111,7 +156,7 @@ async function rewriteStep(
   const draft = { ...signedStep, rules: rules.hash, at: arrivalAfterRewriting(context, rules, signedStep) };
 
   // Signers who may not see a record must not learn its version.
-  const canSeeRecords = await evaluator.mayExamine(draft, allSignersOf(application));
+  const canSeeRecords = await wasExamined(context, rules, application);
   const step = canSeeRecords ? await withCurrentVersions(evaluator, draft) : draft;
 
   return (await addCommitment(context, evaluator, { rules, step, canSeeRecords })).step;
@@ -134,6 +179,15 @@ async function withCurrentVersions({ readRecord }: Evaluator, step: Step): Promi
       : item,
   );
   return { ...step, change: await Promise.all(change), version: await currentVersion(step.record, step.version) };
+}
+
+/** Whether the steps differ at most in what a rewriting changes. */
+export function isSameRequest(first: Step, second: Step): boolean {
+  const requestOf = ({ record, name, applicant, instruments, change }: Step): string => {
+    const unversioned = change.map((item) => (item.verb === "close" ? { ...item, version: undefined } : item));
+    return JSON.stringify([record, name, applicant, instruments, changeHash(unversioned)]);
+  };
+  return requestOf(first) === requestOf(second);
 }
 
 function overtakenNotesOf({ notes = [] }: RegisterApplication): OvertakenNote[] {

@@ -86,28 +86,24 @@ test("of a sale and a freeze, the one that was complete first takes effect", asy
     assert.equal((await awaitStep("2")).holders[0]?.party, buyer.party);
     await eventually(
       () => client.application("land", lateFreeze.application),
-      ({ state }) => state === "refused",
+      ({ reapproval }) => reapproval !== undefined,
     );
     const { applications } = await clientOf(restarted, judge).readOrder("land", "2");
     assert.deepEqual(
       applications.map(({ application, state }) => [application, state]),
-      [[lateFreeze.application, "refused"]],
+      [[lateFreeze.application, "waiting"]],
     );
     assert.match(lateFreeze.message, new RegExp(`Application ${earlySale.application} on the same record`));
     const mail = await eventually(
-      async () => smtp.received.find(({ body }) => body.includes("The application was refused")),
+      async () => smtp.received.find(({ body }) => body.includes("Something has changed")),
       (found) => found !== undefined,
     );
     assert.match(mail?.body ?? "", new RegExp(`Application ${lateFreeze.application} on record 2`));
   });
 
-  await t.test("the refusal is no longer listed once another application has carried the order out", async () => {
-    const { hash: rules } = await client.rules("land");
-    const about = { register: "land", rules, record: "2", version: 3, applicant: judge.party, name: "freeze" };
-    const change: Change[] = [{ verb: "add", kind: "freeze" }];
-    const step = encodeStep({ ...about, change, instruments: ["1".repeat(64)], at: { number: 0, time: 0 } });
-    const lodged = await client.apply("land", step, []);
-    await client.approve("land", lodged.application, await judge.sign(hashOf(lodged)));
+  await t.test("the freeze is carried out once the judge approves it again", async () => {
+    const renewed = await client.application("land", lateFreeze.application);
+    await client.approve("land", renewed.application, await judge.sign(hashOf(renewed)));
     await eventually(
       () => client.record("land", "2"),
       ({ version }) => version === 4,

@@ -8,6 +8,7 @@ import { createRegisterClient, createRegisterDataClient, type RegisterClient } f
 import { credentialContentType } from "@attestry/core/credential";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { recordSubject } from "@attestry/core/register";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
 import { localLedger } from "../../../notary/src/notary/anchoring/evm/local-ledger.ts";
 import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
@@ -21,8 +22,8 @@ import { awaitLedger, moveTitle } from "../../test-kit/register-sale.ts";
 
 const publicUrl = "https://titles.example.gov";
 
-async function awaitVersion(client: RegisterClient, version: number): Promise<void> {
-  while ((await client.record("land", "4711")).version < version) await setTimeout(50);
+async function awaitVersion(client: RegisterClient, version: number, record = "4711"): Promise<void> {
+  while ((await client.record("land", record)).version < version) await setTimeout(50);
 }
 
 /**
@@ -52,10 +53,15 @@ test("a successor log never reports a former owner as the current one", { timeou
   }
 
   const [seller, buyer, last] = [phone(publicUrl), createPerson(), createPerson()];
-  const { server, registrar, officer, ownTitle, apply, approve } = await startRegister(t, { data, ...onChain() });
+  const { server, registrar, officer, senior, ownTitle, apply, approve } = await startRegister(t, {
+    data,
+    ...onChain(),
+  });
   await awaitLedger(server.url);
   await ownTitle("4711", seller).catch(() => {}); // the ledger may take longer than the request waits
   await awaitVersion(registrar, 2);
+  await ownTitle("12", buyer).catch(() => {});
+  await awaitVersion(registrar, 2, "12");
   const extract = encodeHex(sha256((await registrar.extract("land", "4711")).pdf));
   await backUp({ data, location });
   const change = [{ verb: "move", from: { party: seller.party }, to: { party: buyer.party }, share: [1, 1] }] as const;
@@ -64,6 +70,21 @@ test("a successor log never reports a former owner as the current one", { timeou
   await approve(pending, officer);
   await awaitVersion(registrar, 3);
   assert.equal((await moveTitle(registrar, "transfer", buyer.party, last, buyer, officer)).state, "registered");
+  // A lien is pending at the third backup. It is rewritten and registered after a sale that overtakes it.
+  const sale = [{ verb: "move", from: { party: buyer.party }, to: { party: last.party }, share: [1, 1] }] as const;
+  const overtaking = await apply({ record: "12", name: "transfer", change: sale }, buyer, last);
+  const lien = [{ verb: "add", kind: "lien", party: seller.party }] as const;
+  const overtaken = await apply({ record: "12", name: "file-lien", change: lien }, seller, officer, senior);
+  await backUp({ data, location });
+  await approve(overtaking, officer);
+  await awaitVersion(registrar, 3, "12");
+  const rewritten = await eventually(
+    () => registrar.application("land", overtaken.application),
+    ({ reapproval }) => reapproval !== undefined,
+  );
+  await approve(rewritten, seller, officer, senior);
+  await awaitVersion(registrar, 4, "12");
+
   const absent = { register: "land", record: "9999" };
   const question = {
     ...absent,
@@ -86,6 +107,12 @@ test("a successor log never reports a former owner as the current one", { timeou
       assert.deepEqual(server.notary.state.mismatches.list(), []);
     },
   );
+
+  await t.test("the successor recovers a lien that was rewritten after the backup", async (own) => {
+    const { server, client } = await start(own, await succeed(own, 3));
+    await awaitVersion(client, 4, "12");
+    assert.deepEqual(server.notary.state.mismatches.list(), []);
+  });
 
   await t.test("the sales are recovered although other steps were registered first", async (own) => {
     const copy = await succeed(own, 2, "late");

@@ -20,6 +20,7 @@ import type { Logger } from "pino";
 import { advanceApplication } from "../applications/advance-application.ts";
 import { toApprovalInput } from "../applications/approvals.ts";
 import { createEvaluator } from "../applications/evaluator.ts";
+import { isSameRequest } from "../applications/overtaken.ts";
 import { clearLedgerMismatch, reportLedgerMismatch } from "../records/ledger-check.ts";
 import { createApplication, type RegisterApplication, stepHashOf } from "../store/state/application-state.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
@@ -88,22 +89,25 @@ async function recoverStep(
   ledgerApplication: RegisterApplication,
   lastNumber: number,
 ): Promise<string | undefined> {
-  const { register, number, step, approvals } = ledgerApplication;
+  const { register, number, step, bytes, approvals } = ledgerApplication;
   const localApplication = await writeLock.reader.readApplication(register, number);
   const isSkipped = (await writeLock.gaps.list(register)).some(({ applications }) => isInRange(applications, number));
-  if (
-    localApplication === undefined
-      ? number <= lastNumber && !isSkipped
-      : stepHashOf(localApplication) !== stepHashOf(ledgerApplication)
-  )
+  if (localApplication === undefined ? number <= lastNumber && !isSkipped : !isSameRequest(localApplication.step, step))
     return "Its number is used here.";
   if (localApplication?.state === "refused") return "Its application was refused here.";
-  if (localApplication?.state === "submitted") await advanceApplication(writeLock, localApplication);
-  if (localApplication?.state === "submitted" || localApplication?.state === "registered") return undefined;
+
+  // The ledger may have the step as it was rewritten after the backup.
+  const isSameStep = localApplication !== undefined && stepHashOf(localApplication) === stepHashOf(ledgerApplication);
+  if (localApplication?.state === "registered") return isSameStep ? undefined : "Its number is used here.";
+  if (localApplication?.state === "submitted" && isSameStep) {
+    await advanceApplication(writeLock, localApplication);
+    return undefined;
+  }
+
   const { rules } = writeLock.ruleBook.current(register);
   await checkApprovals(stepHashOf(ledgerApplication), approvals.map(readApproval), rules.page);
   const decision = decide(
-    await createEvaluator(writeLock, rules).buildDecisionInput(step, toApprovalInput({ approvals }), true),
+    await createEvaluator(writeLock, rules).buildDecisionInput(step, toApprovalInput(ledgerApplication), true),
   );
   if (decision.decision !== "register") return decision.message;
   const nextRecord = ledgerRecord(rules, decision.record);
@@ -112,7 +116,7 @@ async function recoverStep(
   const status = { state: "submitted", code: "ALLOWED", message: "The ledger has taken the step." } as const;
   await advanceApplication(
     writeLock,
-    await writeLock.putApplication({ ...(localApplication ?? ledgerApplication), approvals }, status),
+    await writeLock.putApplication({ ...(localApplication ?? ledgerApplication), step, bytes, approvals }, status),
   );
   return undefined;
 }

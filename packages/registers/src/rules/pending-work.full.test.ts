@@ -51,6 +51,7 @@ test("a start on another port, with a new key of the notary, keeps pending appli
   const { pdf, proof } = await client.extract("land", "4711");
   assert.equal((await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) })).verdict, "verified");
 
+  await client.refuse("land", second.application, "The title was sold.");
   await server.close();
   const [later, again] = await restart({});
   assert.deepEqual(later.warnings, []);

@@ -193,7 +193,7 @@ const stepReasonCodes: ReadonlySet<string> = new Set<ReasonCode>([
   ...(["APPROVALS", "NOTICE", "OBJECTION"] as const),
 ]);
 
-const recordReasonCodes: ReadonlySet<string> = new Set<ReasonCode>(["EARLIER", "RESERVED", "RESTRICTED"]);
+const recordReasonCodes: ReadonlySet<string> = new Set<ReasonCode>(["EARLIER", "RESERVED", "RESTRICTED", "IMPOSSIBLE"]);
 
 /** @param fullState The application's full description. */
 export function toVisibleApplication(fullState: ApplicationState, relation: ViewerRelation): ApplicationState {

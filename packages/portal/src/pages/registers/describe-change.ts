@@ -5,9 +5,9 @@ import { formatAmount } from "@attestry/core/internal/amount";
 import { isNotableChange } from "@attestry/core/internal/day-book";
 import { localeOf } from "@attestry/core/internal/format";
 import { hasCounter } from "@attestry/core/internal/register";
-import { formatIsoDate } from "../../../parts/time.tsx";
-import type { RegisterWords } from "../display-context.ts";
-import { formatFieldValue, formatTerm } from "../terms.ts";
+import { formatIsoDate } from "../../parts/time.tsx";
+import type { RegisterWords } from "./display-context.ts";
+import { formatFieldValue, formatTerm } from "./terms.ts";
 
 type HistoryWords = Pick<RegisterWords, "terms" | "history">;
 

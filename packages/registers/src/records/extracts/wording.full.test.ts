@@ -8,7 +8,7 @@ import { countyAt, createPeople, opening, populate } from "../../../test-kit/cou
 
 const skip = spawnSync("pdftotext", ["-v"]).error !== undefined && "needs pdftotext: apt-get install poppler-utils";
 
-test("a declared birth is not in force, and only a public register's extract lists pending steps", {
+test("a declared birth is not in force, and only a public register's extract names pending steps", {
   skip,
 }, async (t) => {
   const server = await startTestServer(t);
@@ -24,7 +24,7 @@ test("a declared birth is not in force, and only a public register's extract lis
   await assert.rejects(data.credential("births", "B7"), { code: "POLICY_FORBIDDEN" });
 
   await county.apply({ about: ["births", "B1", "correct-identity"], set: { sex: "female" } }, people.clerk);
-  assert.match(await textOf("births", "B1"), /^(?!.*(Pending|Correction of date)).*In force/);
+  assert.match(await textOf("births", "B1"), /^(?!.*Correction of date).*In force.*Pending Change: application/);
   const loan = { verb: "add", kind: "mortgage", party: people.buyer.party } as const;
   const { application } = await county.apply({ about: ["land", "1", "charge"], change: [loan] }, people.owner);
   assert.match(

@@ -10,15 +10,15 @@ export type ApplicationPhase = StoredApplication["state"];
 
 /**
  * The states that may follow each state. An undecided application is evaluated again on every change, so it can
- * return to an earlier state, as when the only officer who signed it leaves the office.
+ * go back to waiting, as when the ledger takes another step first.
  */
 const transitions: Readonly<Record<ApplicationPhase, readonly ApplicationPhase[]>> = {
   /** No party that the step concerns has signed. The application blocks nothing, and is deleted after a day. */
   received: ["received", "waiting", "submitted", "registered", "refused"],
   /** The application has its priority, and waits for approvals, a deadline, another application or the log. */
-  waiting: ["received", "waiting", "submitted", "registered", "refused"],
+  waiting: ["waiting", "submitted", "registered", "refused"],
   /** The rules allow the step, and it is on its way to the register's ledger, which may already have accepted it. */
-  submitted: ["received", "waiting", "submitted", "registered", "refused"],
+  submitted: ["waiting", "submitted", "registered", "refused"],
   registered: [],
   refused: [],
 };

@@ -3,9 +3,9 @@
 import type { VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
+import { describeStepChanges } from "../describe-change.ts";
 import type { ApplicationWords } from "../display-context.ts";
 import { Notice } from "../notice.tsx";
-import { describeStepChanges } from "../record/describe-change.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { formatTerm } from "../terms.ts";
 import type { ApplicationData } from "./load-application.ts";

@@ -7,10 +7,10 @@ import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { profileOf } from "../../../profiles.ts";
 import { useShell } from "../../../shell.ts";
+import { describeStepChanges } from "../describe-change.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { formatTerm } from "../terms.ts";
-import { describeStepChanges } from "./describe-change.ts";
 import { shownNameOf } from "./feed-origin.tsx";
 import { RecordLinks } from "./record-links.tsx";
 

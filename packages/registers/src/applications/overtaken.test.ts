@@ -1,0 +1,131 @@
+// Registering one change leaves the record's other applications in the queue.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { encodeHex, sha256 } from "@attestry/core";
+import type { ApplicationState } from "@attestry/core/client";
+import type { Change } from "@attestry/core/register";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { paper } from "../../test-kit/counter.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
+import { openCourt } from "../../test-kit/court.ts";
+import { answer, clientOf, hashOf, type Person } from "../../test-kit/register.ts";
+
+const sale = (from: Person, to: Person): Change[] => [
+  { verb: "move", from: { party: from.party }, to: { party: to.party }, share: [1, 1] },
+];
+const lien = ({ party }: Person): Change[] => [{ verb: "add", kind: "lien", party, amount: 100, currency: "USD" }];
+
+test("applications that overlap", async (t) => {
+  const server = await startTestServer(t);
+  const [county, people] = [countyAt(server), createPeople()];
+  const { admin, anybody, apply } = county;
+  const { owner, buyer, lender, stranger, officer, senior, clerk, judge, mother } = people;
+  await populate(county, people);
+  const read = (register: string, { application }: ApplicationState) => admin.application(register, application);
+  async function approve(register: string, lodged: ApplicationState, ...signers: Person[]) {
+    for (const { sign } of signers)
+      await anybody.approve(register, lodged.application, await sign(hashOf(await read(register, lodged))));
+    return read(register, lodged);
+  }
+
+  await t.test("two liens behind a sale are approved again, and keep their order", async () => {
+    const selling = await apply({ about: ["land", "1", "transfer"], change: sale(owner, buyer) }, owner, buyer);
+    const rival = await apply({ about: ["land", "1", "transfer"], change: sale(owner, stranger) }, owner, stranger);
+    const first = await apply({ about: ["land", "1", "file-lien"], change: lien(lender) }, lender, officer, senior);
+    const second = await apply({ about: ["land", "1", "file-lien"], change: lien(mother) }, mother, officer, senior);
+    const { affects = [] } = await read("land", selling);
+    assert.deepEqual(
+      affects.map(({ application }) => application),
+      [rival, first, second].map(({ application }) => application),
+    );
+
+    await approve("land", selling, officer);
+    const overtaken = await read("land", first);
+    assert.deepEqual(
+      [overtaken.state, overtaken.lodgedAt, overtaken.reapproval?.signedVersion, overtaken.missing?.length],
+      ["waiting", first.lodgedAt, 1, 3],
+    );
+    await assert.rejects(anybody.approve("land", first.application, await officer.sign(hashOf(first))), {
+      message: /Read the application again/,
+    });
+
+    assert.equal((await approve("land", second, mother, officer, senior)).reason, "EARLIER");
+    assert.equal((await approve("land", first, lender, officer, senior)).state, "registered");
+    assert.equal((await approve("land", second, mother, officer, senior)).state, "registered");
+    const { entries } = await admin.record("land", "1");
+    assert.deepEqual(
+      entries.map(({ party, rank }) => [party, rank]),
+      [
+        [lender.party, 1],
+        [mother.party, 2],
+      ],
+    );
+
+    // The second sale held up neither lien. It is in the officer's list until the officer refuses it.
+    const { applications } = await anybody.applications("land", { party: officer.party });
+    assert.deepEqual(
+      applications.map(({ application, reason }) => [application, reason]),
+      [[rival.application, "IMPOSSIBLE"]],
+    );
+    const { reason, approval } = await answer(officer, "refusal", hashOf(rival), "The title was sold.");
+    assert.equal((await anybody.refuse("land", rival.application, reason, approval)).state, "refused");
+  });
+
+  await t.test("service and a request to seal outlast an extension, with their values and documents", async () => {
+    const register = "court-orders";
+    const court = await openCourt(server, { judge, clerk });
+    await court.enter("7", { "last-day": "2090-01-01" });
+    const motion = await paper("motion to seal");
+    const extension = await apply({ about: [register, "7", "extend"], set: { "last-day": "2091-01-01" } }, clerk);
+    const servedOn = new Date().toISOString().slice(0, 10);
+    const service = await apply(
+      { about: [register, "7", "serve"], change: [{ verb: "add", kind: "service" }], set: { "served-on": servedOn } },
+      clerk,
+    );
+    const sealing = await apply(
+      {
+        about: [register, "7", "seal-record"],
+        change: [{ verb: "add", kind: "seal" }],
+        instrument: encodeHex(sha256(motion)),
+      },
+      clerk,
+    );
+    await clientOf(server, clerk).addDocument(register, sealing.application, motion, "motion.pdf");
+
+    await approve(register, extension, judge);
+    assert.equal((await read(register, service)).values?.[0]?.value, servedOn);
+    assert.equal((await approve(register, sealing, clerk, judge)).state, "registered");
+    assert.equal((await clientOf(server, judge).documents(register, sealing.application)).length, 1);
+    await assert.rejects(anybody.application(register, service.application), { code: "NOT_FOUND" });
+    assert.equal((await approve(register, service, clerk)).state, "registered");
+  });
+
+  await t.test("a correction of the original record does not outlast an adoption", async () => {
+    const { entries } = await admin.record("births", "B1");
+    const ended = entries.map(({ id }): Change => ({ verb: "end", entry: id }));
+    const adoption = await apply(
+      { about: ["births", "B1", "adopt"], change: ended, set: { name: "New" } },
+      judge,
+      senior,
+    );
+    const correction = await apply({ about: ["births", "B1", "correct"], set: { name: "Original" } }, mother);
+    assert.equal(correction.state, "waiting");
+
+    await anybody.approve("births", adoption.application, await officer.sign(hashOf(adoption)));
+    await assert.rejects(anybody.approve("births", correction.application, await mother.sign(hashOf(correction))), {
+      code: /CONFLICT_EXISTS|NOT_FOUND/,
+    });
+    assert.deepEqual((await admin.record("births", "B1")).applications, []);
+  });
+
+  await t.test("an officer's signature as the buyer is not the officer's approval", async () => {
+    await admin.importRecords("land", { records: [{ number: "2", holders: [{ key: owner.party, share: [1, 1] }] }] });
+    const purchase = await apply({ about: ["land", "2", "transfer"], change: sale(owner, officer) }, owner, officer);
+    assert.deepEqual([purchase.state, purchase.reason], ["waiting", "OWN_INTEREST"]);
+  });
+
+  await server.close();
+  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+});
