@@ -89,6 +89,6 @@ test("a mapping of version 0.6.0 still holds back a row whose flag, code or date
     ["Valid To", "9999-12-31", "2019-01-01"],
   ]) {
     const { records, refused } = await plan(`APN,OWNER,${header}\n1,Al,${live}\n2,Bo,${ended}`, { ...land, mapping });
-    assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"], header);
+    assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"], `${header}`);
   }
 });
