@@ -31,6 +31,7 @@ test("an order is not closed early, is made permanent, loses a mistaken service,
     "case-number=1",
     "petitioner=Ann",
     "judge=Ruiz",
+    "entered-on=2020-01-02",
     "last-day=2990-01-01",
   );
   const early = await apply("clerk", "expire");

@@ -79,7 +79,7 @@ export async function findBrokenComparisons(
   );
   const values = await readOperands(context, rules, comparedStep, comparisons.flatMap(operandsOf));
   const { isRecordHidden, isFromOfficial, suppliedValues } = comparedStep;
-  const recordRefusals =
+  const recordRefusals: Refusal[] =
     isRecordHidden && !isFromOfficial
       ? []
       : [
@@ -88,8 +88,14 @@ export async function findBrokenComparisons(
         ];
   const broken = comparisons.filter((comparison) => isBroken(comparison, values, context.timeZone));
   return {
-    refusals: [...broken.filter(({ otherwise }) => otherwise === "refuse"), ...recordRefusals],
-    questions: broken.filter(({ otherwise }) => otherwise === "ask"),
+    refusals: [
+      ...broken.filter(({ otherwise }) => otherwise === "refuse"),
+      ...recordRefusals.filter(({ isQuestion }) => !isQuestion),
+    ],
+    questions: [
+      ...broken.filter(({ otherwise }) => otherwise === "ask"),
+      ...recordRefusals.filter(({ isQuestion }) => isQuestion),
+    ],
   };
 }
 

@@ -81,6 +81,8 @@ export type ReadScanHash = (record: RecordState) => Promise<Hash | undefined>;
 export interface Refusal {
   readonly name: string;
   readonly text: LocalizedText;
+  /** An official may approve the step all the same, with an answer that is recorded. */
+  readonly isQuestion?: boolean;
 }
 
 export interface DocumentLookup {

@@ -40,6 +40,18 @@ const cases: readonly (readonly [step: string, Partial<OrderStepFacts>, OrderSli
   ["withdraw-service", { before: { "served-on": "—" } }, "no-service"],
   ["withdraw-service", { before: { "served-on": today } }, "kept-service-day"],
   ["withdraw-service", { before: { "served-on": today }, set: { "served-on": "—" } }],
+  ["serve", { before: { "entered-on": today }, set: { "served-on": today } }],
+  ["serve", { before: { "entered-on": today }, set: { "served-on": yesterday } }, "service-before-order"],
+  ["serve", { before: { "entered-on": yesterday }, set: { "served-on": yesterday }, registeredOn: today }],
+  ["serve", { set: { "served-on": yesterday }, registeredOn: today }, "service-before-registration"],
+  ["serve", { set: { "served-on": today }, registeredOn: today }],
+  ["serve", { set: { "served-on": yesterday } }],
+  ["vary", { before: { "served-on": yesterday }, set: { "entered-on": today } }],
+  [
+    "withdraw-service",
+    { before: { "entered-on": today, "served-on": today }, set: { "served-on": yesterday } },
+    "service-before-order",
+  ],
 ];
 
 for (const [name, facts, slip] of cases)

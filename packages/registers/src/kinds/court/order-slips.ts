@@ -1,11 +1,10 @@
 /**
- * Refuses the steps that would end or shorten a court's order by mistake. The values are encrypted and the day is the
+ * Refuses the steps that would end, shorten or misdate a court's order. The values are encrypted and the day is the
  * agency's, so neither a rule file nor a ledger can say this. It therefore also holds under rules of earlier versions.
  */
 import {
   isExpiredOn,
   isExtension,
-  type LocalizedText,
   orderSteps,
   profileLabelOf,
   servedOnField,
@@ -15,6 +14,7 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, type Rules, type Step, valuesIn } from "@attestry/core/register";
+import type { Refusal } from "../../model/register-kind.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 
 /** An order's fields by their names, as they are stored. One whose value is erased is empty. */
@@ -30,6 +30,8 @@ export interface OrderStepFacts {
   readonly hasServiceEntry: boolean;
   /** Whether a judge entered it with the step that asks for a last day. Without one, it is then permanent on purpose. */
   readonly wasEntered?: boolean;
+  /** The day on which the register got the order. An import has none. */
+  readonly registeredOn?: string | undefined;
 }
 
 export type OrderSlip =
@@ -39,9 +41,12 @@ export type OrderSlip =
   | "satisfied-protection"
   | "satisfied-without-type"
   | "expired-reinstatement"
+  | "service-before-order"
+  | "service-before-registration"
   | "no-service"
   | "kept-service-day";
 
+const orderDayField = "entered-on";
 const protectiveTypes: readonly (string | undefined)[] = ["protective order", "temporary protective order"];
 
 /** Gives the label of a step in the text's language. */
@@ -83,6 +88,18 @@ const slipTexts: Record<OrderSlip, Record<"en" | "es", (label: StepLabel) => str
     en: () => "The order’s last day has passed, so it would not be in force. Give it a new last day, or none.",
     es: () => "El último día de la orden ya pasó, así que no estaría vigente. Indique un nuevo último día, o ninguno.",
   },
+  "service-before-order": {
+    en: (label) =>
+      `The date of service is before the date of the order. If the order’s date is wrong, a judge can change it with “${label("correct-slip")}”.`,
+    es: (label) =>
+      `La fecha de la notificación es anterior a la de la orden. Si la fecha de la orden está mal, un juez puede cambiarla con “${label("correct-slip")}”.`,
+  },
+  "service-before-registration": {
+    en: () =>
+      "The date of service is before the day on which this order was registered, and the order has no date on record. Check the date of service, and say when the order was made.",
+    es: () =>
+      "La fecha de la notificación es anterior al día en que se registró esta orden, y no consta la fecha de la orden. Compruebe la fecha de la notificación e indique cuándo se dictó la orden.",
+  },
   "no-service": {
     en: () => "No service is on record.",
     es: () => "No consta ninguna notificación.",
@@ -93,6 +110,16 @@ const slipTexts: Record<OrderSlip, Record<"en" | "es", (label: StepLabel) => str
       "Quite la fecha de la notificación (served-on), o indique la de una notificación anterior que sea válida.",
   },
 };
+
+/** An order without a date may be an old one that was entered late, so an early service of it is only questioned. */
+function findServiceSlip({ before, set, registeredOn }: OrderStepFacts): OrderSlip | undefined {
+  const servedOn = unlessRemoved(set[servedOnField]);
+  if (!servedOn) return undefined;
+
+  const orderDay = unlessRemoved(set[orderDayField] ?? before[orderDayField]);
+  if (orderDay) return servedOn < orderDay ? "service-before-order" : undefined;
+  return registeredOn !== undefined && servedOn < registeredOn ? "service-before-registration" : undefined;
+}
 
 export function findOrderSlip(rules: Rules, facts: OrderStepFacts): OrderSlip | undefined {
   const { name, today, before, set, hasServiceEntry, wasEntered } = facts;
@@ -115,9 +142,9 @@ export function findOrderSlip(rules: Rules, facts: OrderStepFacts): OrderSlip | 
     const earliestDay = before[expires] === undefined && !wasEntered ? today : lastDay;
     return earliestDay === undefined || nextLastDay < earliestDay ? "backward-extension" : undefined;
   }
-  if (!withdrawsService(steps[name])) return undefined;
+  if (!withdrawsService(steps[name])) return findServiceSlip(facts);
   if (unlessRemoved(before[servedOnField]) === undefined) return hasServiceEntry ? undefined : "no-service";
-  return set[servedOnField] === undefined ? "kept-service-day" : undefined;
+  return set[servedOnField] === undefined ? "kept-service-day" : findServiceSlip(facts);
 }
 
 /** @param suppliedValues the step's values by their hashes, if its application is not stored yet */
@@ -126,36 +153,40 @@ export async function findOrderRefusals(
   rules: Rules,
   step: Step,
   suppliedValues?: ReadonlyMap<Hash, string>,
-): Promise<{ readonly name: OrderSlip; readonly text: LocalizedText }[]> {
+): Promise<Refusal[]> {
   const { register, name, change, at } = step;
   const record = await context.reader.readRecord(register, step.record);
   // The rules themselves refuse a step in the wrong state, and say so.
-  if (record === undefined || !rules.steps[name]?.from.includes(record.state)) return [];
+  if (!rules.steps[name]?.from.includes(record?.state ?? "none")) return [];
   const isCompared = (field: { readonly name: string }): boolean =>
-    [rules.expires, servedOnField, "order-type"].includes(field.name);
-  const [oldFields, newFields] = [record.fields.filter(isCompared), valuesIn(change).filter(isCompared)];
+    [rules.expires, servedOnField, orderDayField, "order-type"].includes(field.name);
+  const [oldFields, newFields] = [record?.fields.filter(isCompared) ?? [], valuesIn(change).filter(isCompared)];
   const findOpening = await (await context.loadSecrets()).decryptAll(
     [...oldFields, ...newFields].map(({ digest }) => digest).filter((digest) => !suppliedValues?.has(digest)),
     suppliedValues === undefined ? { register, number: at.number } : undefined,
-    [record],
+    record === undefined ? [] : [record],
   );
   const valuesOf = (fields: typeof oldFields): FieldValues =>
     Object.fromEntries(
       fields.map((field) => [field.name, suppliedValues?.get(field.digest) ?? findOpening(field.digest)?.value ?? ""]),
     );
-  const [opening] = isExtension(rules, rules.steps[name]) ? await context.reader.readSteps(register, step.record) : [];
+  const [opening] = record && newFields.length > 0 ? await context.reader.readSteps(register, step.record) : [];
+  // Where the agency has not said where it is, orders expire by UTC.
+  const dayOf = (time: number): string => formatLocalDay(time, context.timeZone ?? "UTC");
   const slip = findOrderSlip(rules, {
     name,
-    // Where the agency has not said where it is, orders expire by UTC.
-    today: formatLocalDay(context.now(), context.timeZone ?? "UTC"),
+    today: dayOf(context.now()),
     before: valuesOf(oldFields),
     set: valuesOf(newFields),
-    hasServiceEntry: record.entries.some(({ kind }) => kind === serviceKind),
+    hasServiceEntry: record?.entries.some(({ kind }) => kind === serviceKind) ?? false,
     wasEntered: opening?.parsedStep.name === "enter",
+    registeredOn: opening === undefined || opening.isImported ? undefined : dayOf(opening.parsedStep.at.time),
   });
   if (slip === undefined) return [];
   const profile = await context.profiles.readParsed(register);
   const textIn = (language: "en" | "es"): string =>
     slipTexts[slip][language]((stepName) => profileLabelOf(profile, "steps", stepName, language));
-  return [{ name: slip, text: { en: textIn("en"), es: textIn("es") } }];
+  return [
+    { name: slip, text: { en: textIn("en"), es: textIn("es") }, isQuestion: slip === "service-before-registration" },
+  ];
 }

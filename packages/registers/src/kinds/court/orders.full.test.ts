@@ -49,7 +49,7 @@ test("a court's orders", async (t) => {
   });
 
   await t.test("a protective order is served, expires by the office's clock, and is extended and amended", async () => {
-    const original = await court.enter("PO-1", { "last-day": "2026-03-01" });
+    const original = await court.enter("PO-1", { "entered-on": "2026-02-27", "last-day": "2026-03-01" });
     const copy = await court.issueCopy("PO-1");
     const standing = (): Promise<Standing> => standingOf(server, original, copy);
     const lastDay = "2026-03-01";
@@ -76,7 +76,10 @@ test("a court's orders", async (t) => {
     const changes = { extendedOn: "2026-03-02", amendedOn: "2026-03-02" };
     assert.deepEqual(await standing(), { ...inForce, order: { ...extended, ...changes } });
     const { behindSteps } = await judgeAsOfficer(server, codeAddressOf(copy));
-    const printed = Object.entries(caption).map(([name, value]) => ({ name, value }));
+    const printed = Object.entries({ ...caption, "entered-on": "2026-02-27" }).map(([name, value]) => ({
+      name,
+      value,
+    }));
     assert.deepEqual(behindSteps?.[0]?.caption, printed, "an earlier paper does not learn of a further person");
 
     const stay = await court.take("PO-1", "stay", add("stay"));

@@ -1,7 +1,7 @@
 // An order does not end by a slip, and a judge can undo what has ended it.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { encodeBase64, encodeHex, sha256 } from "@attestry/core";
+import { type AttestryError, encodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { appoint, type Change } from "@attestry/core/register";
 import { startTestServer } from "../../../../server/test-kit/notary.ts";
 import { textOf } from "../../../test-kit/counter.ts";
@@ -24,6 +24,24 @@ async function startCourt(t: TestContext) {
   await county.admin.proposeRules(register, appoint(released, officials));
   return { server, clock, ...county, court: await openCourt(server, people) };
 }
+
+test("service is not dated before its order, also under the rules of 0.5.0", async (t) => {
+  const { admin, anybody, court } = await startCourt(t);
+  const serve = (number: string, day: string) =>
+    court.take(number, "serve", { ...add("service"), set: { "served-on": day } }, court.clerk);
+
+  await court.enter("OLD", { "entered-on": "2025-06-10" });
+  await assert.rejects(serve("OLD", "2025-06-09"), /date of service is before the date of the order/);
+  await serve("OLD", "2025-06-10");
+  await assert.rejects(court.enter("NEW", { "entered-on": "2026-03-01", "served-on": "2025-03-01" }), /is before/);
+
+  await court.enter("UNDATED");
+  const { code, data } = (await serve("UNDATED", "2025-03-01").catch((error: unknown) => error)) as AttestryError;
+  assert.equal(code, "POLICY_QUESTION");
+  const number = Number(data["application"]);
+  const approval = await court.clerk.sign(hashOf(await admin.application(register, number)));
+  assert.equal((await anybody.approve(register, number, approval, "The order is from 2025.")).state, "registered");
+});
 
 test("slips in a court's register", async (t) => {
   const { server, clock, admin, anybody, apply, court } = await startCourt(t);
