@@ -48,6 +48,7 @@ import {
   type IssueExtractOptions,
   issueExtract,
 } from "./records/extracts/issue-extract.ts";
+import { isCurrentCertificate } from "./records/lasting-papers.ts";
 import { findRegisterStaleReason } from "./records/ledger-staleness.ts";
 import { listLostNumbers } from "./records/lost-numbers.ts";
 import { describeRecovery } from "./records/recovery/read-recoveries.ts";
@@ -295,6 +296,8 @@ export function createRegisters(
         return {
           ...(await viewerView.showExtractStatus(record, version, entryIndex)),
           ...(entryIndex !== undefined && { entryIndex }),
+          ...(entryIndex !== undefined &&
+            (await isCurrentCertificate(context, record, entryIndex)) && { isCertificate: true }),
         };
       }
       throw new AttestryError(

@@ -2692,6 +2692,8 @@ export interface VersionStatus {
   }[];
   /** The entry of the extract with those signed facts, if there is one */
   readonly entryIndex?: number;
+  /** That entry is a certificate that has not been replaced. Only a record in force gets one */
+  readonly isCertificate?: boolean;
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
 }

@@ -56,6 +56,7 @@ export {
   statesTerms,
   withdrawsService,
 } from "./order-rules.ts";
+export { parsePaper } from "./paper-facts.ts";
 export {
   type Bill,
   type BillLine,

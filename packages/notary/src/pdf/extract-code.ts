@@ -2,9 +2,10 @@
  * The content of an extract's QR code: the address of its page, and after the "#" its main facts
  * (docs/format/paper.md).
  */
+import { encodeHex } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { parseGeometry } from "@attestry/core/internal/outline";
-import { counterDataFields, type Profile } from "@attestry/core/internal/register";
+import { counterDataFields, type Profile, parsePaper } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { CertificateLanguage } from "./localization.ts";
 
@@ -22,6 +23,14 @@ export function buildExtractLink(
 ): string {
   const query = new URLSearchParams({ version: String(version), ...(language !== "en" && { lang: language }) });
   return `${base}/registers/${encodeURIComponent(register)}/extracts/${encodeURIComponent(number)}?${query}`;
+}
+
+/**
+ * The address that a certificate prints. Nobody types signed facts, so it has the first bytes of their hash instead. They
+ * tell this certificate from a guessed record number.
+ */
+export function buildPrintedLink(link: string, fragment: string | undefined): string {
+  return fragment === undefined ? link : `${link}&code=${encodeHex(parsePaper(fragment).digest.subarray(0, 6))}`;
 }
 
 /** How many bytes the QR code has left after `link` and its "#". */

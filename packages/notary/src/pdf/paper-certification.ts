@@ -28,8 +28,10 @@ export interface PaperCertification extends TimeStyle {
   readonly officer?: PaperOfficer | undefined;
   /** Whole seconds of Unix time. */
   readonly issuedAt: number;
-  /** The address that checks the paper. The QR code alone has the `fragment`. */
-  readonly code: { readonly link: string; readonly fragment?: string | undefined } | undefined;
+  /** The address that checks the paper. The QR code alone has the `fragment`, and the text may have a `printedLink`. */
+  readonly code:
+    | { readonly link: string; readonly fragment?: string | undefined; readonly printedLink?: string }
+    | undefined;
 }
 
 type QrModules = readonly (readonly boolean[])[];
@@ -70,7 +72,8 @@ export function layOutCertification(
   ].flatMap(({ text, ...style }) => (text === undefined ? [] : { text, ...style }));
   const heightOf = (text: string, size: number): number =>
     doc.font("regular").fontSize(size).heightOfString(text, textOptions);
-  const linkHeight = code === undefined ? 0 : heightOf(code.link, 8);
+  const link = code?.printedLink ?? code?.link ?? "";
+  const linkHeight = code === undefined ? 0 : heightOf(link, 8);
   const textHeight = paragraphs.reduce((sum, { text, size }) => sum + heightOf(text, size) + gap / 2, linkHeight);
   return {
     height: gap + Math.max(textHeight, qrSide),
@@ -85,7 +88,7 @@ export function layOutCertification(
       }
       if (code === undefined || qr === undefined) return;
       addTrace(doc, code.link);
-      drawLink(doc, root, { link: code.link, alt: messages.linkAlt(code.link), width: textOptions.width });
+      drawLink(doc, root, { link, alt: messages.linkAlt(link), width: textOptions.width });
       const x = pageSize.left + contentWidth - qrSide;
       drawTagged(root, "Figure", () => drawQr(doc, qr, x, top, qrSide / qr.length), { alt: messages.qrAlt(code.link) });
     },

@@ -4,7 +4,7 @@ import { formatDay } from "@attestry/core/internal/format";
 import { choiceLabel, deceasedKind, isMarkKind, localize, profileLabelOf } from "@attestry/core/internal/register";
 import { isDay, type Rules } from "@attestry/core/register";
 import type { ExtractOptions } from "./extract.ts";
-import { buildExtractLink, sortPrintedFields } from "./extract-code.ts";
+import { buildExtractLink, buildPrintedLink, sortPrintedFields } from "./extract-code.ts";
 import { formatIfDate } from "./localization.ts";
 import { createPaper, type Paper, withTranslation } from "./paper.ts";
 import type { PaperNotice } from "./paper-heading.ts";
@@ -52,6 +52,7 @@ function describeCertificate(options: RecordCertificateOptions): Paper {
   const layout = new Map(Object.entries(profile.certificates)).get(options.kind);
   const registerTitle = localize(profile.title, language) ?? options.title;
   const isRegisterNamed = layout?.title !== undefined || options.agency === undefined;
+  const link = buildExtractLink(base, record, language);
   const notes = [
     ...(registeredOn === undefined ? [] : [messages.registered(formatValue(options, "", registeredOn))]),
     registeredAt === undefined ? messages.takenOver : messages.registered(formatDay(registeredAt, options)),
@@ -71,7 +72,7 @@ function describeCertificate(options: RecordCertificateOptions): Paper {
     ...certificationOf("certificate", { ...options, number: record.number }),
     officer: certifier && { act: "signed", name: nameWithTitle(options, certifier), signedAt: certifier.approvedAt },
     issuedAt: options.now,
-    code: { link: buildExtractLink(base, record, language), fragment },
+    code: { link, fragment, printedLink: buildPrintedLink(link, fragment) },
   };
 }
 

@@ -67,16 +67,32 @@ export async function findLastingPapers(context: ReadContext, after: RecordState
   const lasting: number[] = [];
   let followsCertificatePages = false;
   for (const { entry } of papers) {
-    const { contentType, extract } = (await issuer.notaryState.log.readEntry(entry)).statement;
-    const isCredential = contentType === credentialContentType;
-    // A certificate has two entries in a row. Unlike an extract's, the first lacks the claim `extract`.
-    const isCertificatePages: boolean = !isCredential && extract === undefined;
-    const isCertificate = isCertificatePages || (!isCredential && followsCertificatePages);
-    followsCertificatePages = isCertificatePages;
+    const { statement } = await issuer.notaryState.log.readEntry(entry);
+    const isCredential = statement.contentType === credentialContentType;
+    const isCertificate = isCertificatePages(statement) || (!isCredential && followsCertificatePages);
+    followsCertificatePages = isCertificatePages(statement);
     if (isCredential ? unchanged.credential && entry < endedSince : isCertificate && unchanged.certificate)
       lasting.push(entry);
   }
   return lasting;
+}
+
+/** Whether the entry is the second of a certificate that no step has replaced. */
+export async function isCurrentCertificate(
+  { reader, issuer }: ReadContext,
+  { register, number }: RecordState,
+  entryIndex: number,
+): Promise<boolean> {
+  const papers = (await reader.readItem("extracts", register, number)) ?? [];
+  const previous = papers[papers.findIndex(({ entry }) => entry === entryIndex) - 1];
+  return (
+    previous !== undefined && isCertificatePages((await issuer.notaryState.log.readEntry(previous.entry)).statement)
+  );
+}
+
+/** A certificate has two entries in a row. Unlike an extract's, the first lacks the claim `extract`. */
+function isCertificatePages({ contentType, extract }: { contentType?: unknown; extract?: unknown }): boolean {
+  return contentType !== credentialContentType && extract === undefined;
 }
 
 /** Where the log has the oldest of the entries that the step ends. A credential from after that has it as a claim. */

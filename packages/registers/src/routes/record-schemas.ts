@@ -96,7 +96,13 @@ export const versionParams = Type.Object(
   strict,
 );
 export const versionQuery = Type.Object({
-  paper: Type.Optional({ ...hashSchema, description: "SHA-256 of the signed facts in an extract's QR code" }),
+  paper: Type.Optional(
+    Type.String({
+      pattern: "^([0-9a-f]{12}|[0-9a-f]{64})$",
+      description:
+        "SHA-256 of the signed facts in an extract's QR code, or the `code` in a certificate's printed address",
+    }),
+  ),
 });
 export const versionStatusSchema = defineResource(
   "VersionStatus",
@@ -108,6 +114,9 @@ export const versionStatusSchema = defineResource(
       ...uintSchema,
       description: "The entry of the extract with those signed facts, if there is one",
     }),
+    isCertificate: optionalFlag(
+      "That entry is a certificate that has not been replaced. Only a record in force gets one",
+    ),
     behind: behindSchema,
   },
 );

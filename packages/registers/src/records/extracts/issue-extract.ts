@@ -158,7 +158,7 @@ export async function findExtractByHash(
 
 /**
  * Returns the log entry of this notary's newest extract of that version of the record, if there is one.
- * @param factsHash only the extract whose QR code has signed facts with this SHA-256
+ * @param factsHash only the extract whose QR code has signed facts with this SHA-256, or with these first six bytes of it
  */
 export async function findExtractOfVersion(
   { issuer }: ReadContext,
@@ -170,7 +170,11 @@ export async function findExtractOfVersion(
     await issuer.notaryState.listEventIndexes(extractKind, recordSubject(register, number))
   ).reverse()) {
     const { extract, also = [] } = (await issuer.notaryState.log.readEntry(index)).statement;
-    if (extract?.version === version && (factsSubject === undefined || also.includes(factsSubject))) return index;
+    if (
+      extract?.version === version &&
+      (factsSubject === undefined || also.some((subject) => subject.startsWith(factsSubject)))
+    )
+      return index;
   }
   return undefined;
 }

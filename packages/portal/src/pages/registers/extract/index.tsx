@@ -50,18 +50,22 @@ async function loadExtractStatus(
   number: string,
   version: number,
   hasFacts: boolean,
+  code: string | undefined,
 ): Promise<ExtractPageData> {
   const rules = await fetchRules(register);
   if (!Number.isSafeInteger(version) || version < 1) return { status: undefined, rules };
   try {
     const record = isPublicRegister(rules) ? await registers.record(register, number) : undefined;
-    const status = await registers.versionStatus(register, number, version);
-    const standing = hasFacts
-      ? undefined
-      : standingOfVersion(status.standing, {
-          ...(await registers.standing(register, number)),
-          ...(rules.kind === "recorder" && { isInstrument: true }),
-        });
+    const status = await registers.versionStatus(register, number, version, code);
+    if (hasFacts) return { status, record, rules };
+
+    // A hidden record does not say that it is in force, but a current certificate of it does.
+    const { isClosed, ...answer } = await registers.standing(register, number);
+    const standing = standingOfVersion(status.standing, {
+      ...answer,
+      ...(isClosed && !status.isCertificate && { isClosed }),
+      ...(rules.kind === "recorder" && { isInstrument: true }),
+    });
     return { status, standing, record, rules };
   } catch (error) {
     if (isAttestryError(error) && error.code === "NOT_FOUND" && !isLostNumberError(error))
@@ -135,13 +139,18 @@ export function Page({ words: extractWords, route }: PageProps<Words>): VNode {
 function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly fragment: string }): VNode {
   const { register, number } = readRoute(route);
   const version = Number(route.query.get("version"));
+  // A code that was typed incompletely counts as none.
+  const code = route.query
+    .get("code")
+    ?.toLowerCase()
+    .match(/^[0-9a-f]{12}$/)?.[0];
   const { value, problem, fetchedAt } = useRemote(
     () =>
       Promise.all([
-        loadExtractStatus(register, number, version, fragment !== ""),
+        loadExtractStatus(register, number, version, fragment !== "", code),
         loadFacts(register, number, version, fragment),
       ]),
-    `${route.path} ${version} ${fragment}`,
+    `${route.path} ${version} ${code} ${fragment}`,
   );
   const [pageData, paperResult] = value ?? [];
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
