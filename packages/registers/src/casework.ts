@@ -54,8 +54,8 @@ export interface Casework {
   ): Promise<Shown<UnidentifiedParties>>;
   /** The record's holders who have that name. @throws POLICY_FORBIDDEN, NOT_FOUND */
   findHoldersByName(register: string, number: string, name: string, viewer: Viewer): Promise<RegisterParty[]>;
-  /** Lists the declared births that have no pending application. Empty for those who may not see the whole register. */
-  listDeclaredBirths(register: string, viewer: Viewer): Promise<SearchResult>;
+  /** Lists the records that await the office's next step. Empty for those who may not see the whole register. */
+  listAwaitingRecords(register: string, viewer: Viewer): Promise<SearchResult>;
   /** Lists the application's documents. Empty if the viewer is neither a party nor an officer. */
   listDocuments(request: CaseworkRequest): Promise<Shown<ApplicationDocument[]>>;
   /**
@@ -136,7 +136,7 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
       ),
     findHoldersByName: async (register, number, name, viewer) =>
       findNamedHolders(context, createRegisterView(context, register, viewer), number, name),
-    listDeclaredBirths: async (register, viewer) =>
+    listAwaitingRecords: async (register, viewer) =>
       listRecordsAwaitingStep(context, createRegisterView(context, register, viewer)),
     listDocuments: async (request) =>
       listVisibleDocuments(request, (await requireVisibleApplication(request)).application),

@@ -42,4 +42,12 @@ test("a declared birth stays on the work list until it is registered, and its pa
   const certify = ["apply", "births", "B1", "certify", "--instrument", "id.pdf"];
   assert.match(await as("stranger", ...certify), /no record B1.*ask a clerk for the change type "entitle"/);
   assert.match(await as("mother", ...certify), /still to approve: someone in the position of clerk/);
+
+  await as("clerk", "approve", "births", "3");
+  const request = ["--add", "correction", "--for", "mother.pem", "--text", "It is Díaz.", "--instrument", "id.pdf"];
+  assert.match(await as("mother", "apply", "births", "B1", "ask-correction", ...request), /registered/i);
+  assert.match(
+    await as("officer", "work", "births"),
+    /^Unanswered request: correction.* NUMBER correct .*refuse-correction.*\n +B1.*\n +Application \d: "It is Díaz."/m,
+  );
 });

@@ -4,7 +4,7 @@ import type { ApplicationQuery, ApplicationSummary, FoundRecord, RegisterClient 
 import { humanizeName } from "@attestry/core/internal/register";
 import { describeStep, quoteText, stepOf } from "@attestry/core/internal/signing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
-import { type AnswerKind, answerHash, parseRules, signApproval } from "@attestry/core/register";
+import { type AnswerKind, answerHash, parseRules, type Rules, signApproval } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
@@ -25,7 +25,6 @@ import {
   type SigningOptions,
 } from "./party-session.ts";
 import { printApplication } from "./print-application.ts";
-import { findProfile } from "./profile-commands.ts";
 import { addRegisterOptions, addSignerOptions } from "./register-client.ts";
 import { addReviewOptions, createReview, type Review } from "./review.ts";
 
@@ -213,24 +212,27 @@ async function listApplications(register: string, options: WorkOptions, output: 
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${sanitize(reason)}`}`);
   }
   if (more) output.line("There are older applications too. Narrow the list with --record or --awaits.");
-  if (declared.length > 0) await printRecordsAwaitingStep(client, register, declared, output);
+  if (declared.length > 0) printRecordsAwaitingStep(parseRules((await client.rules(register)).text), declared, output);
   return 0;
 }
 
-/** Prints the records for whose next step nobody has applied, grouped by state. */
-async function printRecordsAwaitingStep(
-  client: RegisterClient,
-  register: string,
-  records: readonly FoundRecord[],
-  output: Output,
-): Promise<void> {
-  const rules = parseRules((await client.rules(register)).text);
-  const profile = await findProfile(client, register);
-  for (const [state, recordsInState] of Map.groupBy(records, (record) => record.state)) {
-    const nextStep = profile?.states[state]?.next ?? "STEP";
-    const heading = `${humanizeName(state)}, and not yet ${rules.steps[nextStep]?.to ?? "decided"}.`;
-    output.line(sanitize(`${heading} ${describeNextStep(rules, "NUMBER", nextStep)}`));
-    for (const { number, about = [] } of recordsInState)
+/** Prints the records for whose next step nobody has applied, grouped by what they await. */
+function printRecordsAwaitingStep(rules: Rules, records: readonly FoundRecord[], output: Output): void {
+  const describeWait = ({ state, awaits }: FoundRecord): string => {
+    const [step = "STEP", ...otherSteps] = awaits?.steps ?? [];
+    const heading = awaits?.request
+      ? `Unanswered request: ${awaits.request.kind}.`
+      : `${humanizeName(state)}, and not yet ${rules.steps[step]?.to ?? "decided"}.`;
+    const alternatives = otherSteps.length === 0 ? "" : ` (or ${otherSteps.join(", ")} in place of ${step})`;
+    return `${heading} ${describeNextStep(rules, "NUMBER", step)}${alternatives}`;
+  };
+
+  for (const [heading, group] of Map.groupBy(records, describeWait)) {
+    output.line(sanitize(heading));
+    for (const { number, about = [], awaits } of group) {
       output.line(`        ${sanitize([number, ...about].join("  "))}`);
+      const { application, text } = awaits?.request ?? {};
+      if (text !== undefined) output.line(`          ${sanitize(`Application ${application}: ${quoteText(text)}`)}`);
+    }
   }
 }

@@ -1143,6 +1143,19 @@ export interface FoundRecord {
   readonly isUnderReview?: boolean;
   /** Its kind is for entitled persons only, so the caller finds it only by its number */
   readonly isRestricted?: boolean;
+  /** Only in the list of records that await the office */
+  readonly awaits?: {
+    /** The office applies for one of these */
+    readonly steps: readonly string[];
+    /** The entry that those steps answer */
+    readonly request?: {
+      readonly kind: string;
+      /** The application that added the entry */
+      readonly application: number;
+      /** What its applicant wrote, if the caller may read it */
+      readonly text?: string;
+    };
+  };
 }
 
 /** What a scan found, one group of it, or that a guard has stopped reporting */

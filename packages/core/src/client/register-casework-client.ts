@@ -76,8 +76,10 @@ export interface CaseworkClient {
    * has only one. For registrars, and for officials who act for people without a key and may not read names.
    */
   holdersNamed(register: string, number: string, name: string): Promise<readonly RegisterParty[]>;
-  /** The declared births for whose registration nobody has applied, at most 100. Empty unless the caller is staff. */
-  declared(register: string): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
+  /** The records that await a step for which nobody has applied, at most 100. Empty unless the caller is staff. */
+  declared(
+    register: string,
+  ): Promise<{ readonly records: readonly FoundRecord[]; readonly more?: boolean; readonly incomplete?: boolean }>;
   /**
    * Lists an application's documents. The list is empty for a caller who is neither a party nor an officer. `signed` is
    * computed from the step's bytes.

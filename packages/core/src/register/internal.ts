@@ -45,6 +45,7 @@ export {
   type NumberSeries,
   parseSeriesNumber,
 } from "./number-ranges.ts";
+export { isOwnRequestKind, listAnswerSteps } from "./office-requests.ts";
 export { encodeOrderCode, orderCodeSubject } from "./order-code.ts";
 export {
   captionFields,

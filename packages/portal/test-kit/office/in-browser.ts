@@ -64,6 +64,7 @@ function actionsOf(task: Task, { people }: Office): Action[] {
   const when = (is: unknown, ...actions: Action[]): Action[] => (is ? actions : []);
   const { succession } = words.apply;
   const documents = "section[aria-labelledby=documents]";
+  const isRequest = task.step === "ask-correction";
   return [
     ...type({
       number: record === undefined && !task.isOwn ? numbered(task.on) : undefined,
@@ -71,9 +72,10 @@ function actionsOf(task: Task, { people }: Office): Action[] {
       from: task.giver === undefined && rule.change.includes("move") ? "" : undefined,
       [record === undefined ? "holder-0-code" : "to-code"]: to && people[to].party,
       parcels: record === undefined && to ? numbered(task.on) : undefined,
-      kind: task.isOwn ? undefined : kind,
+      kind: task.isOwn || isRequest ? undefined : kind,
       "whose-code": whose && whose !== task.by[0] ? people[whose].party : undefined,
       "whose-name": task.isOwn ? "Olive Owner" : task.forName,
+      "entry-text": isRequest ? "The name is misspelled." : undefined,
       links: task.successor && numbered(task.successor),
       ...Object.fromEntries(Object.entries(set).map(([field, value]) => [`set-${field}`, value])),
     }),

@@ -145,13 +145,14 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
   app.get("/v1/registers/:register/declared", {
     config: { limit: registerLimits.lookUp },
     schema: {
-      summary: "List the declared births for whose registration nobody has applied",
-      description: "At most 100. For registrars, auditors, and officials who show a pass; empty for everybody else.",
+      summary: "List the records that await the office, and for whose next step nobody has applied",
+      description:
+        "At most 100: those with an unanswered request, then those not yet in force. For registrars, auditors, and officials who show a pass; empty for everybody else.",
       params: registerParams,
       response: { 200: searchResponse },
     },
     handler: async (request) =>
-      casework.listDeclaredBirths(request.params.register, await viewerOf(registers, request)),
+      casework.listAwaitingRecords(request.params.register, await viewerOf(registers, request)),
   });
 
   app.get(`${applicationPath}/documents`, {

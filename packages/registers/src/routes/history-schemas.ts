@@ -118,6 +118,24 @@ export const searchResponse = Type.Object({
       laterInstruments: laterInstrumentsSchema,
       isUnderReview: underReviewSchema,
       isRestricted: optionalFlag("Its kind is for entitled persons only, so the caller finds it only by its number"),
+      awaits: Type.Optional(
+        Type.Object(
+          {
+            steps: Type.Array(Type.String(), { description: "The office applies for one of these" }),
+            request: Type.Optional(
+              Type.Object(
+                {
+                  kind: Type.String(),
+                  application: Type.Integer({ description: "The application that added the entry" }),
+                  text: optionalText("What its applicant wrote, if the caller may read it"),
+                },
+                { description: "The entry that those steps answer" },
+              ),
+            ),
+          },
+          { description: "Only in the list of records that await the office" },
+        ),
+      ),
     }),
   ),
   more: optionalFlag("More records may match"),

@@ -152,6 +152,7 @@ function* keysOfRecord(
   textOf: TextOf,
 ): Generator<string> {
   yield indexKeyOf(register, "state", record.state);
+  for (const { kind } of record.entries) yield indexKeyOf(register, "entry", kind);
 
   const parcelNumbers = record.parcels.flatMap(({ number }) => [number, ...shortParcelNumbersOf(number)]);
   for (const number of [record.number, ...parcelNumbers])

@@ -67,6 +67,7 @@ import {
   withKnownNames,
 } from "./approver-view.ts";
 import { toVisibleNews } from "./news-view.ts";
+import { withOwnRequests } from "./own-requests.ts";
 import { addSummaryTexts } from "./summary-texts.ts";
 
 const markAsShown = <T>(value: T): Shown<T> => value as Shown<T>;
@@ -273,9 +274,9 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const recordGrants = await grantsOn(record);
       if (recordGrants === undefined) return undefined;
       const [{ links: allLinks = [], ...description }, pendingApplications = []] = await Promise.all([
-        describeRecord(context, record, recordGrants).then((baseDescription) =>
-          withKnownNames(context, rules, viewer, record, baseDescription),
-        ),
+        describeRecord(context, record, recordGrants)
+          .then((baseDescription) => withKnownNames(context, rules, viewer, record, baseDescription))
+          .then((baseDescription) => withOwnRequests(context, rules, viewer, record, baseDescription)),
         hideDamage("application", reader.listWaiting(register, [record.number])),
       ]);
       const applications = await Promise.all(pendingApplications.map((application) => summarize(application, false)));

@@ -19,6 +19,11 @@ export function SummaryLine({ texts = [] }: { readonly texts?: readonly string[]
   );
 }
 
+/** What somebody has asked of the office, in their own words. */
+export function RequestText({ text }: { readonly text: string | undefined }): VNode | null {
+  return <SummaryLine texts={text === undefined ? [] : [`“${text}”`]} />;
+}
+
 /** Names what the record is about, by the first two of the values that find it. */
 export function RecordSummary({ record }: { readonly record: RegisterRecord | undefined }): VNode {
   const texts = summaryFieldsOf(record?.register ?? "").flatMap(

@@ -4,7 +4,6 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { inputTimeZone } from "../../office.ts";
 import type { Tally } from "../../tally.ts";
 import { registers } from "../registers/register-client.ts";
-import { hasNextSteps } from "../registers/terms.ts";
 import { countOwnSteps } from "./count-own-steps.ts";
 
 /** How many pages of a list are counted. */
@@ -43,13 +42,10 @@ export async function listUndecided(
 
 /** The applications, and the records that wait for the office's next step. @throws UNAVAILABLE_SERVER */
 export async function tallyRegister(register: string): Promise<Tally> {
-  const [undecided, declared] = await Promise.all([
-    listUndecided(register),
-    hasNextSteps(register) ? registers.declared(register) : undefined,
-  ]);
+  const [undecided, declared] = await Promise.all([listUndecided(register), registers.declared(register)]);
   return {
-    count: undecided.count + (declared?.records.length ?? 0),
-    hasMore: undecided.hasMore || declared?.incomplete === true,
+    count: undecided.count + declared.records.length,
+    hasMore: undecided.hasMore || declared.more === true || declared.incomplete === true,
     oldest: undecided.oldest,
   };
 }

@@ -328,6 +328,8 @@ export const words = {
     },
     entryText: "What it is for",
     entryTextHint: "You may leave it empty. For example: a right of way along the north side.",
+    requestText: "What is wrong, and what should the record say?",
+    requestTextHint: "The agency reads this, and answers under “My records”.",
     expiry: "Last day",
     expiryHint: "Leave it empty if it does not expire.",
     links: {
@@ -385,6 +387,8 @@ export const words = {
       "The names in this record are not public, and are shown here once the agency has approved your certificate.",
     getCopy: "Get a certificate or copy",
     pendingApplications: "Your pending applications",
+    requestOpen: "The agency has your request. Its answer will appear here.",
+    requestAnswered: "The agency answered your request on",
   },
   declarant: {
     notified: "Number of an earlier report, if you have one",

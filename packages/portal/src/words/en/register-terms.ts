@@ -262,6 +262,7 @@ export const terms = {
     heading: "Waiting for the agency to continue",
     text: "No one has applied for the next change to these records yet.",
     incomplete: "The system is still reading this register, so records may be missing here.",
+    more: "More records are waiting. They appear here as you finish these.",
   },
   /** Warnings about an application, for those whom they concern. */
   warnings: {

@@ -330,6 +330,8 @@ export const words: typeof en = {
     },
     entryText: "Para qué es",
     entryTextHint: "Puede dejarlo vacío. Por ejemplo: un derecho de paso por el lado norte.",
+    requestText: "¿Qué está mal y qué debería decir la inscripción?",
+    requestTextHint: "La agencia lo lee y responde en “Mis inscripciones”.",
     expiry: "Último día",
     expiryHint: "Déjelo vacío si no termina por sí mismo.",
     links: {
@@ -387,6 +389,8 @@ export const words: typeof en = {
       "Los nombres de esta inscripción no son públicos. Aparecerán aquí cuando la agencia apruebe su certificado.",
     getCopy: "Obtener un certificado o una copia",
     pendingApplications: "Sus solicitudes pendientes",
+    requestOpen: "La agencia tiene su petición. La respuesta aparecerá aquí.",
+    requestAnswered: "La agencia respondió a su petición el",
   },
   declarant: {
     notified: "Número de un reporte anterior, si lo tiene",

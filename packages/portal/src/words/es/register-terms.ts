@@ -260,6 +260,7 @@ export const terms: typeof en = {
     heading: "A la espera de que la agencia continúe",
     text: "Nadie ha solicitado aún el siguiente cambio de estas inscripciones.",
     incomplete: "El sistema aún está leyendo este registro, así que pueden faltar inscripciones.",
+    more: "Hay más inscripciones en espera. Aparecerán aquí a medida que termine estas.",
   },
   warnings: {
     DUPLICATE:

@@ -1,6 +1,14 @@
 /** Finds the audiences of a rule file that a viewer belongs to, and their grants. */
 
-import { isSealed, isSubmitterOnly, legalForceOf, neededRolesOf, seesSealed } from "@attestry/core/internal/register";
+import {
+  isOwnRequestKind,
+  isSealed,
+  isSubmitterOnly,
+  legalForceOf,
+  listAnswerSteps,
+  neededRolesOf,
+  seesSealed,
+} from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -109,12 +117,21 @@ export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, step: 
 }
 
 /**
- * Whether a registered step has prepared a record that now waits for the viewer's office, as an order waits for its seal.
- * The office may then read what the earlier steps submitted. Once the record is in force, it reads no more than before.
+ * Whether a registered step has prepared a record that now waits for the viewer's office, as an order waits for its seal,
+ * or has made a request that the office must answer. The office may then read what that step submitted. Once the record
+ * is in force, or the request is answered, it reads no more than before.
  */
 export function decidesNextStep(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
-  const state = records.find(({ number }) => number === step.record)?.state;
-  if (state === undefined) return false;
+  const record = records.find(({ number }) => number === step.record);
+  if (record === undefined) return false;
+
+  const { state, entries } = record;
+  const addedEntries = entries.filter(({ id }) => id.startsWith(`${step.at.number}.`));
+  const answerSteps = addedEntries.flatMap(({ kind }) =>
+    isOwnRequestKind(rules, kind) ? listAnswerSteps(rules, kind) : [],
+  );
+  if (answerSteps.some((name) => isExaminer(rules, viewer, { ...step, name }))) return true;
+
   const earlyStates = statesBeforeForce(rules);
   if (!earlyStates.has(state) || !earlyStates.has(rules.steps[step.name]?.to ?? "")) return false;
   return Object.entries(rules.steps).some(
@@ -126,7 +143,7 @@ export function decidesNextStep(rules: Rules, viewer: Viewer, step: Step, record
 }
 
 /** The states that a record can have only if it has never been in force. */
-function statesBeforeForce(rules: Rules): Set<string> {
+export function statesBeforeForce(rules: Rules): Set<string> {
   const laterStates = new Set(rules.states.filter((state) => legalForceOf(rules, state) === "full"));
   for (const state of laterStates)
     for (const { from, to } of Object.values(rules.steps))

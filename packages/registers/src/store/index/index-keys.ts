@@ -11,12 +11,13 @@ const maxWordLength = 48;
  * - `number`: a record's or parcel's, as from `compact`; `key`: a party with a key; `name`: one of `nameKeysOf` a party
  * - `field NAME`: a word of a field; `private NAME`: of a place that is not that of land
  * - `role`, `kind`, `day`, `state`: what the filters ask for
+ * - `entry`: the kind of an entry that the record has now
  * - `past`: the steps whose records were indexed again with a later one
  */
 export type IndexSection =
   | `field ${string}`
   | `private ${string}`
-  | ("number" | "key" | "name" | "role" | "kind" | "day" | "state" | "past");
+  | ("number" | "key" | "name" | "role" | "kind" | "day" | "state" | "entry" | "past");
 
 export const indexKeyOf = (register: string, section: IndexSection, word = ""): string =>
   `${register}\0${section}\0${word.slice(0, maxWordLength)}`;

@@ -101,7 +101,7 @@ export function createValueCipher(dataKey: Uint8Array): ValueCipher {
     nameSearchKeyOf,
     cellSearchKeyOf: hmacOf,
     // The number changes with the index's keys. Earlier files then cannot be opened, and are made again.
-    indexKey: createSecretKey(deriveKey(dataKey, "register index 4")),
+    indexKey: createSecretKey(deriveKey(dataKey, "register index 5")),
     decoyHashOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),
   };
 }

@@ -17,6 +17,7 @@ export type FormError =
   | "parts"
   | "joined"
   | "links"
+  | "request"
   | `field ${string}`
   | "nothing";
 

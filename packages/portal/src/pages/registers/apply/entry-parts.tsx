@@ -31,6 +31,18 @@ export function EntryPart({ words, form, rules, draft, errors, updateDraft }: Fo
         </Checkbox>
       </div>
     );
+  if (form.isRequest)
+    return (
+      <TextField
+        id="entry-text"
+        label={apply.requestText}
+        hint={apply.requestTextHint}
+        error={errors.has("request") ? apply.fieldErrors.empty : undefined}
+        isMultiline
+        value={draft.entryText}
+        onInput={(entryText) => updateDraft({ entryText })}
+      />
+    );
   return (
     <section aria-labelledby="entry">
       <h2 id="entry">{form.givers.length > 0 ? apply.optionalEntry : apply.entry}</h2>
@@ -128,6 +140,7 @@ export function EndEntriesPart({ words, form, record, draft, updateDraft, people
   const { apply, terms } = words;
   const entries =
     record === undefined ? [] : recordStateOf(record).entries.filter(({ id }) => form.endableIds.includes(id));
+  const texts = new Map(record?.entries.map(({ id, text }) => [id, text]));
   return (
     <fieldset class="choices">
       <legend>{apply.entriesToEnd}</legend>
@@ -138,6 +151,7 @@ export function EndEntriesPart({ words, form, record, draft, updateDraft, people
           onChange={(isOn) => updateDraft({ endedEntryIds: toggleItem(draft.endedEntryIds, entry.id, isOn) })}
         >
           <EntryLine terms={terms} people={people} entry={entry} />
+          {texts.get(entry.id) && ` “${texts.get(entry.id)}”`}
         </Checkbox>
       ))}
     </fieldset>

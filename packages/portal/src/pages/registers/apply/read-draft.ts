@@ -165,6 +165,7 @@ function readEntry({ form, draft, rules, record, applicant, change, errors, addE
     errors.add("whose");
   const money = rule.ranked && draft.amount.trim() !== "" ? parseMoney(draft.amount, draft.currency) : undefined;
   if (typeof money === "string") errors.add("amount");
+  if (form.isRequest && tidyText(draft.entryText) === "") errors.add("request");
   const name = tidyText(entryHolder.name);
   const entry = {
     kind: entryKind,

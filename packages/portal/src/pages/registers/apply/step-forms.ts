@@ -6,6 +6,7 @@ import {
   expiredState,
   expungementKind,
   impliedEntryOf,
+  isOwnRequestKind,
   listProfileFields,
   opensOriginal,
   orderSteps,
@@ -46,6 +47,8 @@ export interface StepForm {
   readonly givers: readonly Giver[];
   /** Kinds of entries that can be added. */
   readonly addableKinds: readonly string[];
+  /** Whether the step only asks something of the office, so that the form asks what that is. */
+  readonly isRequest: boolean;
   /** Ids of the record's entries that can be ended. */
   readonly endableIds: readonly string[];
   /** What the step does with entries, if there is nothing to choose. The form then does not ask. */
@@ -130,6 +133,7 @@ function formOf(
     succession,
     givers: allowsAny("move") ? giversOf(rule, rule.replaces && record ? findReplaceableParties(record) : holders) : [],
     addableKinds: allowsAny("add") ? Object.keys(rules.entries) : allowedTargetsOf(rule, "add"),
+    isRequest: rule.change.length === 1 && allowedTargetsOf(rule, "add").some((kind) => isOwnRequestKind(rules, kind)),
     // Entries that do not pass on to a successor are chosen in the successor's part of the form.
     // A step that seals the original ends all that it may.
     endableIds:

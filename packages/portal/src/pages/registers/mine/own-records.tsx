@@ -1,11 +1,12 @@
 /** A person's records in one register, each with their right in it and the documents that they can get. */
-import { type FoundRecord, type RegisterSummary, recordStateOf } from "@attestry/core/client";
-import { certificateKindsOf } from "@attestry/core/internal/register";
+import { type FoundRecord, type RegisterRecord, type RegisterSummary, recordStateOf } from "@attestry/core/client";
+import { certificateKindsOf, isOwnRequestKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
+import { Time } from "../../../parts/time.tsx";
 import { readOwnPasskeys } from "../../../passkeys.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
@@ -109,6 +110,7 @@ function OwnRecord({ words, rules, summary }: OwnRecordProps): VNode {
         <>
           {title === undefined && certificateForms.length > 0 && <p>{words.myRecords.unnamed}</p>}
           <VisibleRights terms={terms} people={people} state={recordStateOf(record)} />
+          <RequestOutcome words={words} rules={rules} record={record} />
           {record.applications.map((application) => (
             <div key={application.application}>
               <p>
@@ -139,6 +141,26 @@ function OwnRecord({ words, rules, summary }: OwnRecordProps): VNode {
         </>
       )}
     </li>
+  );
+}
+
+/** What has become of the person's latest request, such as for a correction. */
+function RequestOutcome({
+  words: { myRecords, terms },
+  rules,
+  record,
+}: Omit<OwnRecordProps, "summary"> & { readonly record: RegisterRecord }): VNode | null {
+  const events = record.steps.flatMap(({ changes = [], ...step }) =>
+    changes.flatMap(({ verb, role }) => (verb !== "set" && isOwnRequestKind(rules, role) ? { ...step, verb } : [])),
+  );
+  const latest = events.at(-1);
+  if (latest === undefined) return null;
+  if (latest.verb === "add") return <p>{myRecords.requestOpen}</p>;
+  return (
+    <p>
+      {myRecords.requestAnswered} <Time at={latest.registeredAt} isDateOnly />:{" "}
+      <strong>{formatTerm(terms.steps, latest.name)}</strong>
+    </p>
   );
 }
 
