@@ -5,7 +5,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
-import { expungementKind, opensOriginal } from "@attestry/core/internal/register";
+import { expungementKind, isOwnRequestKind, opensOriginal } from "@attestry/core/internal/register";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -194,6 +194,9 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const isStranger =
     !isRecognized(rules, session) && !(session && hasPermissionIn(session, step.register, "register:read"));
   const blocker = isPending ? findVisibilityBlocker(applicationData, people, isStranger) : undefined;
+  const isRequest = record?.entries.some(
+    ({ id, kind }) => id.startsWith(`${application.application}.`) && isOwnRequestKind(rules, kind),
+  );
   const isImpossible = application.reason === "IMPOSSIBLE";
   // While the ledger takes a step, its record may already be the resulting one.
   const effect =
@@ -229,10 +232,10 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       {application.state === "registered" && record && (
         <>
           {people.isYou(step.applicant) && !isByOffice && (
-            <p>{localizeText(terms.profile?.states[record.state]?.hint)}</p>
+            <p>{isRequest ? words.myRecords.requestOpen : localizeText(terms.profile?.states[record.state]?.hint)}</p>
           )}
           <CertificateButtons terms={terms} record={record} />
-          {nextStepOf(step.register, record.state) && (
+          {(isRequest || nextStepOf(step.register, record.state)) && (
             <DeclaredRecords terms={terms} register={step.register} onlyNumber={record.number} />
           )}
         </>
