@@ -41,6 +41,14 @@ test("applications that overlap", async (t) => {
       [rival, first, second].map(({ application }) => application),
     );
 
+    const behindLiens = await apply({ about: ["land", "1", "file-lien"], change: lien(stranger) }, stranger);
+    assert.equal((await read("land", behindLiens)).affects, undefined, "the others are decided before it");
+    await anybody.withdraw(
+      "land",
+      behindLiens.application,
+      await answer(stranger, "withdrawal", hashOf(behindLiens), "x"),
+    );
+
     await approve("land", selling, officer);
     const overtaken = await read("land", first);
     assert.deepEqual(
@@ -93,6 +101,9 @@ test("applications that overlap", async (t) => {
       clerk,
     );
     await clientOf(server, clerk).addDocument(register, sealing.application, motion, "motion.pdf");
+
+    const affectedBySealing = (await read(register, sealing)).affects?.map(({ name }) => name);
+    assert.deepEqual(affectedBySealing, ["extend", "serve"], "an urgent step goes first");
 
     await approve(register, extension, judge);
     assert.equal((await read(register, service)).values?.[0]?.value, servedOn);
