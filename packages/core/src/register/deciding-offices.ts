@@ -43,8 +43,9 @@ export function findInterestedOfficials(
   const isFiling = rule !== undefined && isRepresented(rule) && isSubmitterOnly(rules, office, name);
   if (office === "keeper" || isFiling) return [];
 
-  // An entry such as a suspicion names whoever added it, and gives that person no right.
-  const isRight = ({ kind }: { readonly kind: string }): boolean => rules.entries[kind]?.own !== true;
+  // A suspicion names whoever added it, and a freeze may name the court. Neither gives that person a right.
+  const isRight = ({ kind }: { readonly kind: string }): boolean =>
+    rules.entries[kind]?.own !== true && rules.entries[kind]?.unless !== "order";
   const interested = [
     ...records.flatMap(({ holders, entries }) => [...holders, ...entries.filter(isRight)]).map(({ party }) => party),
     ...partiesIn(change.filter((item) => item.verb !== "add" || isRight(item))),

@@ -273,7 +273,9 @@ function explainInterest(input: DecisionInput, decision: Decision): Decision {
 
   const { rules, step, approvals } = input;
   const isBarred = ({ as }: Missing): boolean =>
-    findInterestedOfficials(rules, step, stepRecordsOf(input), as).some((party) => approvals.includes(party));
+    findInterestedOfficials(rules, step, stepRecordsOf(input), as === "order" ? "court" : as).some((party) =>
+      approvals.includes(party),
+    );
   if (!decision.missing.some(isBarred)) return decision;
   return { ...decision, reason: "OWN_INTEREST", message: `${waits.OWN_INTEREST} ${decision.message}` };
 }

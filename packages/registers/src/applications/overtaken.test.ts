@@ -137,6 +137,18 @@ test("applications that overlap", async (t) => {
     assert.deepEqual([purchase.state, purchase.reason], ["waiting", "OWN_INTEREST"]);
   });
 
+  await t.test("a judge may freeze a title in the court's name, but is told why not their own title", async () => {
+    const titleOf = (number: string, { party }: Person) => ({
+      number,
+      holders: [{ key: party, share: [1, 1] as const }],
+    });
+    await admin.importRecords("land", { records: [titleOf("3", owner), titleOf("4", judge)] });
+    const change: Change[] = [{ verb: "add", kind: "freeze", party: judge.party }];
+
+    assert.equal((await apply({ about: ["land", "3", "freeze"], change }, judge)).state, "registered");
+    assert.equal((await apply({ about: ["land", "4", "freeze"], change }, judge)).reason, "OWN_INTEREST");
+  });
+
   await server.close();
   assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
 });
