@@ -51,7 +51,7 @@ const en: AlertMailTexts = {
     },
     overtaken: {
       subject: "Review an application that you approved",
-      text: "Something has changed since you approved this application. It is still pending, and keeps its place in line. Read what has changed, and approve it again if you still agree.",
+      text: "Something has changed since you approved this application, so your approval no longer counts. Read what has changed, and whether it can still be registered. If it can, and you still agree, approve it again.",
     },
     accepted: {
       subject: "An application was accepted",
@@ -108,7 +108,7 @@ const es: AlertMailTexts = {
     },
     overtaken: {
       subject: "Revise una solicitud que aprobó",
-      text: "Algo cambió desde que usted aprobó esta solicitud. Sigue pendiente y conserva su turno. Lea qué cambió y vuelva a aprobarla si sigue de acuerdo.",
+      text: "Algo cambió desde que usted aprobó esta solicitud, así que su aprobación ya no cuenta. Lea qué cambió y si todavía se puede inscribir. Si es así, y sigue de acuerdo, vuelva a aprobarla.",
     },
     accepted: {
       subject: "Se aceptó una solicitud",
