@@ -92,3 +92,10 @@ test("a mapping of version 0.6.0 still holds back a row whose flag, code or date
     assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"], `${header}`);
   }
 });
+
+test("a mapping of version 0.6.0 imports a row whose other columns say Paid or Historic", async () => {
+  const mapping = { number: "APN", holder: "OWNER", share: { text: "1" } };
+  const text = "APN,OWNER,Taxes,Zoning,Road\n1,Al,Paid,Historic,Closed";
+  const { records, refused } = await plan(text, { ...land, mapping });
+  assert.deepEqual([records.length, refused], [1, []]);
+});

@@ -14,7 +14,8 @@ import { findForeignColumns, type StandingTerms } from "./standing.ts";
 
 type CellTest = (cell: string) => boolean;
 
-const endedCellPattern = new RegExp(`^(${endedWords}|dismissed|vacated|suspended|stayed)$`, "iu");
+/** These count under any header. Words like "Paid" or "Historic" do not, since they are usually about something else. */
+const endedCellPattern = /^(dismissed|vacated|suspended|stayed|revoked|expired|annulled|void(ed)?)$/i;
 const endedStartPattern = new RegExp(`^(${endedWords})(?!\\p{L})`, "iu");
 const endedHeaderPattern = new RegExp(
   `^(is |date |date of )?(${endedWords}|retire|discharge|release|satisfaction|cancellation|deactivated?)( on| date| dt| flag| am| year)?$`,
