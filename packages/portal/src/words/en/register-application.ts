@@ -38,7 +38,7 @@ export const words = {
   },
   affects: {
     heading: "Other applications are pending on this record",
-    text: "Once this change is registered, they stay in the queue, but everyone must approve them again:",
+    text: "Once this change is registered, they stay in the queue. Each must then be approved again, or may no longer be possible:",
   },
   withheld:
     "No owner, lender or officer has signed this application, so only the people involved can see what it would change.",
@@ -135,7 +135,7 @@ export const words = {
       heading: "First see what you decide",
       text: "Names and documents are shown only to the people involved. Your passkey shows who you are; it approves nothing yet.",
     },
-    done: { heading: "You have approved", text: "There is nothing more for you to do." },
+    done: { heading: "You have approved", text: "There is nothing more for you to do now." },
     unsent: {
       heading: "You have approved, but the agency has not received your documents",
       text: "Send them again, above.",
@@ -147,7 +147,7 @@ export const words = {
     },
     barred: {
       heading: "Another official must approve",
-      text: "You cannot approve as an official if you applied for the change, or are a party to it or to the record. If no one else holds your position, a party has to apply instead, or an administrator must appoint someone.",
+      text: "You cannot approve as an official if you applied for the change, or are a party to it or to the record. If no one else holds your position, an administrator must appoint someone. If you only applied, a party can apply instead.",
     },
     others: { heading: "Your approval is not needed", text: "Others decide about this application." },
     approve: "Approve with your passkey",

@@ -171,9 +171,9 @@ export const terms = {
     SECOND_OFFICIAL: "A second official must approve, because the first official also recorded the applicant’s right.",
     OWN_INTEREST: "An official who is a party to the record or the change cannot also approve it as an official.",
     IMPOSSIBLE:
-      "The record no longer allows this change. The applicant can withdraw it, or the agency can refuse it. It does not hold up other applications.",
+      "This change is no longer possible. The applicant can withdraw it, or the agency can refuse it. It does not hold up other applications.",
     EARLIER:
-      "An earlier application on this record is decided first. Its parties must approve or withdraw it, or a registrar must refuse it.",
+      "An earlier application on this record is decided first. Its parties must approve or withdraw it, or a registrar must refuse it. If it is registered, this one may have to be approved again.",
     RESERVED:
       "Someone has reserved the next change to this record. This application waits until they apply or the reservation expires.",
     RESTRICTED: "An entry in the record blocks this change until its holder or a court allows it.",

@@ -39,7 +39,7 @@ export const words: typeof en = {
   },
   affects: {
     heading: "Hay otras solicitudes pendientes sobre esta inscripción",
-    text: "Cuando se inscriba este cambio, seguirán en la cola, pero todos deberán aprobarlas de nuevo:",
+    text: "Cuando se inscriba este cambio, seguirán en la cola. Cada una deberá aprobarse de nuevo, o puede que ya no sea posible:",
   },
   changes: "Qué cambia",
   withheld:
@@ -138,7 +138,7 @@ export const words: typeof en = {
       heading: "¿Está de acuerdo?",
       text: "Su dispositivo le pide el dedo, la cara o el PIN, y firma exactamente este cambio.",
     },
-    done: { heading: "Usted lo aprobó", text: "No tiene que hacer nada más." },
+    done: { heading: "Usted lo aprobó", text: "Por ahora no tiene que hacer nada más." },
     unsent: {
       heading: "Usted lo aprobó, pero a la agencia le faltan sus documentos",
       text: "Envíelos de nuevo, más arriba.",
@@ -150,7 +150,7 @@ export const words: typeof en = {
     },
     barred: {
       heading: "Debe aprobarlo otro funcionario",
-      text: "No puede aprobar como funcionario si solicitó el cambio, o si es parte en él o en la inscripción. Si nadie más ocupa su cargo, debe solicitarlo una parte, o un administrador debe nombrar a alguien.",
+      text: "No puede aprobar como funcionario si solicitó el cambio, o si es parte en él o en la inscripción. Si nadie más ocupa su cargo, un administrador debe nombrar a alguien. Si usted solo lo solicitó, puede solicitarlo una parte en su lugar.",
     },
     others: { heading: "No hace falta su aprobación", text: "Sobre esta solicitud deciden otros." },
     approve: "Aprobar con su llave de acceso",

@@ -167,9 +167,9 @@ export const terms: typeof en = {
     OWN_INTEREST:
       "Un funcionario que es parte en la inscripción o en el cambio no puede aprobarlo además como funcionario.",
     IMPOSSIBLE:
-      "La inscripción ya no permite este cambio. El solicitante puede retirarlo, o la agencia puede rechazarlo. No detiene otras solicitudes.",
+      "Este cambio ya no es posible. El solicitante puede retirarlo, o la agencia puede rechazarlo. No detiene otras solicitudes.",
     EARLIER:
-      "Antes se decide una solicitud anterior sobre esta inscripción. Sus partes deben aprobarla o retirarla, o un registrador rechazarla.",
+      "Antes se decide una solicitud anterior sobre esta inscripción. Sus partes deben aprobarla o retirarla, o un registrador rechazarla. Si se inscribe, puede que haya que aprobar esta de nuevo.",
     RESERVED:
       "Alguien reservó el próximo turno en esta inscripción. Debe presentar su solicitud, o la reserva debe vencer.",
     RESTRICTED: "Una anotación de la inscripción impide este cambio hasta que lo permita su titular o un tribunal.",

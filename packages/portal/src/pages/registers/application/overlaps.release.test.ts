@@ -56,10 +56,12 @@ test("pending applications outlast the change that comes first", async (t) => {
     });
     await approveAs(senior, lien);
     await approveAs(registrar, lien);
+    await sees(page, "this one may have to be approved again");
 
     await approveAs(senior, sale);
     await open(registrar, sale);
     await heading(page, "Other applications are pending on this record");
+    await sees(page, "or may no longer be possible");
     await look(page, "overlap-sale-before");
     await approve(page, "Registered");
 
@@ -94,6 +96,7 @@ test("pending applications outlast the change that comes first", async (t) => {
     const { application } = await apply({ about: ["land", "2", "transfer"], change }, owner);
     await open(registrar, `/registers/land/applications/${application}`);
     await approve(page, "Another official must approve");
+    await sees(page, "If no one else holds your position, an administrator must appoint someone.");
     await look(page, "overlap-own-purchase");
   });
 
