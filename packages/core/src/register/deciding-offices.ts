@@ -52,3 +52,12 @@ export function findInterestedOfficials(
   ];
   return rules.officials[office]?.filter((party) => interested.includes(party)) ?? [];
 }
+
+/** The rules without the officials who have an interest in the step. Steps are replayed without this restriction. */
+export function withoutInterestedOfficials(rules: Rules, step: Step, records: readonly RecordState[]): Rules {
+  const offices = Object.entries(rules.officials).map(([office, parties]) => {
+    const interested = findInterestedOfficials(rules, step, records, office);
+    return [office, parties.filter((party) => !interested.includes(party))];
+  });
+  return { ...rules, officials: Object.fromEntries(offices) };
+}

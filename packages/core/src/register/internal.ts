@@ -20,7 +20,12 @@ export {
   stampSpecimenKind,
   voidLinkKind,
 } from "./counter-fields.ts";
-export { findInterestedOfficials, isSubmitterOnly, neededRolesOf } from "./deciding-offices.ts";
+export {
+  findInterestedOfficials,
+  isSubmitterOnly,
+  neededRolesOf,
+  withoutInterestedOfficials,
+} from "./deciding-offices.ts";
 export { describeVoid } from "./describe-void.ts";
 export { findEndingNotes } from "./ending-notes.ts";
 export { readHistory } from "./extract-history.ts";

@@ -25,7 +25,7 @@ import type { ReadContext, RegisterContext, WriteLock } from "../store/state/reg
 import { type ApplicationOutcome, advanceApplication } from "./advance-application.ts";
 import { endApplication, requireUndecided } from "./application-actions.ts";
 import { toApprovalInput } from "./approvals.ts";
-import { canApprove } from "./describe-application.ts";
+import { canDecide } from "./describe-application.ts";
 import { createEvaluator } from "./evaluator.ts";
 import { keepInQueue } from "./overtaken.ts";
 import { dropIfUnlisted, isSignedByKnownParty, readKnownParties } from "./stranger-applications.ts";
@@ -108,7 +108,8 @@ export const refuseAsParty: Respond = defineResponse("refusal", async (tx, appli
   const { rules } = tx.ruleBook.current(application.register);
   const ruling = await createEvaluator(tx, rules).evaluate(application.step, toApprovalInput(application));
   const decision = await keepInQueue(tx, rules, application, ruling);
-  if (decision.decision !== "wait" || !canApprove(party, decision.missing, await withoutRemovedOfficials(tx, rules)))
+  const missing = decision.decision === "wait" ? decision.missing : [];
+  if (!(await canDecide(tx, await withoutRemovedOfficials(tx, rules), application.step, party, missing)))
     throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
   const reason = (await shouldStoreText(tx, application, party)) ? response.reason : "A party has refused it.";
   return endApplication(tx, application, "REFUSED_BY_PARTY", reason);

@@ -4,7 +4,16 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
-import { type Decision, findVacancies, type Missing, type RegisterParty, type Rules } from "@attestry/core/register";
+import { withoutInterestedOfficials } from "@attestry/core/internal/register";
+import {
+  type Decision,
+  findVacancies,
+  type Missing,
+  type RegisterParty,
+  type Rules,
+  recordsOf,
+  type Step,
+} from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { isDecided, isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -122,6 +131,19 @@ export function canApprove(party: RegisterParty, missing: readonly Missing[], { 
       ? officials[as === "order" ? "court" : as]?.includes(party) === true
       : requiredParty === party,
   );
+}
+
+/** As `canApprove`, but an official who has an interest in the step does not count as one. @param rules the acting rules */
+export async function canDecide(
+  { reader }: ReadContext,
+  rules: Rules,
+  step: Step,
+  party: RegisterParty,
+  missing: readonly Missing[],
+): Promise<boolean> {
+  if (!canApprove(party, missing, rules)) return false;
+  const records = await reader.readIntactRecords(step.register, recordsOf(step));
+  return canApprove(party, missing, withoutInterestedOfficials(rules, step, records));
 }
 
 export function hasPendingRequest(application: RegisterApplication): boolean {

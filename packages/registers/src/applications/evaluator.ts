@@ -1,6 +1,6 @@
 /** Gathers the context of steps and submits them to the rules engine. */
 
-import { findInterestedOfficials } from "@attestry/core/internal/register";
+import { findInterestedOfficials, withoutInterestedOfficials } from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,
@@ -196,7 +196,8 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   };
 
   const decideInput = async (fullInput: DecisionInput, isQueued = false): Promise<Decision> => {
-    const input = withoutInterestedOfficials(fullInput);
+    const rules = withoutInterestedOfficials(fullInput.rules, fullInput.step, stepRecordsOf(fullInput));
+    const input = { ...fullInput, rules };
     const decision = decide(input);
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
     if (competingNumber !== undefined) {
@@ -278,16 +279,6 @@ function explainInterest(input: DecisionInput, decision: Decision): Decision {
     );
   if (!decision.missing.some(isBarred)) return decision;
   return { ...decision, reason: "OWN_INTEREST", message: `${waits.OWN_INTEREST} ${decision.message}` };
-}
-
-/** The input without the officials who have an interest in the step. The audit replays steps without this restriction. */
-function withoutInterestedOfficials(input: DecisionInput): DecisionInput {
-  const { rules, step } = input;
-  const offices = Object.entries(rules.officials).map(([office, parties]) => {
-    const interested = findInterestedOfficials(rules, step, stepRecordsOf(input), office);
-    return [office, parties.filter((party) => !interested.includes(party))];
-  });
-  return { ...input, rules: { ...rules, officials: Object.fromEntries(offices) } };
 }
 
 function stepRecordsOf({ step, record, others = [] }: DecisionInput): RecordState[] {

@@ -7,13 +7,15 @@
  */
 
 import type { ApplicationState } from "@attestry/core/client";
-import { isExpunged, neededRolesOf, orderSteps } from "@attestry/core/internal/register";
+import { findRequiredApprovers, isExpunged, neededRolesOf, orderSteps } from "@attestry/core/internal/register";
 import {
   changeHash,
   type Decision,
   deadline,
   encodeStep,
+  type RecordState,
   type RefusalReason,
+  type RegisterParty,
   type Rules,
   recordsOf,
   refusals,
@@ -21,6 +23,7 @@ import {
   waits,
 } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { readRecordsBeforeStep } from "../records/audience/records-before-step.ts";
 import { isMadeBeforeSeal } from "../records/audience/sealed-original.ts";
 import type { OvertakenNote } from "../store/register-store.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
@@ -57,7 +60,8 @@ export async function reviseIfOvertaken(
   const evaluator = createEvaluator(context, rules);
   const newStep = await rewriteStep(context, evaluator, rules, application);
   const newDecision = await evaluator.evaluate(newStep, toApprovalInput(unsigned));
-  if (newDecision.decision !== "refuse" || isUnsigned(newDecision))
+  const isPossible = newDecision.decision !== "refuse" || isUnsigned(newDecision);
+  if (isPossible && !(await hasLostOwner(context, rules, application)))
     return { ...unsigned, step: newStep, bytes: encodeStep(newStep) };
 
   return isPending(application) && application.code !== "IMPOSSIBLE" ? { ...unsigned, code: "IMPOSSIBLE" } : undefined;
@@ -143,6 +147,20 @@ async function wasExamined(context: ReadContext, rules: Rules, application: Regi
   const stored = await context.reader.readApplication(register, number);
   const applicant = allSignersOf(application).filter((party) => party === step.applicant);
   return createEvaluator(context, rules).mayExamine(step, [...applicant, ...(stored ? allSignersOf(stored) : [])]);
+}
+
+/** Whether an owner who had to approve has sold since. That owner's mortgage, for example, does not pass to the buyer. */
+async function hasLostOwner(context: ReadContext, rules: Rules, application: RegisterApplication): Promise<boolean> {
+  const { register, step } = application;
+  if (rules.held.length === 0) return false;
+
+  const records = await context.reader.readRecords(register, recordsOf(step));
+  const signedRecords = await readRecordsBeforeStep(context, application, records);
+  const holdersOf = (versions: readonly RecordState[]): Set<RegisterParty> =>
+    new Set(versions.flatMap(({ holders }) => holders.map(({ party }) => party)));
+
+  const formerOwners = holdersOf(signedRecords).difference(holdersOf(records));
+  return !formerOwners.isDisjointFrom(findRequiredApprovers(rules, step, signedRecords));
 }
 
 /** The same change, for the current rules and the current versions of its records. */

@@ -8,7 +8,7 @@ import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from
 import { definePageSize } from "@attestry/platform/internal/system";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
-import { canApprove } from "../applications/describe-application.ts";
+import { canDecide } from "../applications/describe-application.ts";
 import { isInSameIdentification } from "../applications/identification.ts";
 import type { Shown } from "../model/viewer.ts";
 import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
@@ -74,12 +74,12 @@ export async function listApplications(
       : readPendingPages(context, rules.register, parties, before);
   for await (const page of pages) {
     const summaries = await mapSkippingDamaged(page, summarize, record);
-    for (const [index, { approvals }] of page.entries()) {
+    for (const [index, { approvals, step }] of page.entries()) {
       const summary = summaries[index];
       if (summary === undefined || (q !== undefined && !matchesSearchText(summary, q))) continue;
       if (
         party !== undefined &&
-        (signersOf(approvals).includes(party) || !canApprove(party, summary.missing ?? [], rules))
+        (signersOf(approvals).includes(party) || !(await canDecide(context, rules, step, party, summary.missing ?? [])))
       )
         continue;
       if (results.length === pageSize())

@@ -330,7 +330,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
           />
         </>
       )}
-      {isPending && (
+      {isPending && !isImpossible && (
         <SharePanel
           words={terms.handOver}
           heading={words.otherApprovers.heading}
