@@ -150,17 +150,19 @@ test("applications that overlap", async (t) => {
   });
 
   await t.test("an officer cannot refuse a lien on their own land", async () => {
-    await admin.importRecords("land", { records: [{ number: "3", holders: [{ key: officer.party, share: [1, 1] }] }] });
-    const filed = await apply({ about: ["land", "3", "file-lien"], change: lien(lender) }, lender, senior);
+    await admin.importRecords("land", {
+      records: [{ number: "13", holders: [{ key: officer.party, share: [1, 1] }] }],
+    });
+    const filed = await apply({ about: ["land", "13", "file-lien"], change: lien(lender) }, lender, senior);
     const { reason, approval } = await answer(officer, "refusal", hashOf(filed), "Not on my land.");
     await assert.rejects(anybody.refuse("land", filed.application, reason, approval), { code: "POLICY_FORBIDDEN" });
   });
 
   await t.test("the seller's pending mortgage does not pass to the buyer", async () => {
-    await admin.importRecords("land", { records: [{ number: "4", holders: [{ key: owner.party, share: [1, 1] }] }] });
-    const selling = await apply({ about: ["land", "4", "transfer"], change: sale(owner, buyer) }, owner, buyer);
+    await admin.importRecords("land", { records: [{ number: "14", holders: [{ key: owner.party, share: [1, 1] }] }] });
+    const selling = await apply({ about: ["land", "14", "transfer"], change: sale(owner, buyer) }, owner, buyer);
     const change: Change[] = [{ verb: "add", kind: "mortgage", party: lender.party }];
-    const loan = await apply({ about: ["land", "4", "charge"], change }, owner, officer);
+    const loan = await apply({ about: ["land", "14", "charge"], change }, owner, officer);
     await approve("land", selling, officer);
     assert.equal((await read("land", loan)).reason, "IMPOSSIBLE");
   });
