@@ -1,0 +1,157 @@
+/** A registrar imports an old table, as `attestry register import` does. This checks promise 5. */
+import assert from "node:assert/strict";
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import * as intake from "@attestry/intake";
+import fc from "fast-check";
+import { defineEvent, oneIn, type StoryEvent } from "../../../core/test-kit/promises.ts";
+import { newText, noteNewRecord, unlessRefused, type World } from "./world.ts";
+
+const templatesWord = "(the template's word)";
+const statesInForce = [templatesWord, "Active"];
+const otherStates = ["Dismissed", "Expired", "Revoked", "VOID", "Set aside", "D", "?", "N/A", ""];
+
+const futureDates = ["2999-12-31", "12/31/2999"];
+const otherDates = ["2020-03-14", "03/14/2020", "14.03.20", "see file", "2020-02-30", "?"];
+
+interface Row {
+  readonly number: string;
+  readonly state: string;
+  readonly endDate: string;
+}
+
+interface TableChoices {
+  readonly hasOwnNames: boolean;
+  readonly stateColumn: string;
+  readonly endColumn: string;
+}
+
+interface OldTable {
+  readonly text: string;
+  readonly numberColumn: string;
+  readonly stateColumn: string;
+  readonly endColumn: string | undefined;
+}
+
+function writeTable({ template, rules }: World, rows: readonly Row[], choices: TableChoices): OldTable {
+  const { hasOwnNames } = choices;
+  // In a register of deaths, "disposition" means burial or cremation.
+  const isField = Object.values(rules.steps).some(({ change }) =>
+    change.includes(`set ${choices.stateColumn.toLowerCase()}`),
+  );
+  const stateColumn = hasOwnNames && !isField ? choices.stateColumn : "state";
+  const numberColumn = hasOwnNames ? "Record No" : "number";
+  const endColumn = rules.expires && (hasOwnNames ? choices.endColumn : rules.expires);
+
+  const names = template.columns.map(([name, ownName]) => (hasOwnNames ? ownName : name));
+  const values = template.columns.map(([, , value]) => value);
+  const lines = [
+    [numberColumn, ...names, stateColumn, endColumn],
+    ...rows.map(({ number, state, endDate }) => [number, ...values, state, endColumn && endDate]),
+  ];
+  const text = lines.map((cells) => cells.filter((cell) => cell !== undefined).join(",")).join("\n");
+  return { text, numberColumn, stateColumn, endColumn };
+}
+
+/** The registrar knows which columns have the state and the end date, and what "Active" means. Other questions stay open. */
+function findAnswer(
+  table: OldTable,
+  { code, about, answers }: intake.MappingQuestion,
+): intake.MappingAnswer | undefined {
+  const knownAnswers: Record<string, string | undefined> = {
+    state: table.stateColumn,
+    "end-date": table.endColumn,
+    meaning: about === "Active" ? "in force" : undefined,
+  };
+  return answers.find(({ names }) => names.some((name) => name === knownAnswers[code]));
+}
+
+function editMapping(mapping: intake.Mapping, change: intake.MappingAnswer["mapping"]): intake.Mapping {
+  const edited = intake.applyAnswer(intake.toMappingJson(mapping), { mapping: change });
+  return intake.parseMapping(JSON.stringify(edited), "mapping.json");
+}
+
+/**
+ * Makes dry runs until the registrar can answer no more questions, and then imports.
+ * @returns the number of records in force, as the last dry run gave it
+ */
+async function importTable({ office }: World, table: OldTable): Promise<number | undefined> {
+  const bytes = encodeUtf8(table.text);
+  const options = await intake.fetchPlanOptions(office.staff(), office.register);
+  const tables = await intake.readFiles(bytes, { openDatabase: () => assert.fail("the table is no database") });
+  const send = async (mapping: intake.Mapping, dryRun: boolean) => {
+    const plan = await intake.planImport(tables, mapping, options);
+    const sending = { source: encodeHex(sha256(bytes)), dryRun, onSent() {} };
+    return (await intake.sendRecords(office.staff(), office.register, plan, sending)).outcome;
+  };
+
+  const proposal = intake.chooseMapping(
+    tables.table,
+    undefined,
+    options.hasHolders,
+    options.fields,
+    options.standing,
+    true,
+  );
+  let mapping = proposal.isProposed ? editMapping(proposal.mapping, { number: table.numberColumn }) : proposal.mapping;
+  for (let round = 0; round < 5; round++) {
+    const { refused, inForce } = await send(mapping, true);
+    const [answer] = refused.flatMap(({ question }) => (question && findAnswer(table, question)) ?? []);
+    if (answer === undefined) return send(mapping, false).then(() => inForce);
+    mapping = editMapping(mapping, answer.mapping);
+  }
+  assert.fail(`the import keeps asking the same questions about this table:\n${table.text}`);
+}
+
+/** @returns whether the register has the row's record in force */
+async function checkRow(
+  world: World,
+  { number, state, endDate }: Row,
+  { text, endColumn }: OldTable,
+): Promise<boolean> {
+  const { office, template } = world;
+  const isActive = [template.inForce, ...statesInForce].includes(state);
+  const isInForce = isActive && (endColumn === undefined || futureDates.includes(endDate));
+  const isPlain = isInForce && (endColumn === undefined || endDate === futureDates[0]);
+
+  const shown = await unlessRefused(office.staff().record(office.register, number));
+  const isShownInForce = shown?.state === template.inForce;
+  assert.ok(isInForce || !isShownInForce, `${number} was imported as in force from this table:\n${text}`);
+  assert.ok(isShownInForce || !isPlain, `${number} is in force, but was not imported from this table:\n${text}`);
+
+  const owners = template.columns.flatMap(([column, , name]) => (column === "holder" ? { name, party: "" } : []));
+  if (isShownInForce) await noteNewRecord(world, number, { owners, parcels: [] });
+  return isShownInForce;
+}
+
+const rowChoices = fc.record({
+  state: fc.oneof(fc.constantFrom(...statesInForce), fc.constantFrom(...otherStates)),
+  endDate: fc.oneof(fc.constantFrom(...futureDates), fc.constantFrom(...otherDates)),
+});
+
+export const importEvent: StoryEvent<World> = defineEvent(
+  2,
+  {
+    rows: fc.array(rowChoices, { minLength: 1, maxLength: 3 }),
+    hasOwnNames: oneIn(2),
+    stateColumn: fc.constantFrom("Disposition", "Status", "Standing"),
+    endColumn: fc.constantFrom("Expiration Date", "Valid Until", "Good Through"),
+  },
+  async (world: World, choices) => {
+    const plainRow = { state: templatesWord, endDate: futureDates[0] as string };
+    const rows = [plainRow, ...choices.rows].map(({ state, endDate }) => ({
+      number: newText(),
+      state: state === templatesWord ? world.template.inForce : state,
+      endDate,
+    }));
+    const table = writeTable(world, rows, choices);
+    const previewedCount = await importTable(world, table);
+
+    let count = 0;
+    for (const row of rows) if (await checkRow(world, row, table)) count++;
+    assert.ok(
+      (previewedCount ?? 0) === count,
+      `the dry run counted ${previewedCount} records in force:\n${table.text}`,
+    );
+    return `import a table:\n    ${table.text.replaceAll("\n", "\n    ")}`;
+  },
+);
