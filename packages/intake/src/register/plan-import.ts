@@ -21,7 +21,7 @@ import { defaultMapping, headerOf, type Mapping, mappedColumnsOf } from "./mappi
 import type { DecimalMark } from "./parse-number.ts";
 import { findDefaultMapping, proposeMapping, type RuleFields } from "./propose-mapping.ts";
 import { createNumberReader } from "./row-reader.ts";
-import { type StandingTerms, standingTermsOf, withStanding } from "./standing.ts";
+import { type StandingTerms, standingTermsOf, withStanding, withStateColumn } from "./standing.ts";
 import { findStandingNotes } from "./unstated-standing.ts";
 
 export interface ImportFileOptions extends Omit<TableFileOptions, "wanted"> {
@@ -64,7 +64,7 @@ export function chooseMapping(
 
   const usualMapping = findDefaultMapping(table, hasHolders, fields);
   if (usualMapping && mayBeScript && standing?.endField === undefined)
-    return { mapping: usualMapping, isProposed: false };
+    return { mapping: standing ? withStateColumn(table, usualMapping, standing) : usualMapping, isProposed: false };
 
   const mapping = usualMapping ?? proposeMapping(table, hasHolders, fields);
   return { mapping: standing ? withStanding(table, mapping, standing) : mapping, isProposed: !usualMapping };

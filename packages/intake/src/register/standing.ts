@@ -63,7 +63,7 @@ export function withStanding(table: Table, proposal: Mapping, terms: StandingTer
 }
 
 /** A column "state" has the record's state if it names one of the register's. Otherwise it may be part of an address. */
-function withStateColumn(table: Table, mapping: Mapping, { states }: StandingTerms): Mapping {
+export function withStateColumn(table: Table, mapping: Mapping, { states }: StandingTerms): Mapping {
   const isState = (cell: string): boolean => states.some((state) => isSameName(state, cell));
   const column = table.columns.find((name) => isSameName(name, "state") && columnCellsOf(table, name).some(isState));
   if (column === undefined) return mapping;
