@@ -30,6 +30,7 @@ import {
 } from "./applications/orders/court-orders.ts";
 import { findKnownParty } from "./applications/stranger-applications.ts";
 import { createCasework } from "./casework.ts";
+import { fileCorrection } from "./corrections/file-correction.ts";
 import { changeCounterTerms } from "./counter/counter-terms.ts";
 import { createProtectedNames } from "./counter/protected-names.ts";
 import { exportRecords } from "./import/export-records.ts";
@@ -242,6 +243,11 @@ export function createRegisters(
       runOperation({ register, number, viewer }, (context) =>
         refuseApplication(context, register, number, reason, logAction),
       ),
+    async correctMistake(register, number, correction, viewer) {
+      const view = viewOf(register, viewer);
+      await view.readWholeRecords(() => view.requireVisibleRecord(number));
+      return view.showOutcome(await fileCorrection(context, register, number, correction), "step");
+    },
     dismissObjection: (register, number, dismissal, viewer) =>
       runOperation({ register, number, viewer }, (context) => dismissObjection(context, register, number, dismissal)),
 

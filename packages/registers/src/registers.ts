@@ -15,6 +15,7 @@ import type {
   ExtractStatus,
   LostNumbers,
   MappedRecord,
+  MistakeCorrection,
   NameList,
   NameListQuery,
   ParcelIndex,
@@ -195,6 +196,8 @@ export interface RegisterOperations extends OwnRecordService {
    */
   withdraw: ApplicationResponder;
   refuse(register: string, number: number, reason: string, logAction: LogAction, viewer: Viewer): ApplicationResult;
+  /** @throws NOT_FOUND, MALFORMED_REQUEST */
+  correctMistake(register: string, number: string, correction: MistakeCorrection, viewer: Viewer): ApplicationResult;
   dismissObjection(
     register: string,
     number: number,

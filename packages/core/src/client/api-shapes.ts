@@ -366,6 +366,11 @@ export const membersOfRegisterRecord = (): v.ObjectEntries => ({
       text: v.optional(v.string()),
       correctedAt: v.optional(v.string()),
     }))),
+    corrects: v.optional(v.object({
+      application: v.number(),
+      isCanceled: v.boolean(),
+    })),
+    canceledBy: v.optional(v.number()),
     represented: v.optional(v.object({
       ground: v.string(),
       office: v.optional(v.string()),

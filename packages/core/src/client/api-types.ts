@@ -1497,6 +1497,43 @@ export interface MediaFailure {
   readonly problem?: string;
 }
 
+/** An entry that was wrong, and what is right. Leave out what stays as it is */
+export interface MistakeCorrection {
+  /** The entry's number in the record's history */
+  readonly application: number;
+  /** 1 to 512 characters, without NUL */
+  readonly reason: string;
+  /** The entry should not have been made. Canceling the first entry cancels the record */
+  readonly cancel?: boolean;
+  /** By field. An empty value takes the field out */
+  readonly fields?: Readonly<Record<string, string>>;
+  /** By party */
+  readonly names?: Readonly<Record<string, string>>;
+  /** All holders */
+  readonly holders?: readonly {
+    /** One of the present holders */
+    readonly party?: string;
+    /** Somebody who is missing, and gets no key */
+    readonly name?: string;
+    readonly share: readonly [number, number];
+    /** The same number for all members of a joint holding */
+    readonly joint?: number;
+  }[];
+  /** By id */
+  readonly entries?: Readonly<Record<string, {
+    /** It should not have been added */
+    readonly cancel?: boolean;
+    readonly amount?: number;
+    readonly currency?: string;
+    /** ISO 8601 */
+    readonly until?: string;
+    /** 1 to 512 characters, without NUL */
+    readonly text?: string;
+  }>>;
+  /** SHA-256 of all the right documents. They replace the entry's. Add the files to the application */
+  readonly documents?: readonly string[];
+}
+
 /** The names around a place in the alphabet */
 export interface NameList {
   readonly before: readonly string[];
@@ -2117,6 +2154,13 @@ export interface RegisterStep {
   /** SHA-256 of the supporting documents */
   readonly instruments: readonly string[];
   readonly changes?: readonly StepChange[];
+  /** For a correction: the step that it corrects or cancels */
+  readonly corrects?: {
+    readonly application: number;
+    readonly isCanceled: boolean;
+  };
+  /** The application that has canceled this step */
+  readonly canceledBy?: number;
   /** Who acted for the parties without a key, and on what: a signed paper, a power of attorney */
   readonly represented?: {
     readonly ground: string;

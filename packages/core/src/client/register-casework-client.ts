@@ -16,6 +16,7 @@ import type {
   FoundRecord,
   LinkingRecord,
   LostNumbers,
+  MistakeCorrection,
   NameList,
   ParcelIndex,
   SearchFilter,
@@ -98,6 +99,11 @@ export interface CaseworkClient {
    * the step.
    */
   ask(register: string, application: number, text: string): Promise<ApplicationState>;
+  /**
+   * Files the correction or cancellation of an entry that the agency made by mistake. Two officials must then approve the
+   * application. Store the right documents with `addDocument`. For registrars.
+   */
+  correctMistake(register: string, number: string, correction: MistakeCorrection): Promise<ApplicationState>;
 }
 
 export function createCaseworkClient(send: Send): CaseworkClient {
@@ -157,6 +163,8 @@ export function createCaseworkClient(send: Send): CaseworkClient {
       if (encodeHex(sha256(content)) === hash) return content;
       throw new AttestryError("VERIFY_DIGEST", "The server sent another file than the application's document.");
     },
+    correctMistake: (register, number, correction) =>
+      postJson(send, registerPath(register, `records/${encodeURIComponent(number)}/mistakes`), correction),
     ask: (register, application, text) =>
       postJson(send, registerPath(register, `applications/${application}/requests`), { text }),
   };

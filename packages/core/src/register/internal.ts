@@ -3,6 +3,16 @@
 export { findSoleHolderWarning } from "./amendment.ts";
 export { certificateKindsOf } from "./certificate-rules.ts";
 export {
+  canceledState,
+  cancelsRecord,
+  correctionNameOf,
+  correctionReasonField,
+  correctionStepName,
+  encodeMistake,
+  isCorrectionName,
+  ordinaryStepsOf,
+} from "./correction-steps.ts";
+export {
   billFor,
   correctedBillFor,
   counterDataFields,
@@ -38,6 +48,7 @@ export {
   stateOfWord,
 } from "./feed-steps.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
+export { findLosers } from "./find-losers.ts";
 export { isHidingStep } from "./hiding-steps.ts";
 export { beginsLedgerExposure, canWithholdRecords } from "./ledger-exposure.ts";
 export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";
@@ -105,7 +116,16 @@ export { isBlockingKind } from "./register-rules.ts";
 export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
 export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
-export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
+export {
+  compareFractions,
+  equalsOne,
+  type Fraction,
+  isShare,
+  subtractFractions,
+  sumShares,
+  toFraction,
+  toShare,
+} from "./share.ts";
 export { namesFile, parseStepMeaning, parseStepName, type StepMeaning } from "./step-meaning.ts";
 export { canHideRecords, hasPublicCopies, hasSealing, seesSealed } from "./visibility.ts";
 export {

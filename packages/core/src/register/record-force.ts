@@ -1,6 +1,7 @@
 /** Says with one word whether a record holds, or why it does not (docs/format/standing.md). */
 
 import type { EndReason, Force, PaperRecord } from "../statement/standing-marks.ts";
+import { ordinaryStepsOf } from "./correction-steps.ts";
 import { isEndedOrderState } from "./order-rules.ts";
 import { expiredState, legalForceOf } from "./record-validity.ts";
 import type { Rules } from "./register-rules.ts";
@@ -14,7 +15,7 @@ export function forceOf(rules: Rules, state: string, stepName?: string): Force {
   const isFull = (candidate: string): boolean => legalForceOf(rules, candidate) === "full";
   if (isFull(state)) return "full";
   if (!rules.states.includes(state)) return state === expiredState ? "expired" : "closed";
-  const entering = Object.entries(rules.steps).filter(([, { to }]) => to === state);
+  const entering = ordinaryStepsOf(rules).filter(([, { to }]) => to === state);
   const followsForce = entering.some(([, { from }]) => from.some(isFull));
   // A paper that was rejected at the counter never held, and so was not revoked.
   if (rules.revoked.includes(state)) return followsForce ? "revoked" : "closed";
@@ -29,10 +30,10 @@ export function describeRecordForce(rules: Rules, state: string, stepName?: stri
   return { force: forceOf(rules, state, stepName), ...(rules.kind === "recorder" && { isInstrument: true }) };
 }
 
-function leadsTo({ steps }: Rules, state: string, isGoal: (state: string) => boolean): boolean {
+function leadsTo(rules: Rules, state: string, isGoal: (state: string) => boolean): boolean {
   const reached = new Set([state]);
   // A removed record returns only to where its former state leads, so a removal is no way out of that state.
-  const ways = Object.entries(steps).flatMap(([name, step]) =>
+  const ways = ordinaryStepsOf(rules).flatMap(([name, step]) =>
     parseStepName(name).feedKind === "removal" ? [] : step,
   );
   // The loop also visits the states that it adds.

@@ -26,7 +26,7 @@ export const refusals = {
 /** The application keeps its priority, and is decided again when something changes. */
 export const waits = {
   APPROVALS: "Approvals are missing.",
-  SECOND_OFFICIAL: "A second official must approve, since only one has confirmed the applicant's right.",
+  SECOND_OFFICIAL: "A second official must approve, since one official must not decide this alone.",
   OWN_INTEREST: "An official who is a party to the record or the change cannot also approve it as an official.",
   IMPOSSIBLE: "The application cannot be registered as things stand. It waits to be withdrawn or refused.",
   EARLIER: "An earlier application on the same record has priority.",

@@ -3,14 +3,18 @@
  * and the order of its `instruments` (docs/format/register.md, docs/format/feed.md), so no other code reads those.
  */
 
+import { isCorrectionName, type Mistake, parseMistake } from "./correction-steps.ts";
 import { type FeedStepKind, rewriteMark } from "./feed-steps.ts";
 import type { Hash } from "./record-state.ts";
 import type { Change } from "./register-step.ts";
 
 /** What a step's name says. Rule files, labels and counts have only the name. */
 export interface StepOrigin {
-  /** `import`: a table of old records. `feed`: the agency's own system. `application`: any other step. */
-  readonly origin: "application" | "import" | "feed";
+  /**
+   * `import`: a table of old records. `feed`: the agency's own system. `correction`: the agency corrects or cancels an
+   * earlier step. `application`: any other step.
+   */
+  readonly origin: "application" | "import" | "feed" | "correction";
   /** Set for a feed's step. */
   readonly feedKind?: FeedStepKind;
   /** Whether the step opens a record that was made elsewhere. That is true of every import, and of a feed's `entry`. */
@@ -18,6 +22,8 @@ export interface StepOrigin {
 }
 
 export interface StepMeaning extends StepOrigin {
+  /** Set for a correction. */
+  readonly mistake: Mistake | undefined;
   /** The hash of the imported table, or of the feed's row. */
   readonly sources: readonly Hash[];
   /** The hashes of the step's documents. A scan's hash is salted. */
@@ -40,21 +46,27 @@ export function parseStepName(name: string): StepOrigin {
     | FeedStepKind
     | undefined;
   if (feedKind !== undefined) return { origin: "feed", feedKind, isImported: feedKind === "entry" };
+  if (isCorrectionName(name)) return { origin: "correction", isImported: false };
 
   const isImported = /^take-over(-|$)/.test(name);
   return { origin: isImported ? "import" : "application", isImported };
 }
 
-/** An import names only its table. A feed's step names its row, then its files, and last the `rewriteMark`, if any. */
+/**
+ * An import names only its table. A feed's step names its row, then its files, and last the `rewriteMark`, if any. A
+ * correction names its mistake, and then the right documents.
+ */
 export function parseStepMeaning({ name, instruments, change = [] }: NamedStep): StepMeaning {
   const stepOrigin = parseStepName(name);
-  const sourceCount = { application: 0, feed: 1, import: instruments.length }[stepOrigin.origin];
+  const isCorrection = stepOrigin.origin === "correction";
+  const firstDocument = { application: 0, feed: 1, correction: 1, import: instruments.length }[stepOrigin.origin];
   const isRewrite = stepOrigin.origin === "feed" && instruments.at(-1) === rewriteMark;
 
   return {
     ...stepOrigin,
-    sources: instruments.slice(0, sourceCount),
-    documents: instruments.slice(sourceCount, isRewrite ? -1 : undefined),
+    mistake: isCorrection ? parseMistake(instruments[0]) : undefined,
+    sources: isCorrection ? [] : instruments.slice(0, firstDocument),
+    documents: instruments.slice(firstDocument, isRewrite ? -1 : undefined),
     isRewrite,
     setsScan: change.some((operation) => operation.verb === "set" && operation.field === "counter-scan"),
   };

@@ -1,5 +1,6 @@
 /** Finds steps that can never be approved: nobody can act for an office, or an entry must be ended first. */
 
+import { ordinaryStepsOf } from "./correction-steps.ts";
 import type { RegisterParty } from "./record-state.ts";
 import type { Need, Rules } from "./register-rules.ts";
 import { type Missing, matchPartiesToSlots } from "./required-approvals.ts";
@@ -40,7 +41,7 @@ export function stepsToEnd(
 ): string[] | undefined {
   if (entry === undefined || !(as in entries) || entries[as]?.unless !== undefined) return undefined;
   const stepsAllowing = (change: string): string[] =>
-    Object.keys(steps).filter((name) => steps[name]?.change.includes(change));
+    ordinaryStepsOf({ steps }).flatMap(([name, rule]) => (rule.change.includes(change) ? name : []));
   const specificSteps = stepsAllowing(`end ${as}`);
   return specificSteps.length > 0 ? specificSteps : stepsAllowing("end");
 }

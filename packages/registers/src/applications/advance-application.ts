@@ -6,6 +6,9 @@ import {
   type Decision,
   type DecisionInput,
   encodeRegisteredStep,
+  type Hash,
+  isByName,
+  nameFieldOf,
   type RegisterParty,
   type Rules,
   readApproval,
@@ -293,13 +296,19 @@ async function findNamesToTransfer(
   // The records are passed to `secrets.decryptAll`, so that it throws if a name was deleted from storage. Otherwise the
   // step would be registered without the name, and the loss would go unnoticed.
   const records = await context.reader.readRecords(register, recordsOf(step));
+  const hashesOf = (party: RegisterParty): Hash[] => [
+    ...records.flatMap(({ fields }) => fields.find((field) => field.name === nameFieldOf(party))?.digest ?? []),
+    party,
+  ];
   const findOpening = await secrets.decryptAll(
-    moves.map(({ from }) => from.party),
+    moves.flatMap(({ from }) => hashesOf(from.party)),
     undefined,
     records,
   );
   const names = moves.flatMap(({ from, to }) => {
-    const holderName = findOpening(from.party)?.value;
+    // The name of a party without a key is in a field if it was corrected.
+    const hash = isByName(from.party) ? hashesOf(from.party)[0] : from.party;
+    const holderName = findOpening(hash ?? from.party)?.value;
     return holderName === undefined ? [] : [[to.party, holderName] as const];
   });
   return new Map(names);

@@ -5,6 +5,7 @@
 
 import { AttestryError, decodeBase64Url, sha256 } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
+import { isCorrectionName } from "@attestry/core/internal/register";
 import {
   type Approval,
   checkApprovals,
@@ -87,12 +88,21 @@ export async function lodgeApplication(
   const step = parseStep(draft);
   if (step.register !== register)
     throw new AttestryError("MALFORMED_STEP", `The change is for the register "${step.register}".`);
+  checkNotCorrection(step);
   await checkFreezable(context, step);
   await checkNoLedgerMismatch(context, step);
   await checkNoLostNumber(context, step);
   await evictUnlisted(context);
   if (!context.ruleBook.isInitialized(register)) await context.transact((tx) => tx.beginRegister(register));
   return context.transact((tx) => receiveApplication(tx, step, values, viewer, clientIp, shouldAssignNumbers), step);
+}
+
+/** A correction's rule allows any change, so only the notary writes one, from the record's history. @throws MALFORMED_STEP */
+export function checkNotCorrection({ name }: Step): void {
+  if (!isCorrectionName(name)) return;
+  const message =
+    'To correct a mistake, choose "Correct a mistake" in the history of the record, or run "attestry register correct".';
+  throw new AttestryError("MALFORMED_STEP", message);
 }
 
 /**
@@ -134,7 +144,8 @@ async function receiveApplication(
   const { rules } = tx.ruleBook.current(draft.register);
   const fault =
     findStorageFault(newNumbersOf(draft), values, parcelsIn(draft.change)) ??
-    findFieldFault(rules, draft, values, tx.now(), tx.timeZone);
+    // A correction restores values as they were, and has checked the new ones.
+    (isCorrectionName(draft.name) ? undefined : findFieldFault(rules, draft, values, tx.now(), tx.timeZone));
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await encryptValues(tx, draft, values);
   const suppliedValues = new Map(

@@ -29,6 +29,7 @@ import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { type ApprovalInput, allSignersOf } from "./approvals.ts";
+import { findCorrectionRefusal, findMissingCourt, lacksSecondOfficial } from "./correction-safeguards.ts";
 import { listOrdersOn } from "./orders-in-force.ts";
 
 /**
@@ -195,10 +196,25 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     return decideUnexamined({ rules: await actingRulesOf(rulesOf(step)), step, approvals, now: now() });
   };
 
+  /** Adds what a correction needs besides its rule. */
+  async function withSafeguards(input: DecisionInput, decision: Decision): Promise<Decision> {
+    if (decision.decision === "refuse") return decision;
+
+    const missingCourt = await findMissingCourt(context, input);
+    if (decision.decision === "wait") {
+      const isListed = decision.missing.some(({ as }) => as === "order");
+      return isListed ? decision : { ...decision, missing: [...decision.missing, ...missingCourt] };
+    }
+    if (missingCourt.length > 0)
+      return createWaitDecision(input, "APPROVALS", missingCourt, "Still to approve: a court.");
+    if (lacksSecondOfficial(input)) return decideWaitForSecondOfficial(input);
+    return (await findCorrectionRefusal(context, input, decision.record)) ?? decision;
+  }
+
   const decideInput = async (fullInput: DecisionInput, isQueued = false): Promise<Decision> => {
     const rules = withoutInterestedOfficials(fullInput.rules, fullInput.step, stepRecordsOf(fullInput));
     const input = { ...fullInput, rules };
-    const decision = decide(input);
+    const decision = await withSafeguards(input, decide(input));
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
     if (competingNumber !== undefined) {
       const message = `Application ${competingNumber} on the same record or land is on its way to the ledger, and goes first.`;

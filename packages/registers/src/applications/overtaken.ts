@@ -7,7 +7,13 @@
  */
 
 import type { ApplicationState } from "@attestry/core/client";
-import { findRequiredApprovers, isExpunged, neededRolesOf, orderSteps } from "@attestry/core/internal/register";
+import {
+  findRequiredApprovers,
+  isCorrectionName,
+  isExpunged,
+  neededRolesOf,
+  orderSteps,
+} from "@attestry/core/internal/register";
 import {
   changeHash,
   type Decision,
@@ -175,7 +181,8 @@ async function rewriteStep(
 
   // Signers who may not see a record must not learn its version.
   const canSeeRecords = await wasExamined(context, rules, application);
-  const step = canSeeRecords ? await withCurrentVersions(evaluator, draft) : draft;
+  // A correction was worked out from one version of its record, so it must be filed again for another.
+  const step = canSeeRecords && !isCorrectionName(draft.name) ? await withCurrentVersions(evaluator, draft) : draft;
 
   return (await addCommitment(context, evaluator, { rules, step, canSeeRecords })).step;
 }

@@ -1,7 +1,8 @@
 /** Describes a record for display, from the parts that the viewer is granted. Other values are not decrypted. */
 
+import { isDeepStrictEqual } from "node:util";
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { expiredState } from "@attestry/core/internal/register";
+import { correctionReasonField, expiredState } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -18,6 +19,7 @@ import {
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { parseOutline } from "../fields/map-cells.ts";
 import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
+import { findCancellations } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -47,14 +49,18 @@ export async function describeRecord(
   const { nameOf, readValue, readText } = namesOfRecord?.(record) ?? noNames;
   const outline = findOutline(readField, record);
   const changes = await describeChanges(context, storedRecord, history, grants);
+  const cancellations = findCancellations(history);
   const steps = history.map((step, index) => ({
     ...describeStep(context, step, index, number, grants),
+    ...describeCancellation(cancellations.get(step.number), grants),
     ...(changes[index]?.length && { changes: changes[index] }),
   }));
-  const links = ifGranted("links", record.links).flatMap(({ kind, record: linkedNumber, digest }) => {
-    const linked = linkedNumber ?? readValue(digest);
-    return linked === undefined ? [] : [{ kind, record: linked }];
-  });
+  const links = ifGranted("links", withoutCanceledLinks(record, history)).flatMap(
+    ({ kind, record: linkedNumber, digest }) => {
+      const linked = linkedNumber ?? readValue(digest);
+      return linked === undefined ? [] : [{ kind, record: linked }];
+    },
+  );
   return {
     register,
     number,
@@ -69,13 +75,17 @@ export async function describeRecord(
     })),
     entries: ifGranted("entries", record.entries).map(({ digest, until, ...entry }) => ({
       ...entry,
-      ...nameField((readText(digest) === undefined ? readValue(digest) : undefined) ?? nameOf(entry.party)),
+      ...nameField(
+        (readText(digest) === undefined && !hasNameField(record, entry.party) ? readValue(digest) : undefined) ??
+          nameOf(entry.party),
+      ),
       ...(readText(digest) !== undefined && { text: readText(digest) as string }),
       ...(until === undefined ? {} : { until: toIsoTime(until) }),
       ...orderFieldOf(record, steps, entry.id),
     })),
     parcels: ifGranted("parcels", record.parcels),
     fields: record.fields
+      .filter(({ name }) => name !== correctionReasonField)
       .filter(
         ({ name }) => !isNameField(name) && (isGranted(grants, "field names") || isFieldGranted(record, name, grants)),
       )
@@ -89,6 +99,28 @@ export async function describeRecord(
       ? await describeLedgerStatus(context, rules, storedRecord, grants)
       : { decidedBy: describeDecidedBy(rules) }),
   };
+}
+
+const hasNameField = ({ fields }: RecordState, party: RegisterParty | undefined): boolean =>
+  party !== undefined && fields.some(({ name }) => name === nameFieldOf(party));
+
+function describeCancellation(cancellation: HistoryStep | undefined, grants: Grants): Pick<RegisterStep, "canceledBy"> {
+  return cancellation && isGranted(grants, "step", cancellation.parsedStep.name)
+    ? { canceledBy: cancellation.number }
+    : {};
+}
+
+/** No step can take a link out of a record, so those of canceled steps are left out here. */
+function withoutCanceledLinks({ links }: RecordState, history: readonly HistoryStep[]): RecordState["links"] {
+  const cancellations = findCancellations(history);
+  const canceled = history.flatMap(({ number, parsedStep }) => (cancellations.has(number) ? parsedStep.change : []));
+
+  const remaining = [...links];
+  for (const { verb, ...canceledLink } of canceled) {
+    const index = verb === "link" ? remaining.findIndex((link) => isDeepStrictEqual(link, canceledLink)) : -1;
+    if (index >= 0) remaining.splice(index, 1);
+  }
+  return remaining;
 }
 
 export async function describeState(
@@ -185,7 +217,7 @@ const valueField = (value: string | undefined): { value?: string } => (value ===
 /** Describes one step in a record's history. Each step makes one version of every record that it touches. */
 function describeStep(
   context: ReadContext,
-  { number, registeredStep, parsedStep, entry }: HistoryStep,
+  { number, registeredStep, parsedStep, entry, mistake }: HistoryStep,
   index: number,
   record: string,
   grants: Grants,
@@ -211,7 +243,7 @@ function describeStep(
     ...commonFields,
     name,
     instruments: context.kindOf(rules.register).showsDocumentHashes(rules, grants) ? instruments : [],
-    ...describeRepresentation(context, parsedStep, registeredStep),
+    ...(mistake ? { corrects: mistake } : describeRepresentation(context, parsedStep, registeredStep)),
     ...(closed.length > 0 && { closed }),
     ...(opened.length > 0 && { opened }),
   };

@@ -222,6 +222,13 @@ export const recordSchema = defineResource(
         entryIndex: uintSchema,
         instruments: Type.Array(hashSchema, { description: "SHA-256 of the supporting documents" }),
         changes: Type.Optional(stepChangesSchema),
+        corrects: Type.Optional(
+          Type.Object(
+            { application: uintSchema, isCanceled: Type.Boolean() },
+            { description: "For a correction: the step that it corrects or cancels" },
+          ),
+        ),
+        canceledBy: Type.Optional({ ...uintSchema, description: "The application that has canceled this step" }),
         represented: Type.Optional(
           Type.Object(
             { ground: Type.String(), office: Type.Optional(Type.String()), party: Type.Optional(hashSchema) },

@@ -13,6 +13,7 @@ import type { Registers } from "../registers.ts";
 import { recordNotFoundError } from "../store/state/register-context.ts";
 import { addApplicationRoutes } from "./application-routes.ts";
 import { addCaseworkRoutes } from "./casework-routes.ts";
+import { addCorrectionRoutes } from "./correction-routes.ts";
 import { addCounterRoutes } from "./counter-routes.ts";
 import { addCourtOrderRoutes, addOrderCopyRoute } from "./court-order-routes.ts";
 import { addDataRoutes } from "./data-routes.ts";
@@ -50,6 +51,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addMailAlertRoutes(app, registers);
   addCourtOrderRoutes(app, registers);
   addRegistrarRoutes(app, registers, context);
+  addCorrectionRoutes(app, registers);
   addRuleRoutes(app, registers, context);
   addProfileRoutes(app, registers, context);
   addDataRoutes(app, registers, context);

@@ -5,7 +5,7 @@
 
 import { decodeBase64Url } from "@attestry/core";
 import type { FoundRecord } from "@attestry/core/client";
-import { legalForceOf, listAnswerSteps, type Profile } from "@attestry/core/internal/register";
+import { legalForceOf, listAnswerSteps, ordinaryStepsOf, type Profile } from "@attestry/core/internal/register";
 import { hashOfValue, isGranted, type RecordState, type Rules } from "@attestry/core/register";
 import { statesBeforeForce } from "../records/audience/viewer-grants.ts";
 import { textField } from "../records/mentions.ts";
@@ -75,7 +75,7 @@ function listNextSteps(rules: Rules, profile: Profile, state: string): string[] 
   const earlyStates = statesBeforeForce(rules);
   const isProgress = (to = state): boolean =>
     to !== state && (earlyStates.has(to) || legalForceOf(rules, to) === "full");
-  return Object.entries(rules.steps).flatMap(([name, { from, to }]) =>
+  return ordinaryStepsOf(rules).flatMap(([name, { from, to }]) =>
     earlyStates.has(state) && from.includes(state) && isProgress(to) ? name : [],
   );
 }

@@ -1,6 +1,7 @@
 /** A profile's words for the names in a rule file. A name that it leaves out is shown in a readable form. */
 
 import { isFieldOf } from "../certificate-rules.ts";
+import { canceledState, cancelsRecord, correctionNameOf } from "../correction-steps.ts";
 import { feedStepNameOf } from "../feed-steps.ts";
 import { allows, type Rules } from "../register-rules.ts";
 import { parseStepName } from "../step-meaning.ts";
@@ -19,6 +20,9 @@ const commonLabels: Readonly<Record<string, LocalizedText>> = {
   "states undisclosed": { en: "Not disclosed", es: "No se muestra" },
   "steps change": { en: "Change", es: "Cambio" },
   "steps take-over": { en: "Import from an older register", es: "Traslado de un registro anterior" },
+  "steps correct-mistake": { en: "Correction of a mistake", es: "Corrección de un error" },
+  "steps correct-mistake to canceled": { en: "Recorded in error", es: "Inscrito por error" },
+  "fields correction-reason": { en: "Reason for the correction", es: "Motivo de la corrección" },
   "states removed": { en: "Removed from the office’s system", es: "Retirado del sistema de la oficina" },
   "steps feed-entry": { en: "Received from the office’s system", es: "Recibido del sistema de la oficina" },
   "steps feed-correction": { en: "Correction from the office’s system", es: "Corrección del sistema de la oficina" },
@@ -57,9 +61,15 @@ export function humanizeName(name: string): string {
 }
 
 export function profileLabelOf(profile: Profile | undefined, group: TermGroup, name: string, language: string): string {
-  const feedKind = group === "steps" ? parseStepName(name).feedKind : undefined;
-  const commonLabel = commonLabels[`${group} ${feedKind === undefined ? name : feedStepNameOf(feedKind)}`];
+  const commonLabel = commonLabels[`${group} ${group === "steps" ? commonStepNameOf(name) : name}`];
   return localize(getOwn(profile?.[group], name)?.label ?? commonLabel, language) ?? humanizeName(name);
+}
+
+/** A feed's steps and corrections differ by the state that they lead to, and share a label. */
+function commonStepNameOf(name: string): string {
+  const { origin, feedKind } = parseStepName(name);
+  if (origin === "correction") return correctionNameOf(cancelsRecord(name) ? canceledState : undefined);
+  return feedKind === undefined ? name : feedStepNameOf(feedKind);
 }
 
 export function profileHintOf(

@@ -21,7 +21,8 @@ export type Terms = typeof terms;
 /** The display text for a name from a rule file, such as "lift-stay". */
 export function formatTerm(labels: Readonly<Record<string, string>>, name: string): string {
   if (Object.hasOwn(labels, name)) return labels[name] as string;
-  if (parseStepName(name).origin === "feed") return profileLabelOf(undefined, "steps", name, currentLanguage());
+  if (["feed", "correction"].includes(parseStepName(name).origin))
+    return profileLabelOf(undefined, "steps", name, currentLanguage());
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
 }
 

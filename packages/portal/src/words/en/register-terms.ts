@@ -168,7 +168,7 @@ export const terms = {
   },
   waits: {
     APPROVALS: "Approvals are missing.",
-    SECOND_OFFICIAL: "A second official must approve, because the first official also recorded the applicant’s right.",
+    SECOND_OFFICIAL: "A second official must approve, because one official must not decide this alone.",
     OWN_INTEREST: "An official who is a party to the record or the change cannot also approve it as an official.",
     IMPOSSIBLE:
       "This change is no longer possible. The applicant can withdraw it, or the agency can refuse it. It does not hold up other applications.",

@@ -163,7 +163,7 @@ export const terms: typeof en = {
   },
   waits: {
     APPROVALS: "Faltan aprobaciones.",
-    SECOND_OFFICIAL: "Debe aprobarla un segundo funcionario, porque el mismo anotó también el derecho del solicitante.",
+    SECOND_OFFICIAL: "Debe aprobarlo un segundo funcionario, porque uno solo no puede decidirlo.",
     OWN_INTEREST:
       "Un funcionario que es parte en la inscripción o en el cambio no puede aprobarlo además como funcionario.",
     IMPOSSIBLE:

@@ -24,7 +24,7 @@ import type { RegisterApplication } from "../../store/state/application-state.ts
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
 import { requireRecord } from "../../store/state/register-context.ts";
 import { type ApplicationOutcome, reevaluatePending } from "../advance-application.ts";
-import { applyAsNotary } from "../application-actions.ts";
+import { applyAsNotary, checkNotCorrection } from "../application-actions.ts";
 import { listOrdersOn, stateOfOrder } from "../orders-in-force.ts";
 
 export interface NewOrder {
@@ -165,6 +165,7 @@ async function checkSignedByCourt(
 
 function parseDraftStep(bytes: Uint8Array, { register, records, changes }: Order): Step {
   const step = parseStep(bytes);
+  checkNotCorrection(step);
   if (step.register === register && records.includes(step.record) && changes.includes(changeHash(step.change)))
     return step;
   throw new AttestryError("MALFORMED_STEP", `The order does not ask for this change to ${step.record}.`);

@@ -39,7 +39,7 @@ export async function readRecordsBeforeStep(
  * The record's first earlier version that matches. The steps are in the log, so their approvals are not checked again.
  * @param isMatch gets a version, and the number of the step that followed it
  */
-async function replayUntil(
+export async function replayUntil(
   { reader, ruleBook }: ReadContext,
   record: RecordState,
   isMatch: (before: RecordState, nextStepNumber: number) => boolean,

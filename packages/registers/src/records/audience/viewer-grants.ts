@@ -7,6 +7,7 @@ import {
   legalForceOf,
   listAnswerSteps,
   neededRolesOf,
+  ordinaryStepsOf,
   seesSealed,
 } from "@attestry/core/internal/register";
 import {
@@ -134,7 +135,7 @@ export function decidesNextStep(rules: Rules, viewer: Viewer, step: Step, record
 
   const earlyStates = statesBeforeForce(rules);
   if (!earlyStates.has(state) || !earlyStates.has(rules.steps[step.name]?.to ?? "")) return false;
-  return Object.entries(rules.steps).some(
+  return ordinaryStepsOf(rules).some(
     ([name, { from, to }]) =>
       from.includes(state) &&
       legalForceOf(rules, to ?? state) === "full" &&
@@ -146,7 +147,7 @@ export function decidesNextStep(rules: Rules, viewer: Viewer, step: Step, record
 export function statesBeforeForce(rules: Rules): Set<string> {
   const laterStates = new Set(rules.states.filter((state) => legalForceOf(rules, state) === "full"));
   for (const state of laterStates)
-    for (const { from, to } of Object.values(rules.steps))
+    for (const [, { from, to }] of ordinaryStepsOf(rules))
       if (to !== undefined && from.includes(state)) laterStates.add(to);
   return new Set(rules.states).difference(laterStates);
 }

@@ -2,7 +2,13 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkProfile, needsNewVerifier, parseProfile, renameRules } from "@attestry/core/internal/register";
+import {
+  checkProfile,
+  needsNewVerifier,
+  ordinaryStepsOf,
+  parseProfile,
+  renameRules,
+} from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { listServerSources, repositoryRoot } from "../../../../server/test-kit/server-sources.ts";
 import { loadTemplates, templateComparisonsFor } from "./templates.ts";
@@ -13,7 +19,7 @@ test("each template's profile fits its rules, and names every step and state in 
     const [rules, profile] = [parseRules(texts.rules), parseProfile(texts.profile)];
     checkProfile(profile, rules);
     assert.equal(rules.register, name);
-    const steps = Object.keys(rules.steps).filter((step) => step !== "take-over");
+    const steps = ordinaryStepsOf(rules).flatMap(([step]) => (step === "take-over" ? [] : step));
     const unnamed = [
       ...steps.filter((step) => profile.steps[step]?.label?.es === undefined),
       ...rules.states.filter((state) => profile.states[state]?.label?.es === undefined),

@@ -10,6 +10,7 @@ import {
   listProfileFields,
   opensOriginal,
   orderSteps,
+  ordinaryStepsOf,
   type Profile,
   removedValue,
   sealKind,
@@ -79,7 +80,7 @@ const partyNeeds = ["losers", "taker", "owner", "holder", "applicant"];
  * @param record if undefined, the steps that open a record are returned
  */
 export function findForms(rules: Rules, record: RegisterRecord | undefined, profile?: Profile): StepForm[] {
-  return Object.entries(rules.steps).flatMap(([name, rule]) => {
+  return ordinaryStepsOf(rules).flatMap(([name, rule]) => {
     const state = record?.expiredFrom ?? record?.state ?? "none";
     if (!rule.from.includes(state) || (record === undefined && rule.opens !== undefined)) return [];
     if (rule.needs.flat().every((need) => need === "keeper")) return []; // the notary takes it itself

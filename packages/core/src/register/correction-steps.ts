@@ -1,0 +1,49 @@
+/**
+ * The steps by which an agency corrects or cancels one of its own entries (docs/format/register.md#corrections). They are
+ * ordinary steps, so a verifier or a ledger needs to know nothing about them.
+ */
+import type { Hash } from "./record-state.ts";
+import type { Rules, StepRule } from "./register-rules.ts";
+
+export const correctionStepName = "correct-mistake";
+
+/** The field in which a correction gives its reason. It belongs to the record's history, and not to the record. */
+export const correctionReasonField = "correction-reason";
+
+/** In a step's name, the state of a record that was opened by mistake. The rules map it to a state without force. */
+export const canceledState = "canceled";
+
+/** The entry that a correction is about. */
+export interface Mistake {
+  readonly application: number;
+  /** False if the entry stands, with other values or documents. */
+  readonly isCanceled: boolean;
+}
+
+export const isCorrectionName = (name: string): boolean => /^correct-mistake( by name)?( to |$)/.test(name);
+
+/** Whether the step cancels a whole record, which then counts as recorded in error. */
+export const cancelsRecord = (name: string): boolean => isCorrectionName(name) && name.endsWith(` to ${canceledState}`);
+
+/**
+ * A rule has one resulting state, so each state has its own step.
+ * @param isByName whether somebody who has no key, and so cannot consent, loses or gains by the correction
+ */
+export function correctionNameOf(state: string | undefined, isByName = false): string {
+  return [correctionStepName, isByName && "by name", state && `to ${state}`].filter(Boolean).join(" ");
+}
+
+/** The steps that say what can happen to a record. A correction can undo any of them, so it says nothing about that. */
+export function ordinaryStepsOf({ steps }: Pick<Rules, "steps">): [name: string, rule: StepRule][] {
+  return Object.entries(steps).filter(([name]) => !isCorrectionName(name));
+}
+
+/** A correction's first instrument: zeros, then 1 to correct or 2 to cancel, then the application's number in 8 bytes. */
+export function encodeMistake({ application, isCanceled }: Mistake): Hash {
+  return ((isCanceled ? "2" : "1") + application.toString(16).padStart(16, "0")).padStart(64, "0");
+}
+
+export function parseMistake(instrument: Hash = ""): Mistake | undefined {
+  const [, action, number] = /^0{47}([12])([0-9a-f]{16})$/.exec(instrument) ?? [];
+  return number === undefined ? undefined : { application: Number.parseInt(number, 16), isCanceled: action === "2" };
+}

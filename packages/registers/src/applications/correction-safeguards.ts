@@ -1,0 +1,67 @@
+/** What a correction needs besides the approvals of its rule, because a rule file cannot say it. */
+
+import { parseStepMeaning } from "@attestry/core/internal/register";
+import {
+  type Decision,
+  type DecisionInput,
+  isByName,
+  type Missing,
+  parseErasure,
+  type RecordState,
+} from "@attestry/core/register";
+import { isOfficial } from "../records/audience/viewer-grants.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+
+/** Two different officials must approve, even if one person holds both offices. */
+export function lacksSecondOfficial({ rules, step, approvals }: DecisionInput): boolean {
+  const deciders = approvals.filter((party) => party !== step.applicant && isOfficial(rules, { parties: [party] }));
+  return parseStepMeaning(step).origin === "correction" && new Set(deciders).size < 2;
+}
+
+/**
+ * A court must approve the correction of a step that needed a court's order. It must also approve if a key would get a
+ * share from a holder who has no key, and so cannot consent.
+ */
+export async function findMissingCourt(context: ReadContext, input: DecisionInput): Promise<Missing[]> {
+  const { rules, record, step, approvals } = input;
+  const { mistake } = parseStepMeaning(step);
+  if (mistake === undefined || record === undefined) return [];
+  if (approvals.some((party) => rules.officials["court"]?.includes(party))) return [];
+
+  const history = await context.reader.readSteps(step.register, step.record);
+  const mistaken = history.find(({ number }) => number === mistake.application)?.parsedStep;
+  const needs = mistaken && context.ruleBook.rulesOf(step.register, mistaken.rules).steps[mistaken.name]?.needs;
+  const wasOrdered = needs?.some((need) => need.join() === "order") === true;
+
+  const givesShareToKey = step.change.some(
+    (item) => item.verb === "move" && isByName(item.from.party) && !isByName(item.to.party),
+  );
+
+  return wasOrdered || givesShareToKey ? [{ as: "order" }] : [];
+}
+
+/**
+ * Refuses a correction that would bring back a value which was erased since it was filed, or reopen a title for land that
+ * another title has now.
+ */
+export async function findCorrectionRefusal(
+  { reader }: ReadContext,
+  { rules, record, step }: DecisionInput,
+  recordAfter: RecordState,
+): Promise<Decision | undefined> {
+  if (record === undefined || parseStepMeaning(step).origin !== "correction") return undefined;
+
+  const erasures = await reader.listErasures(step.register, step.record);
+  if (erasures.some(({ body }) => parseErasure(body).time >= step.at.time))
+    return {
+      decision: "refuse",
+      reason: "VERSION",
+      message: "Values of the record were erased. File the correction again.",
+    };
+
+  if (rules.held.includes(record.state) || !rules.held.includes(recordAfter.state)) return undefined;
+  const parcels = record.parcels.map(({ number }) => number);
+  const titles = await reader.readRecords(step.register, await reader.listTitles(step.register, parcels));
+  const rival = titles.find(({ state }) => rules.held.includes(state));
+  return rival && { decision: "refuse", reason: "PARCEL", message: `The land is in the open title ${rival.number}.` };
+}

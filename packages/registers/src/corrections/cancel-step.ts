@@ -1,0 +1,72 @@
+/** The record as a cancellation leaves it. */
+
+import { isHidingStep, isSealed, sealKind, sealsOriginal } from "@attestry/core/internal/register";
+import { frozenBy, type RecordState, recordsOf } from "@attestry/core/register";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { correctionError } from "./correction-error.ts";
+import { checkNobodyRelied, type MistakenStep, replayWithout } from "./undo-step.ts";
+
+/** Undefined if the step opened the record, so that the whole record is canceled. @throws MALFORMED_REQUEST */
+export async function cancelStep(context: ReadContext, mistaken: MistakenStep): Promise<RecordState | undefined> {
+  const { rules, record, history, step } = mistaken;
+  const takesRights = step.parsedStep.change.some(({ verb }) => verb === "move" || verb === "end");
+  if (step === history[0] || takesRights) checkNobodyRelied(mistaken);
+  await checkSuccessorsCanceled(context, mistaken);
+
+  const restored = step === history[0] ? undefined : await replayWithout(context, mistaken);
+  checkFreezesStay(mistaken, restored);
+  if (restored === undefined) return undefined;
+
+  checkRevealsNothing(mistaken, restored);
+  // An entry in its applicant's own name, such as a request, cannot be added by the agency.
+  const entries = restored.entries.filter(
+    ({ id, kind }) => rules.entries[kind]?.own !== true || record.entries.some((entry) => entry.id === id),
+  );
+  return { ...restored, entries, fields: withCurrentSecrecy(mistaken, restored.fields) };
+}
+
+/** The land of a divided or merged title is in its successors, until those are canceled. */
+async function checkSuccessorsCanceled(
+  { reader }: ReadContext,
+  { rules, record, history, step }: MistakenStep,
+): Promise<void> {
+  if (step === history[0]) return;
+
+  const related = await reader.readRecords(record.register, recordsOf(step.parsedStep));
+  const successor = related.find(
+    ({ state, links }) => rules.held.includes(state) && links.some((link) => link.record === record.number),
+  );
+  if (successor === undefined) return;
+  const message = `This entry opened ${successor.number}. Cancel the first entry of that record first.`;
+  throw correctionError("successor", message, { number: successor.number });
+}
+
+/** Only the court's own steps freeze and release a title, so no cancellation may change whether the order does that. */
+function checkFreezesStay({ record, step }: MistakenStep, restored: RecordState | undefined): void {
+  if (frozenBy(record.links).length === 0 || (restored === undefined && record.state === "ended")) return;
+  const addsFreeze = step.parsedStep.change.some((item) => item.verb === "link" && frozenBy([item]).length > 0);
+  if (restored?.state === record.state && !addsFreeze) return;
+
+  const message =
+    "This order freezes a record of another register. A judge must vacate or reinstate the order instead.";
+  throw correctionError("freeze", message);
+}
+
+function checkRevealsNothing({ rules, record, step }: MistakenStep, restored: RecordState): void {
+  const { name } = step.parsedStep;
+  const rule = rules.steps[name];
+  const isShielding = rules.kind === "recorder" && rule !== undefined && isHidingStep(rules, name, rule);
+  const unseals = record.entries.some(({ kind }) => kind === sealKind) && !isSealed(rules, restored);
+  if (!isShielding && !unseals && !sealsOriginal(rule)) return;
+
+  throw correctionError(
+    "sealed",
+    "Canceling this entry would reveal what it hides. Use the step that lifts the protection.",
+  );
+}
+
+/** Whether a record is confidential stays as it is. */
+function withCurrentSecrecy({ rules, record }: MistakenStep, fields: RecordState["fields"]): RecordState["fields"] {
+  const isSecrecy = ({ name }: { readonly name: string }): boolean => name === rules.visibility.confidentialBy;
+  return [...fields.filter((field) => !isSecrecy(field)), ...record.fields.filter(isSecrecy)];
+}

@@ -1,0 +1,178 @@
+/**
+ * "Correct a mistake". Staff name an entry of a record's history, and either cancel it or give the right values and
+ * documents. The notary works out what the record should be, and applies for the difference as a new step, which two
+ * officials approve like any other application.
+ */
+
+import { encodeBase64Url, tidyText } from "@attestry/core";
+import type { MistakeCorrection, RegisterValue } from "@attestry/core/client";
+import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
+import {
+  canceledState,
+  correctionNameOf,
+  correctionReasonField,
+  correctionStepName,
+  encodeMistake,
+  findLosers,
+  previewOutcome,
+  removedValue,
+} from "@attestry/core/internal/register";
+import {
+  type Change,
+  hashesIn,
+  isByName,
+  partiesIn,
+  type RecordState,
+  type Rules,
+  type Step,
+  withoutExpiredEntries,
+} from "@attestry/core/register";
+import type { ApplicationOutcome } from "../applications/advance-application.ts";
+import { applyAsNotary } from "../applications/application-actions.ts";
+import { findCancellations } from "../model/corrected-history.ts";
+import { findSeals } from "../records/audience/sealed-original.ts";
+import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
+import {
+  type ReadContext,
+  type RegisterContext,
+  requireRecord,
+  type WriteLock,
+} from "../store/state/register-context.ts";
+import { cancelStep } from "./cancel-step.ts";
+import { correctStep } from "./correct-step.ts";
+import { correctionError } from "./correction-error.ts";
+import { listEntryChanges, listMoves } from "./record-difference.ts";
+import type { MistakenStep } from "./undo-step.ts";
+
+/** @throws NOT_FOUND, MALFORMED_REQUEST with a `fault` */
+export function fileCorrection(
+  context: RegisterContext,
+  register: string,
+  number: string,
+  correction: MistakeCorrection,
+): Promise<ApplicationOutcome> {
+  return context.transact(async (tx) => {
+    const mistaken = await findMistakenStep(tx, register, number, correction);
+    const draft = createChangeDraft(tidyText);
+
+    const wanted = correction.cancel
+      ? await cancelStep(tx, mistaken)
+      : await correctStep(tx, mistaken, correction, draft);
+    const step = await draftCorrection(tx, mistaken, wanted, correction, draft);
+    await checkNoLedgerMismatch(context, step);
+
+    return applyAsNotary(tx, step, await listValues(tx, mistaken.record, step, draft));
+  });
+}
+
+async function findMistakenStep(
+  tx: WriteLock,
+  register: string,
+  number: string,
+  { application, reason, cancel, ...rightValues }: MistakeCorrection,
+): Promise<MistakenStep> {
+  const { rules } = await tx.beginRegister(register);
+  if (rules.steps[correctionStepName] === undefined)
+    throw correctionError(
+      "old_rules",
+      `The rules of "${register}" do not allow corrections yet. Its officers can approve the template's new rules.`,
+    );
+  if (tidyText(reason) === "") throw correctionError("reason", "A correction needs a reason.");
+  if (cancel && Object.keys(rightValues).length > 0)
+    throw correctionError("value", "Either cancel the entry or give the right values, but not both.");
+
+  const record = withoutExpiredEntries(await requireRecord(tx, register, number), tx.now());
+  const history = await tx.reader.readSteps(register, number);
+  const position = history.findIndex((step) => step.number === application);
+  const step = history[position];
+  if (step === undefined)
+    throw correctionError("value", `Application ${application} is not in the history of ${number}.`);
+
+  if (position < (findSeals(tx, record, history).at(-1) ?? 0))
+    throw correctionError("sealed", "This entry belongs to the sealed original of the record.");
+  if (findCancellations(history).has(application)) throw correctionError("canceled", "This entry is already canceled.");
+  if (step.origin === "feed")
+    throw correctionError("fed", "This entry came from the agency's own system. Correct it there.");
+  return { rules, record, history, step };
+}
+
+/** @param wanted undefined if the whole record is canceled */
+async function draftCorrection(
+  tx: WriteLock,
+  { rules, record }: MistakenStep,
+  wanted: RecordState | undefined,
+  { application, reason, cancel = false, documents = [] }: MistakeCorrection,
+  draft: ChangeDraft,
+): Promise<Step> {
+  const at = { number: await tx.nextApplicationNumber(record.register), time: tx.now() };
+  const changes = wanted === undefined ? [] : listChanges(rules, record, wanted, at.number, draft);
+  if (!cancel && changes.length + documents.length === 0)
+    throw correctionError("unchanged", "The correction changes nothing.");
+
+  const newState = wanted === undefined ? canceledState : wanted.state;
+  const state = newState === record.state ? undefined : newState;
+  const step = {
+    register: record.register,
+    rules: rules.hash,
+    record: record.number,
+    version: record.version,
+    name: correctionNameOf(state),
+    change: [...changes, draft.setField(correctionReasonField, reason)],
+    instruments: [encodeMistake({ application, isCanceled: cancel }), ...documents],
+    applicant: tx.notaryParty,
+    at,
+  };
+  return affectsKeylessParty(rules, record, step) ? { ...step, name: correctionNameOf(state, true) } : step;
+}
+
+function listChanges(
+  rules: Rules,
+  record: RecordState,
+  wanted: RecordState,
+  applicationNumber: number,
+  draft: ChangeDraft,
+): Change[] {
+  const digestIn = ({ fields }: RecordState, field: string) => fields.find(({ name }) => name === field)?.digest;
+  // A step cannot delete a field, or lead to a state without the fields that it requires. Both get the mark for "none".
+  const requiredFields = Object.entries(rules.fields).flatMap(([name, { required }]) =>
+    wanted.state !== record.state && required.includes(wanted.state) ? name : [],
+  );
+  const names = new Set([...[...record.fields, ...wanted.fields].map(({ name }) => name), ...requiredFields]);
+  names.delete(correctionReasonField);
+
+  const fieldChanges = [...names].flatMap((field): Change[] => {
+    const digest = digestIn(wanted, field);
+    if (digest === undefined) return [draft.setField(field, removedValue)];
+    return digest === digestIn(record, field) ? [] : [{ verb: "set", field, digest }];
+  });
+  return [
+    ...listEntryChanges(record, wanted, (position) => `${applicationNumber}.${position}`),
+    ...listMoves(record.holders, wanted.holders),
+    ...fieldChanges,
+  ];
+}
+
+/** On a title, everybody who loses must consent. Those without a key cannot, so the rules have other steps for them. */
+function affectsKeylessParty(rules: Rules, record: RecordState, step: Step): boolean {
+  const outcome = rules.held.length === 0 ? undefined : previewOutcome(rules, step, [record], step.at.time);
+  return outcome !== undefined && [...findLosers(outcome, rules), ...partiesIn(step.change)].some(isByName);
+}
+
+/** The approvers see only the values that come with the application, so restored ones are sent again. Erased ones stay erased. */
+async function listValues(
+  context: ReadContext,
+  record: RecordState,
+  { change }: Step,
+  draft: ChangeDraft,
+): Promise<RegisterValue[]> {
+  const hashes = hashesIn(change);
+  const findOpening = await (await context.loadSecrets()).decryptAll(hashes, undefined, [record]);
+  const restored = [...hashes].flatMap((hash) => {
+    const opening = findOpening(hash);
+    // The name of a party with a key has no salt, and no hash of its own.
+    return opening === undefined || opening.salt.length === 0
+      ? []
+      : { field: opening.field, value: opening.value, salt: encodeBase64Url(opening.salt) };
+  });
+  return [...draft.values, ...restored];
+}

@@ -1,0 +1,68 @@
+/** Works out what a record would be if one of its steps had never been registered. */
+
+import { previewOutcome } from "@attestry/core/internal/register";
+import { isNameField, type RecordState, type Rules } from "@attestry/core/register";
+import { findCancellations } from "../model/corrected-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
+import { replayUntil } from "../records/audience/records-before-step.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { laterEntryError } from "./correction-error.ts";
+
+/** One step of a record that the agency wants to correct or cancel. */
+export interface MistakenStep {
+  readonly rules: Rules;
+  readonly record: RecordState;
+  readonly history: readonly HistoryStep[];
+  readonly step: HistoryStep;
+}
+
+/** The steps after the mistake that still count. Those that were canceled, or that correct the mistake, do not. */
+export function listLaterSteps({ history, step: mistaken }: MistakenStep): HistoryStep[] {
+  const cancellations = findCancellations(history);
+  const laterSteps = history.slice(history.indexOf(mistaken) + 1);
+  const isUndone = (number: number): boolean =>
+    number === mistaken.number || (cancellations.has(number) && laterSteps.some((step) => step.number === number));
+
+  return laterSteps.filter(({ number, mistake }) => !isUndone(number) && !(mistake && isUndone(mistake.application)));
+}
+
+/** Whoever bought or lent after the mistake has relied on the title as it was then. @throws MALFORMED_REQUEST */
+export function checkNobodyRelied(mistaken: MistakenStep): void {
+  if (mistaken.rules.held.length === 0) return;
+
+  const dealing = listLaterSteps(mistaken).find(
+    ({ origin, parsedStep }) =>
+      origin !== "correction" &&
+      parsedStep.change.some(({ verb }) => verb === "move" || verb === "add" || verb === "close"),
+  );
+  if (dealing !== undefined) throw laterEntryError(dealing.number, dealing.parsedStep.name);
+}
+
+/**
+ * Replays the later steps on the record as it was before the mistake.
+ * @throws MALFORMED_REQUEST if one of them is impossible without the mistake
+ */
+export async function replayWithout(context: ReadContext, mistaken: MistakenStep): Promise<RecordState> {
+  const { record, step } = mistaken;
+  let replayed = await replayUntil(context, record, (_, nextStepNumber) => nextStepNumber === step.number);
+  if (replayed === undefined) throw new TypeError("the step opens its record, so there is no earlier version");
+
+  for (const { number, parsedStep, registeredStep } of listLaterSteps(mistaken)) {
+    const rules = context.ruleBook.rulesOf(record.register, parsedStep.rules);
+    const { from = [], to } = rules.steps[parsedStep.name] ?? {};
+    // Issuing a certificate, for example, has changed nothing.
+    if (parsedStep.change.length === 0 && to === undefined) continue;
+
+    const outcome: ReturnType<typeof previewOutcome> = from.includes(replayed.state)
+      ? previewOutcome(rules, parsedStep, [replayed], registeredStep.entered)
+      : undefined;
+    if (outcome === undefined) throw laterEntryError(number, parsedStep.name);
+    replayed = outcome.record;
+  }
+
+  // A name that nobody on the record has any more shows nowhere, so it need not be taken out.
+  const namesToKeep = record.fields.filter(
+    ({ name }) => isNameField(name) && !replayed.fields.some((field) => field.name === name),
+  );
+  return { ...replayed, fields: [...replayed.fields, ...namesToKeep] };
+}

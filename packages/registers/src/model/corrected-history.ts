@@ -1,0 +1,47 @@
+/** A record's history as it would be if the agency had not made the mistakes that it has corrected. */
+import { correctionReasonField } from "@attestry/core/internal/register";
+import type { Change } from "@attestry/core/register";
+import type { HistoryStep } from "./history-step.ts";
+
+/** A step that stands. Its change has the corrected fields, and its documents are the right ones. */
+export interface CorrectedStep extends HistoryStep {
+  /** Oldest first. The right documents are stored with the application of the last one that has documents. */
+  readonly corrections: readonly HistoryStep[];
+}
+
+/** The cancellation of each canceled step, by the step's number. A cancellation can be canceled too. */
+export function findCancellations(history: readonly HistoryStep[]): Map<number, HistoryStep> {
+  const cancellations = new Map<number, HistoryStep>();
+  for (const step of history.toReversed())
+    if (step.mistake?.isCanceled && !cancellations.has(step.number)) cancellations.set(step.mistake.application, step);
+  return cancellations;
+}
+
+/** Leaves out the canceled steps and the corrections. The result is empty if the record's only step is canceled. */
+export function correctHistory(history: readonly HistoryStep[]): CorrectedStep[] {
+  const cancellations = findCancellations(history);
+  const standing = history.filter(({ number }) => !cancellations.has(number));
+
+  return standing
+    .filter(({ origin }) => origin !== "correction")
+    .map((step) =>
+      withCorrections(
+        step,
+        standing.filter(({ mistake }) => mistake?.application === step.number),
+      ),
+    );
+}
+
+function withCorrections(step: HistoryStep, corrections: readonly HistoryStep[]): CorrectedStep {
+  if (corrections.length === 0) return { ...step, corrections };
+
+  // A later `set` of a field overrides an earlier one. Appending keeps the positions, which are in the entries' ids.
+  const isValue = (item: Change): boolean =>
+    item.verb === "set" && (item.field ?? correctionReasonField) !== correctionReasonField;
+  const change = [
+    ...step.parsedStep.change,
+    ...corrections.flatMap(({ parsedStep }) => parsedStep.change.filter(isValue)),
+  ];
+  const { documents } = corrections.findLast((correction) => correction.documents.length > 0) ?? step;
+  return { ...step, parsedStep: { ...step.parsedStep, change }, documents, corrections };
+}
