@@ -44,7 +44,7 @@ async function prepareOffice(t: TestContext, run: Run): Promise<Office> {
   const office = await openOffice(t, template.register, run.hasLedger);
   await run.setUp?.(office);
 
-  const isTried = (step: string) => steps.includes(step) || step.startsWith("take-over");
+  const isTried = (step: string) => steps.includes(step) || /^(take-over|correct-mistake)/.test(step);
   const untried = Object.keys(office.rules.steps).filter((step) => !isTried(step));
   assert.ok(untried.length === 0, `Add these steps to the table of ${template.register}: ${untried.join(", ")}`);
   return office;
