@@ -1519,6 +1519,8 @@ export interface MistakeCorrection {
     /** The same number for all members of a joint holding */
     readonly joint?: number;
   }[];
+  /** All parcels */
+  readonly parcels?: readonly RegisterParcel[];
   /** By id */
   readonly entries?: Readonly<Record<string, {
     /** It should not have been added */

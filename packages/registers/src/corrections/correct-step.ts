@@ -12,6 +12,7 @@ import {
   type Holder,
   isNameField,
   nameFieldOf,
+  type Parcel,
   partiesOf,
   partyField,
   type RecordEntry,
@@ -47,6 +48,7 @@ export async function correctStep(
     ...record,
     fields: [...keptFields, ...newFields],
     holders: correctHolders(mistaken, correction, draft),
+    parcels: correctParcels(mistaken, correction),
     entries: correctEntries(mistaken, correction, draft),
   };
 }
@@ -129,6 +131,14 @@ function checkShares(holders: readonly Holder[]): readonly Holder[] {
   throw correctionError("value", "The shares must add up to one, and each must be in lowest terms.", {
     problem: "shares",
   });
+}
+
+function correctParcels(mistaken: MistakenStep, { parcels }: MistakeCorrection): readonly Parcel[] {
+  const { record, history, step } = mistaken;
+  if (parcels === undefined) return record.parcels;
+  if (step !== history[0])
+    throw correctionError("value", "This entry did not name the parcels. Choose the record's first entry.");
+  return parcels;
 }
 
 function correctEntries(

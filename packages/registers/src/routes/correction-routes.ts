@@ -10,6 +10,7 @@ import {
   hashSchema,
   nameSchema,
   optionalFlag,
+  parcelSchema,
   positiveIntSchema,
   recordParams,
   strict,
@@ -54,6 +55,7 @@ const correctionBody = defineResource(
     ),
     names: Type.Optional(Type.Record(hashSchema, textSchema, { maxProperties: 64, description: "By party" })),
     holders: Type.Optional(Type.Array(holderSchema, { minItems: 1, maxItems: 64, description: "All holders" })),
+    parcels: Type.Optional(Type.Array(parcelSchema, { minItems: 1, maxItems: 1000, description: "All parcels" })),
     entries: Type.Optional(Type.Record(Type.String(), entrySchema, { maxProperties: 64, description: "By id" })),
     documents: Type.Optional(
       Type.Array(hashSchema, {
