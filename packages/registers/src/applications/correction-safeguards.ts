@@ -1,14 +1,7 @@
 /** What a correction needs besides the approvals of its rule, because a rule file cannot say it. */
 
 import { parseStepMeaning } from "@attestry/core/internal/register";
-import {
-  type Decision,
-  type DecisionInput,
-  isByName,
-  type Missing,
-  parseErasure,
-  type RecordState,
-} from "@attestry/core/register";
+import { type Decision, type DecisionInput, isByName, type Missing, parseErasure } from "@attestry/core/register";
 import { isOfficial } from "../records/audience/viewer-grants.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -47,7 +40,6 @@ export async function findMissingCourt(context: ReadContext, input: DecisionInpu
 export async function findCorrectionRefusal(
   { reader }: ReadContext,
   { rules, record, step }: DecisionInput,
-  recordAfter: RecordState,
 ): Promise<Decision | undefined> {
   if (record === undefined || parseStepMeaning(step).origin !== "correction") return undefined;
 
@@ -59,7 +51,8 @@ export async function findCorrectionRefusal(
       message: "Values of the record were erased. File the correction again.",
     };
 
-  if (rules.held.includes(record.state) || !rules.held.includes(recordAfter.state)) return undefined;
+  const newState = rules.steps[step.name]?.to ?? record.state;
+  if (rules.held.includes(record.state) || !rules.held.includes(newState)) return undefined;
   const parcels = record.parcels.map(({ number }) => number);
   const titles = await reader.readRecords(step.register, await reader.listTitles(step.register, parcels));
   const rival = titles.find(({ state }) => rules.held.includes(state));

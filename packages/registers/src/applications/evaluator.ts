@@ -1,6 +1,6 @@
 /** Gathers the context of steps and submits them to the rules engine. */
 
-import { findInterestedOfficials, withoutInterestedOfficials } from "@attestry/core/internal/register";
+import { findInterestedOfficials, isCorrectionName, withoutInterestedOfficials } from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,
@@ -163,8 +163,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
         };
   };
 
-  async function findSubmitted(step: Step): Promise<number | undefined> {
-    const recordNumbers = recordsOf(step);
+  async function findSubmitted(step: Step, recordNumbers = recordsOf(step)): Promise<number | undefined> {
     await loadWaiting(recordNumbers);
     return recordNumbers
       .flatMap((number) => waitingByRecord.get(number) ?? [])
@@ -179,9 +178,13 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   async function findCompetingApplication(step: Step): Promise<number | undefined> {
     if (currentRules.ledger === undefined) return undefined;
     const submittedNumber = rulesOf(step).steps[step.name]?.urgent ? undefined : await findSubmitted(step);
-    const parcels = parcelsOpenedBy(step);
+    // A correction can reopen a title without naming its parcels, so it has no claim on them.
+    const ownParcels = isCorrectionName(step.name) ? (records.get(step.record)?.parcels ?? []) : [];
+    const parcels = [...parcelsOpenedBy(step), ...ownParcels.map(({ number }) => number)];
     if (submittedNumber !== undefined || parcels.length === 0) return submittedNumber;
-    return (await reader.listClaims(register, parcels)).find((number) => number !== step.at.number);
+
+    const claim = (await reader.listClaims(register, parcels)).find((number) => number !== step.at.number);
+    return claim ?? findSubmitted(step, await reader.listTitles(register, parcels));
   }
 
   const mayExamine: Evaluator["mayExamine"] = async (step, parties) => {
@@ -198,7 +201,8 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
 
   /** Adds what a correction needs besides its rule. */
   async function withSafeguards(input: DecisionInput, decision: Decision): Promise<Decision> {
-    if (decision.decision === "refuse") return decision;
+    const refusal = await findCorrectionRefusal(context, input);
+    if (refusal !== undefined || decision.decision === "refuse") return refusal ?? decision;
 
     const missingCourt = await findMissingCourt(context, input);
     if (decision.decision === "wait") {
@@ -207,8 +211,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     }
     if (missingCourt.length > 0)
       return createWaitDecision(input, "APPROVALS", missingCourt, "Still to approve: a court.");
-    if (lacksSecondOfficial(input)) return decideWaitForSecondOfficial(input);
-    return (await findCorrectionRefusal(context, input, decision.record)) ?? decision;
+    return lacksSecondOfficial(input) ? decideWaitForSecondOfficial(input) : decision;
   }
 
   const decideInput = async (fullInput: DecisionInput, isQueued = false): Promise<Decision> => {

@@ -1,6 +1,7 @@
 /** The context of all register operations. A read needs no lock; a write needs the `WriteLock`. */
 
 import { AttestryError } from "@attestry/core";
+import { isCorrectionName } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { isForOthers, parcelsIn, type RegisterParty, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer, NotaryIssuer, RecordedAction } from "@attestry/notary/internal/access";
@@ -96,12 +97,13 @@ export interface RegisterContext extends ReadContext {
 }
 
 /**
- * The keys under which a step locks its records. Undefined if it must lock all registers: it opens land titles, whose
- * parcels other steps might claim, or it is a court order on records of other registers.
+ * The keys under which a step locks its records. Undefined if it must lock all registers: it gives a title parcels
+ * that other steps might claim, as a correction that reopens a title does too, or it is a court order on records of
+ * other registers.
  */
 export function lockKeysOf(step: Step): string[] | undefined {
-  const hasParcels = parcelsIn(step.change).length > 0;
-  return hasParcels || isForOthers(step) ? undefined : recordsOf(step).map((record) => `${step.register}/${record}`);
+  const mayClaimLand = parcelsIn(step.change).length > 0 || isCorrectionName(step.name);
+  return mayClaimLand || isForOthers(step) ? undefined : recordsOf(step).map((record) => `${step.register}/${record}`);
 }
 
 /** @throws NOT_FOUND */
