@@ -2537,7 +2537,7 @@ export interface StatusHistory {
 export interface StepChange {
   /** move: a share or a charge went from one to another. rekey: a party got a key, or a new one */
   readonly verb: "add" | "end" | "move" | "rekey" | "set";
-  /** `holder`, the kind of entry, or the field's name */
+  /** `holder`, `parcels`, the kind of entry, or the field's name */
   readonly role: string;
   /** Who gave it up */
   readonly from?: string;

@@ -9,7 +9,7 @@ import { findRenamedParties } from "./find-losers.ts";
 import { checkHolders, isJointHoldingBroken, moveShare, replaceHolder, totalShareOf } from "./holders.ts";
 import { charges, isByName, type RecordEntry, type RecordState, type RegisterParty } from "./record-state.ts";
 import { refuseStep } from "./refusal-reasons.ts";
-import { allows, isBlockingKind, type Rules, type StepRule } from "./register-rules.ts";
+import { allows, allowsSettingParcels, isBlockingKind, type Rules, type StepRule } from "./register-rules.ts";
 import type { Change, ChangeOf, ChangeVerb, Step } from "./register-step.ts";
 import { compareFractions, toFraction } from "./share.ts";
 import type { StepOutcome } from "./step-outcome.ts";
@@ -137,7 +137,13 @@ const verbHandlers: {
     if (record === undefined) draft.entries = draft.entries.filter(({ id }) => id !== entry);
   },
 
-  set({ draft }, { field, digest, ranks }) {
+  set({ draft, rule, step }, { field, digest, ranks, parcels }) {
+    if (parcels !== undefined) {
+      if (!allowsSettingParcels(rule) || (field ?? digest ?? ranks) !== undefined)
+        refuseStep("CHANGE", `The step "${step.name}" does not allow this change: set parcels.`);
+      draft.parcels = parcels;
+      return;
+    }
     if (ranks !== undefined) {
       draft.entries = reorderRanks(draft.entries, ranks);
       return;
@@ -251,7 +257,7 @@ function checkChangeAllowed(rule: StepRule, change: Change, name: string): void 
   const { verb } = change;
   let target: string | undefined;
   if (change.verb === "add") target = change.kind;
-  else if (change.verb === "set") target = change.field ?? (change.ranks && "ranks");
+  else if (change.verb === "set") target = change.field ?? (change.ranks && "ranks") ?? (change.parcels && "parcels");
   // Whether an entry of that kind may end is checked once the entry is found.
   if (verb === "end" ? !rule.change.some((allowed) => /^end\b/.test(allowed)) : !allows(rule, verb, target))
     refuseStep(

@@ -97,7 +97,7 @@ const verbDefinitions: { readonly [V in ChangeVerb]: VerbDefinition<V> } = {
   },
   set: {
     otherRecordsOf: none,
-    parcelsOf: none,
+    parcelsOf: ({ parcels = [] }) => parcels,
     partiesOf: none,
     namedValuesOf: ({ digest, field = "" }) => (digest === undefined ? [] : [{ digest, of: "field", name: field }]),
     targetKind: "field",
@@ -124,7 +124,7 @@ export function recordsIn(changes: readonly Change[]): string[] {
   return changes.flatMap((change) => definitionOf(change).otherRecordsOf(change));
 }
 
-/** The land for which the changes open titles. */
+/** The land that the changes give to titles. */
 export function parcelsIn(changes: readonly Change[]): Parcel[] {
   return changes.flatMap((change) => definitionOf(change).parcelsOf(change));
 }

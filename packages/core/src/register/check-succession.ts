@@ -1,4 +1,5 @@
 /** Split and merge: what successors inherit from closed records. No burden or land may be lost or invented. */
+import { parcelsIn } from "./change-verbs.ts";
 import { checkHolders, haveSameHolders } from "./holders.ts";
 import { nameFieldOf } from "./party-names.ts";
 import {
@@ -125,10 +126,7 @@ function renumberRanks(entries: readonly RecordEntry[]): RecordEntry[] {
 /** Each parcel is in one open title, and the successors have all the land of the closed records. */
 function checkLand({ rules, step, others, recordsBefore }: SuccessionContext, opened: readonly RecordState[]): void {
   const newParcels = opened.flatMap(({ parcels }) => parcels);
-  const ownParcels = step.change.flatMap((change) =>
-    change.verb === "open" && (change.record ?? step.record) === step.record ? (change.parcels ?? []) : [],
-  );
-  const numbers = [...newParcels, ...ownParcels].map(({ number }) => number);
+  const numbers = parcelsIn(step.change).map(({ number }) => number);
   const otherParcelNumbers = others
     .filter(
       ({ number, state }) => rules.held.includes(state) && !recordsBefore.some((record) => record.number === number),

@@ -21,7 +21,7 @@ const change: Required<Change>[] = [
   { verb: "add", kind: "lease", party, amount: 2 ** 53 - 2, currency: "EUR", until: 1_800_000_000, digest },
   { verb: "add", kind: "entitled", party, amount: 0, currency: "JPY", until: 0, digest },
   { verb: "end", entry: "1.1", record: "2" },
-  { verb: "set", field: "name of 0123456789abcdef", digest, ranks: ["1.0"] },
+  { verb: "set", field: "name of 0123456789abcdef", digest, ranks: ["1.0"], parcels: [{ number: "P1", area: 5 }] },
   { verb: "link", kind: "successor", record: "5", digest },
 ];
 const step: Required<Step> = {

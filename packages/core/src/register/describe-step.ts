@@ -7,7 +7,7 @@ import { formatNumber } from "../text/office-format.ts";
 import type { Order } from "./court-order.ts";
 import { decimalPlacesOf } from "./money.ts";
 import { hashOfValue, isNameField, nameFieldOf } from "./party-names.ts";
-import type { Hash, Holding, RegisterParty } from "./record-state.ts";
+import type { Hash, Holding, Parcel, RegisterParty } from "./record-state.ts";
 import { type Change, type ChangeOf, changeHash, type Step } from "./register-step.ts";
 
 export interface StepDescription {
@@ -149,10 +149,7 @@ function describeOpening(change: ChangeOf<"open">, signed: SignedValues): string
   assertAllShown(rest);
   return [
     `opens ${ifSet(record, quoteTerm) || "the record"}`,
-    ...parcels.map(({ number, area, ...restOfParcel }) => {
-      assertAllShown(restOfParcel);
-      return `parcel ${quoteTerm(number)}${ifSet(area, (size) => ` of ${size} m²`)}`;
-    }),
+    ...parcels.map(describeParcel),
     ...holders.map(({ party, joint, share, ...restOfHolder }) => {
       assertAllShown(restOfHolder);
       return `${describeHolding({ party, joint }, signed)} holds ${share.join("/")}`;
@@ -184,14 +181,22 @@ function describeNewEntry(change: ChangeOf<"add">, signed: SignedValues): string
   ].join("");
 }
 
-function describeSetting({ verb, field, digest, ranks, ...rest }: ChangeOf<"set">, signed: SignedValues): string {
+function describeParcel({ number, area, ...rest }: Parcel): string {
+  assertAllShown(rest);
+  return `parcel ${quoteTerm(number)}${ifSet(area, (size) => ` of ${size} m²`)}`;
+}
+
+function describeSetting(change: ChangeOf<"set">, signed: SignedValues): string {
+  const { verb, field, digest, ranks, parcels, ...rest } = change;
   assertAllShown(rest);
   const order = ifSet(ranks, (ids) => `changes the order of the charges to: ${listTerms(ids)}`);
-  if (order !== "" && field === undefined && digest === undefined) return order;
+  const land = ifSet(parcels, (all) => `replaces all parcels with: ${all.map(describeParcel).join(", ") || "none"}`);
+  const lists = [order, land].filter(Boolean).join("; ");
+  if (lists !== "" && field === undefined && digest === undefined) return lists;
   const value = signed.find(digest)?.value;
   const text =
     value === undefined ? ifSet(digest, (hash) => ` to ${describeValue(hash, signed)}`) : `: ${escapeText(value)}`;
-  return `${order && `${order}; `}sets ${ifSet(field, describeField) || "no field"}${text}`;
+  return `${lists && `${lists}; `}sets ${ifSet(field, describeField) || "no field"}${text}`;
 }
 
 function describeHolding({ party, joint, ...rest }: Holding, signed: SignedValues): string {

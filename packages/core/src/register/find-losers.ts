@@ -5,7 +5,14 @@
 
 import { totalShareOf } from "./holders.ts";
 import { nameFieldOf } from "./party-names.ts";
-import { charges, partiesOf, type RecordEntry, type RecordState, type RegisterParty } from "./record-state.ts";
+import {
+  charges,
+  haveSameParcels,
+  partiesOf,
+  type RecordEntry,
+  type RecordState,
+  type RegisterParty,
+} from "./record-state.ts";
 import type { Rules } from "./register-rules.ts";
 import { compareFractions } from "./share.ts";
 import type { StepOutcome } from "./step-outcome.ts";
@@ -18,7 +25,7 @@ function pairWithSuccessors({ before, record, opened }: StepOutcome): [RecordSta
 
 /**
  * Everybody with a smaller share, an ended right or a new duty, and each chargee with more debt ranking ahead of them.
- * In a merge every chargee counts as a loser, since their security changes.
+ * In a merge every chargee counts as a loser, since their security changes. If a record's parcels change, everybody on it does.
  */
 export function findLosers(outcome: StepOutcome, rules: Rules): Set<RegisterParty> {
   const losers = new Set<RegisterParty>();
@@ -26,6 +33,8 @@ export function findLosers(outcome: StepOutcome, rules: Rules): Set<RegisterPart
   for (const party of [...findRenamedParties(outcome), ...findRenamedInSuccessors(outcome)]) losers.add(party);
   for (const [before, after] of pairWithSuccessors(outcome)) {
     const endsAllRights = rules.held.includes(before.state) && after.every(({ state }) => !rules.held.includes(state));
+    const hasOtherLand = after.includes(outcome.record) && !haveSameParcels(before, outcome.record);
+    if (hasOtherLand) for (const party of partiesOf(before)) losers.add(party);
     for (const { party } of before.holders) {
       const hasSmallerShare = after.some((record) => compareShares(party, record, before) < 0);
       const hasDuty = after.some((record) => hasNewDuty(before, record, rules));

@@ -139,3 +139,10 @@ export function charges({ entries }: RecordState): RecordEntry[] {
 export function partiesOf({ holders, entries }: Pick<RecordState, "holders" | "entries">): Set<RegisterParty> {
   return new Set([...holders, ...entries].flatMap(({ party }) => party ?? []));
 }
+
+/** Whether both have the same parcels with the same areas, in any order. */
+export function haveSameParcels(first: Pick<RecordState, "parcels">, second: Pick<RecordState, "parcels">): boolean {
+  const keyOf = ({ parcels }: typeof first): string =>
+    JSON.stringify(parcels.map(({ number, area }) => `${area} ${number}`).sort());
+  return keyOf(first) === keyOf(second);
+}

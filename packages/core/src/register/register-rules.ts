@@ -156,6 +156,15 @@ export function allows({ change }: StepRule, verb: ChangeVerb, target = ""): boo
   );
 }
 
+/**
+ * Whether the step may change a record's land. In an older rule file, "set parcels" can mean a field of that name, so
+ * the step must also be one that may take a right away.
+ */
+export function allowsSettingParcels({ change, needs, ground }: StepRule): boolean {
+  const hasConsent = needs.some((need) => need.every((role) => role === "losers" || role === "order"));
+  return change.includes("set parcels") && (hasConsent || ground !== undefined);
+}
+
 /** Whether entries of that kind only block or delay steps. */
 export function isBlockingKind({ entries }: Rules, kind: string): boolean {
   const { burdens, stops = [], reserves } = entries[kind] ?? {};

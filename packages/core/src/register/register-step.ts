@@ -54,12 +54,13 @@ export type Change =
     }
   /** Ends an entry. If the entry carries over to several successors, `record` names the one in which it ends. */
   | { readonly verb: "end"; readonly entry: string; readonly record?: string | undefined }
-  /** Sets either a field's new digest, or all charges in the order of their new ranks. */
+  /** Sets a field's new digest, all charges in the order of their new ranks, or all of the record's parcels. */
   | {
       readonly verb: "set";
       readonly field?: string | undefined;
       readonly digest?: Hash | undefined;
       readonly ranks?: readonly string[] | undefined;
+      readonly parcels?: readonly Parcel[] | undefined;
     }
   | ({ readonly verb: "link" } & RecordLink);
 
@@ -138,6 +139,7 @@ const changeCodec = unionCodec<Change, "verb">("verb", {
     field: optionalCodec(nameCodec),
     digest: optionalCodec(hashCodec),
     ranks: optionalCodec(listCodec(idCodec)),
+    parcels: optionalCodec(listCodec(parcelCodec)),
   }),
   link: mapCodec<ChangeOf<"link">>({
     verb: literalCodec("link"),

@@ -18,6 +18,8 @@ export interface Evidence {
   readonly checkpointAfter?: Uint8Array;
   /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
+  /** Whether `history` has a step that sets parcels, and so goes under a label that older verifiers skip. */
+  readonly isNewerHistory?: boolean;
   /** Beside `history`, on a Clique chain: the headers by which the other validators agreed to its ledger's block. */
   readonly ledgerHeaders?: readonly Uint8Array[] | undefined;
   /** For a recording: hardware evidence of the code that had the key (`encodeEvidenceBundle`). */
@@ -54,7 +56,8 @@ export function encodeEvidence(evidence: Evidence): CborMap {
       intermediates.length === 0 ? leafCertificate : [leafCertificate, ...intermediates],
     );
   if (evidence.checkpointAfter !== undefined) unprotected.set(headerLabels.checkpointAfter, evidence.checkpointAfter);
-  if (evidence.history !== undefined) unprotected.set(headerLabels.history, evidence.history);
+  if (evidence.history !== undefined)
+    unprotected.set(evidence.isNewerHistory ? headerLabels.newerHistory : headerLabels.history, evidence.history);
   if (evidence.ledgerHeaders?.length) unprotected.set(headerLabels.ledgerHeaders, [...evidence.ledgerHeaders]);
   if (evidence.hardware !== undefined) unprotected.set(headerLabels.hardware, evidence.hardware);
   if (evidence.collateral !== undefined) unprotected.set(headerLabels.collateral, evidence.collateral);
@@ -71,7 +74,7 @@ export function parseEvidence(unprotected: CborMap): Evidence {
   const kccs = unprotected.get(headerLabels.kccs);
   const x5chain = unprotected.get(headerLabels.x5chain);
   const note = unprotected.get(headerLabels.checkpointAfter);
-  const history = unprotected.get(headerLabels.history);
+  const history = unprotected.get(headerLabels.newerHistory) ?? unprotected.get(headerLabels.history);
   const evidence: { -readonly [Member in keyof Evidence]: Evidence[Member] } = {};
   if (kccs !== undefined) evidence.coseKey = parseKccs(kccs, code);
   if (x5chain !== undefined) {
@@ -79,6 +82,7 @@ export function parseEvidence(unprotected: CborMap): Evidence {
     evidence.chain = items.map((item) => asBytes(item, "A certificate", code));
   }
   if (history !== undefined) evidence.history = asBytes(history, "The record's history", code);
+  if (unprotected.has(headerLabels.newerHistory)) evidence.isNewerHistory = true;
   const hardware = unprotected.get(headerLabels.hardware);
   if (hardware !== undefined) evidence.hardware = asBytes(hardware, "The hardware evidence", code);
   const collateral = unprotected.get(headerLabels.collateral);

@@ -49,7 +49,7 @@ export async function findTrustedVersions(proof: ProofFile, context: RenewalCont
   const chains = checkRenewals(proof);
   const fitsRule = ({ covered, hash, content }: CheckedRenewal, rule: RenewalRule): boolean =>
     (rule.hash ?? hash) === hash &&
-    hasSameHeaders(proof, covered, [headerLabels.history, headerLabels.source]) &&
+    hasSameHeaders(proof, covered, [headerLabels.history, headerLabels.newerHistory, headerLabels.source]) &&
     (!rule.content || (content !== undefined && coversSameSegments(proof, covered, context.digest)));
   const matches = await Promise.all(chains.map((chain) => matchRules(chain, rules, fitsRule)));
   const sortedMatches = matches.sort((a, b) => b.length - a.length);

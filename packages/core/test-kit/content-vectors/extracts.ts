@@ -37,15 +37,18 @@ const salt = seedOf("salt").subarray(0, 16);
 const applicant = signerOf("ES256", "applicant");
 const pages = testPdf("Title 4711: A. Moreau");
 
-const rules = JSON.stringify({
-  register: "land",
-  version: 1,
-  title: "Land register",
-  states: ["open"],
-  held: ["open"],
-  officials: { officer: [partyOf(clerk.publicKey)] },
-  steps: { register: { from: ["none"], to: "open", needs: ["officer"], change: ["open"] } },
-});
+const correctionRule = { from: ["open"], needs: ["officer"], change: ["set parcels"], ground: "mistake" };
+
+const rulesWith = (otherSteps: object): string =>
+  JSON.stringify({
+    register: "land",
+    version: 1,
+    title: "Land register",
+    states: ["open"],
+    held: ["open"],
+    officials: { officer: [partyOf(clerk.publicKey)] },
+    steps: { register: { from: ["none"], to: "open", needs: ["officer"], change: ["open"] }, ...otherSteps },
+  });
 
 interface Issuing {
   /** Who registers the rules and the step. Default: the keeper, as for `by`. */
@@ -55,11 +58,14 @@ interface Issuing {
   readonly version?: number;
   readonly hasHistory?: boolean;
   readonly isSuperseded?: boolean;
+  /** The rule of a second step, which sets the title's parcels. */
+  readonly correction?: object;
 }
 
 /** Registers the rules, a title's first step, and an extract that names those facts. Gives the extract's proof. */
 async function issue(office: Office, facts: Uint8Array, issuing: Issuing = {}): Promise<Uint8Array> {
-  const { keptBy = keeper, by = keeper, approvedBy = clerk, version = 1, hasHistory = true, isSuperseded } = issuing;
+  const { keptBy = keeper, by = keeper, approvedBy = clerk, hasHistory = true, isSuperseded, correction } = issuing;
+  const rules = rulesWith(correction ? { correct: correction } : {});
   const holder = partyByName(salt, "A. Moreau");
   const opening: Step = {
     register: "land",
@@ -72,20 +78,35 @@ async function issue(office: Office, facts: Uint8Array, issuing: Issuing = {}): 
     applicant: partyOf(applicant.publicKey),
     at: { number: 1, time: time - 120 },
   };
-  const approvals = await Promise.all([applicant, approvedBy].map((signer) => signApproval(stepHash(opening), signer)));
-  const step = encodeRegisteredStep({ step: encodeStep(opening), approvals, orders: [], entered: time - 60 });
+  const correcting: Step = {
+    ...opening,
+    version: 1,
+    name: "correct",
+    change: [{ verb: "set", parcels: [{ number: "12-7", area: 640 }] }],
+    at: { number: 2, time: time - 120 },
+  };
   const ofRules = { subject: rulesSubject("land"), contentType: rulesContentType, by: keptBy };
+  const rulesProof = await office.notarize(encodeUtf8(rules), ofRules);
+  const steps = await Array.fromAsync(correction ? [opening, correcting] : [opening], async (one) => {
+    const approvals = await Promise.all([applicant, approvedBy].map((signer) => signApproval(stepHash(one), signer)));
+    const step = encodeRegisteredStep({ step: encodeStep(one), approvals, orders: [], entered: time - 60 });
+    return { step, proof: await office.notarize(step, { subject, contentType: stepContentType, by: keptBy }) };
+  });
   const history = encodeHistory({
     keys: [],
-    rules: [{ text: rules, proof: await office.notarize(encodeUtf8(rules), ofRules) }],
-    steps: [{ step, proof: await office.notarize(step, { subject, contentType: stepContentType, by: keptBy }) }],
+    rules: [{ text: rules, proof: rulesProof }],
+    steps,
     values: [{ salt, field: partyField, value: "A. Moreau" }],
   });
-  const extract = { register: "land", record: "4711", version, step: sha256(step) };
+  const { version = steps.length } = issuing;
+  const extract = { register: "land", record: "4711", version, step: sha256(steps.at(-1)?.step ?? new Uint8Array()) };
   const also = [defaultSubject(sha256(facts))];
   const entry = await office.register(pages, { subject, contentType: "application/pdf", extract, also, by });
   const later = isSuperseded ? [await office.withdraw(entry, "supersedes", { by })] : [];
-  return office.prove(entry, { later, evidence: hasHistory ? { history } : {} });
+  return office.prove(entry, {
+    later,
+    evidence: hasHistory ? { history, isNewerHistory: correction !== undefined } : {},
+  });
 }
 
 /** As `signPaper`, with a fixed salt. */
@@ -125,6 +146,17 @@ export async function extractVectors(): Promise<ContentVector[]> {
         { ...(await sealed({ by: stranger })), feature },
       ],
       ["by a stranger, with a history of their own", "untrusted by authority", imitation],
+      ["whose parcels were corrected", "verified by register", await sealed({ correction: correctionRule })],
+      [
+        "whose parcels were set by a step that may only set fields",
+        "invalid by register",
+        await sealed({ correction: { ...correctionRule, change: ["set"] } }),
+      ],
+      [
+        "whose parcels were set without the losers or a ground",
+        "invalid by register",
+        await sealed({ correction: { ...correctionRule, ground: undefined } }),
+      ],
     ],
   );
 }

@@ -2,7 +2,7 @@
 
 import type { RegisterClient } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { type Profile, parseProfile } from "@attestry/core/internal/register";
+import { ordinaryStepsOf, type Profile, parseProfile } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { convertOutlines } from "../outline/outline-column.ts";
 import { findOutlineFaults } from "../outline/outline-faults.ts";
@@ -126,9 +126,9 @@ export async function fetchPlanOptions(
  * their steps can set is expected under them too.
  */
 export function planOptionsOf(rules: Rules, profile?: Profile): RegisterOptions {
-  const { held, fields, steps } = rules;
+  const { held, fields } = rules;
   const required = Object.entries(fields).flatMap(([name, rule]) => (rule.required.length > 0 ? name : []));
-  const settableFields = Object.values(steps).flatMap(({ change }) =>
+  const settableFields = ordinaryStepsOf(rules).flatMap(([, { change }]) =>
     change.flatMap((instruction) => /^set (?!ranks$)(.+)/.exec(instruction)?.[1] ?? []),
   );
   const fieldNames = [...new Set([...Object.keys(fields), ...settableFields])];

@@ -1,6 +1,10 @@
 /** Gathers the context of steps and submits them to the rules engine. */
 
-import { findInterestedOfficials, isCorrectionName, withoutInterestedOfficials } from "@attestry/core/internal/register";
+import {
+  findInterestedOfficials,
+  isCorrectionName,
+  withoutInterestedOfficials,
+} from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,

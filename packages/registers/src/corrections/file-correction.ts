@@ -14,6 +14,7 @@ import {
   correctionStepName,
   encodeMistake,
   findLosers,
+  haveSameParcels,
   previewOutcome,
   removedValue,
 } from "@attestry/core/internal/register";
@@ -42,7 +43,7 @@ import { cancelStep } from "./cancel-step.ts";
 import { correctStep } from "./correct-step.ts";
 import { correctionError } from "./correction-error.ts";
 import { listEntryChanges, listMoves } from "./record-difference.ts";
-import type { MistakenStep } from "./undo-step.ts";
+import { checkLandUndivided, type MistakenStep } from "./undo-step.ts";
 
 /** @throws NOT_FOUND, MALFORMED_REQUEST with a `fault` */
 export function fileCorrection(
@@ -58,6 +59,8 @@ export function fileCorrection(
     const wanted = correction.cancel
       ? await cancelStep(tx, mistaken)
       : await correctStep(tx, mistaken, correction, draft);
+    if (wanted !== undefined && !haveSameParcels(mistaken.record, wanted)) checkLandUndivided(mistaken);
+
     const step = await draftCorrection(tx, mistaken, wanted, correction, draft);
     await checkNoLedgerMismatch(context, step);
 
@@ -148,6 +151,7 @@ function listChanges(
   return [
     ...listEntryChanges(record, wanted, (position) => `${applicationNumber}.${position}`),
     ...listMoves(record.holders, wanted.holders),
+    ...(haveSameParcels(record, wanted) ? [] : [{ verb: "set", parcels: wanted.parcels } as const]),
     ...fieldChanges,
   ];
 }

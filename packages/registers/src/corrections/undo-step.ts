@@ -38,6 +38,14 @@ export function checkNobodyRelied(mistaken: MistakenStep): void {
   if (dealing !== undefined) throw laterEntryError(dealing.number, dealing.parsedStep.name);
 }
 
+/** A later split or merge has passed the parcels on as they were. @throws MALFORMED_REQUEST */
+export function checkLandUndivided(mistaken: MistakenStep): void {
+  const closing = listLaterSteps(mistaken).find(({ parsedStep }) =>
+    parsedStep.change.some(({ verb }) => verb === "close"),
+  );
+  if (closing !== undefined) throw laterEntryError(closing.number, closing.parsedStep.name);
+}
+
 /**
  * Replays the later steps on the record as it was before the mistake.
  * @throws MALFORMED_REQUEST if one of them is impossible without the mistake

@@ -16,7 +16,9 @@ export async function replayRecord(
   files: RulesInForce,
 ): Promise<RecordState | undefined> {
   const replay = createReplay(files.map(({ rules }) => rules));
-  for (const { registeredStep, parsedStep, entry } of await readRelatedSteps(reader, recordRef)) {
+  for (const { registeredStep, parsedStep, entry } of await readRelatedSteps(reader, recordRef, {
+    isForReplay: true,
+  })) {
     const file = files.findLast(({ entryIndex }) => entryIndex !== undefined && entryIndex < entry);
     if (file === undefined)
       throw new AttestryError("FATAL_CORRUPT", "It has a step from before the register had rules.");

@@ -1,13 +1,14 @@
 /** Describes what one step of a record's history changed, as far as that is granted. It decrypts nothing. */
 
 import type { StepChange } from "@attestry/core/client";
-import { counterDataFields, isHidingStep } from "@attestry/core/internal/register";
+import { counterDataFields, haveSameParcels, isHidingStep } from "@attestry/core/internal/register";
 import {
   type Change,
   type Grants,
   type Hash,
   isGranted,
   isNameField,
+  parcelsIn,
   type RecordEntry,
   type RecordState,
   type RegisterParty,
@@ -54,9 +55,10 @@ type PartialStepChange = { readonly [Member in keyof StepChange]: StepChange[Mem
 
 export function describeStepChanges(facts: StepFacts): StepChange[] {
   const { rules, record, entries, step } = facts;
-  const changes = changesOn(record.number, step.parsedStep).flatMap(([position, operation]) =>
-    describeOperation(facts, operation, position),
-  );
+  const changes = changesOn(record.number, step.parsedStep).flatMap(([position, operation]) => [
+    ...describeOperation(facts, operation, position),
+    ...describeParcels(facts, operation),
+  ]);
 
   const isAssignment = entries !== undefined && rules.steps[step.parsedStep.name]?.checks.includes("assigns");
   return (isAssignment ? [toAssignment(changes)] : changes).map(omitUndefined);
@@ -92,6 +94,16 @@ function describeField({ record, grants, values }: StepFacts, role: string, dige
   const text = isPlainField && isFieldGranted(record, role, grants) ? values.readField(digest) : undefined;
 
   return text === undefined ? [] : [{ verb: "set", role, text: Array.from(text).slice(0, maxValueLength).join("") }];
+}
+
+/** The parcels that a record began with are listed only if they were corrected since. */
+function describeParcels({ record, grants }: StepFacts, operation: Change): PartialStepChange[] {
+  const parcels = parcelsIn([operation]);
+  const isUnchanged = operation.verb === "open" && haveSameParcels({ parcels }, record);
+  if (parcels.length === 0 || isUnchanged || !isGranted(grants, "parcels")) return [];
+
+  const text = parcels.map(({ number, area }) => (area === undefined ? number : `${number}, ${area} m²`)).join("; ");
+  return [{ verb: "set", role: "parcels", text }];
 }
 
 function describeHolders(facts: StepFacts, operation: Change): PartialStepChange[] {

@@ -202,7 +202,7 @@ export const stepChangesSchema = Type.Array(
     verb: oneOf(["add", "end", "move", "rekey", "set"], {
       description: "move: a share or a charge went from one to another. rekey: a party got a key, or a new one",
     }),
-    role: Type.String({ description: "`holder`, the kind of entry, or the field's name" }),
+    role: Type.String({ description: "`holder`, `parcels`, the kind of entry, or the field's name" }),
     from: optionalText("Who gave it up"),
     to: optionalText("Who got it"),
     share: optionalText("1/2"),

@@ -22,6 +22,7 @@ const commonLabels: Readonly<Record<string, LocalizedText>> = {
   "steps take-over": { en: "Import from an older register", es: "Traslado de un registro anterior" },
   "steps correct-mistake": { en: "Correction of a mistake", es: "Corrección de un error" },
   "steps correct-mistake to canceled": { en: "Recorded in error", es: "Inscrito por error" },
+  "fields parcels": { en: "Parcels", es: "Parcelas" },
   "fields correction-reason": { en: "Reason for the correction", es: "Motivo de la corrección" },
   "states removed": { en: "Removed from the office’s system", es: "Retirado del sistema de la oficina" },
   "steps feed-entry": { en: "Received from the office’s system", es: "Recibido del sistema de la oficina" },

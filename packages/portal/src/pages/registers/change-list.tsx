@@ -133,11 +133,12 @@ function ChangeLine({ terms, people, recordBefore, replacesKey, change, historyC
       );
     }
     case "set": {
-      const { verb, field, digest, ranks, ...rest } = change;
+      const { verb, field, digest, ranks, parcels, ...rest } = change;
       assertAllShown(rest);
       return (
         <>
           {ranks !== undefined && renderEntries(labels.ranks, ranks)}
+          {parcels !== undefined && labels.newParcels(formatParcels(parcels, language))}
           {field !== undefined && renderField(field, digest)}
         </>
       );

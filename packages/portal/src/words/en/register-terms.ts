@@ -55,6 +55,7 @@ export const terms = {
     noEntries: "none",
     outline: "With a boundary on the map",
     opened: (number: string): string => `A new record ${number}`.trim(),
+    newParcels: (parcels: string): string => `The parcels are corrected to: ${parcels}`,
     parcels: (numbers: string): string => `parcel ${numbers}`,
     record: (number: string): string => `Record ${number}`,
     closed: (number: string): string => `The record ${number} is closed`.replace("  ", " "),
@@ -146,7 +147,7 @@ export const terms = {
     restriction: "The holder of the restriction",
     entitled: "Someone who is entitled to certificates",
   },
-  fields: {} as Names,
+  fields: { parcels: "Parcels" } as Names,
   refusals: {
     RULES: "The register’s rules have changed since. Apply again.",
     STEP: "The register’s rules do not define this kind of change.",

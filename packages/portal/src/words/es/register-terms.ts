@@ -51,6 +51,7 @@ export const terms: typeof en = {
     noEntries: "ninguno",
     outline: "Con un lindero en el mapa",
     opened: (number) => `Una nueva inscripción ${number}`.trim(),
+    newParcels: (parcels) => `Las parcelas se corrigen a: ${parcels}`,
     parcels: (numbers) => `parcela ${numbers}`,
     record: (number) => `Inscripción ${number}`,
     closed: (number) => `La inscripción ${number} se cierra`.replace("  ", " "),
@@ -140,7 +141,7 @@ export const terms: typeof en = {
     restriction: "El titular de la restricción",
     entitled: "Alguien con derecho a certificados",
   },
-  fields: {},
+  fields: { parcels: "Parcelas" },
   refusals: {
     RULES: "Las reglas del registro han cambiado desde entonces. Haga la solicitud de nuevo.",
     STEP: "Las reglas del registro no conocen este tipo de cambio.",

@@ -45,7 +45,8 @@ export async function replayUntil(
   isMatch: (before: RecordState, nextStepNumber: number) => boolean,
 ): Promise<RecordState | undefined> {
   const records = new Map<string, RecordState>();
-  for (const { number, parsedStep, registeredStep } of await readRelatedSteps(reader, record)) {
+  const steps = await readRelatedSteps(reader, record, { isForReplay: true });
+  for (const { number, parsedStep, registeredStep } of steps) {
     const before = records.get(record.number);
     if (before !== undefined && isMatch(before, number)) return before;
     const outcome = previewOutcome(

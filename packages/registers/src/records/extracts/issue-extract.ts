@@ -249,7 +249,7 @@ async function registerExtract(
   await checkCurrentOnLedger(tx, record);
   const onLedger = await proveOnLedger(tx, record);
   if (onLedger !== undefined && "awaitFinal" in onLedger) return onLedger;
-  const history = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
+  const { isNewerHistory, ...history } = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
   const extract = { register, record: number, version, step: sha256(lastStep.step) };
   const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { rules } = tx.ruleBook.current(register);
@@ -269,7 +269,12 @@ async function registerExtract(
     const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
     return encodeProofFile({
       statement,
-      evidence: { ...evidence, history: encodeHistory({ ...history, values }), ledgerHeaders: onLedger?.laterHeaders },
+      evidence: {
+        ...evidence,
+        history: encodeHistory({ ...history, values }),
+        isNewerHistory,
+        ledgerHeaders: onLedger?.laterHeaders,
+      },
       receipts: receipts.map((receipt) => withTreeEvidence(receipt, {})),
       later,
     });
@@ -294,9 +299,11 @@ async function gatherHistory(
   context: ReadContext,
   record: RecordState,
   notary: IssueExtractOptions["notary"],
-): Promise<History> {
-  const steps = await readRelatedSteps(context.reader, record, maxSteps);
+): Promise<History & { readonly isNewerHistory: boolean }> {
+  const steps = await readRelatedSteps(context.reader, record, { isForReplay: true, maxSteps });
   const parsedSteps = steps.map((step) => step.parsedStep);
+  // Steps that only freed the land are other people's, so their values are left out.
+  const ownSteps = (await readRelatedSteps(context.reader, record)).map((step) => step.parsedStep);
   const ruleFiles = context.ruleBook.history(record.register);
   const ruleHashes = new Set(parsedSteps.map((step) => step.rules));
   for (const { entry } of steps)
@@ -311,7 +318,8 @@ async function gatherHistory(
       files.map(async ({ text, entryIndex }) => ({ text, proof: await notary.proofFile(entryIndex as number) })),
     ),
     steps: await Promise.all(steps.map(async ({ step, entry }) => ({ step, proof: await notary.proofFile(entry) }))),
-    values: await readOpenings(await context.loadSecrets(), parsedSteps),
+    values: await readOpenings(await context.loadSecrets(), ownSteps),
+    isNewerHistory: parsedSteps.some(({ change }) => change.some((item) => item.verb === "set" && item.parcels)),
     ...(erasures.length > 0 && {
       erasures: await Promise.all(
         erasures.map(async ({ body, entryIndex }) => ({ erasure: body, proof: await notary.proofFile(entryIndex) })),

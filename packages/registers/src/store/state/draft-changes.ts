@@ -81,7 +81,11 @@ export async function draftSteps(
       register,
       recordsAfter.map(({ number }) => number),
     );
-    await draft.load("titles", register, recordsAfter.filter(isNewRecord).flatMap(parcelsOf)); // only a new record gets parcels
+    await draft.load(
+      "titles",
+      register,
+      recordsAfter.flatMap((record) => listChangedParcels(draft, record)),
+    );
     await draft.load(
       "extracts",
       register,
@@ -132,6 +136,12 @@ const isNewRecord = ({ version }: RecordState): boolean => version === 1;
 const hasPartyWithKey = (record: RecordState): boolean => ![...partiesOf(record)].every(isByName);
 const parcelsOf = ({ parcels }: RecordState): string[] => parcels.map(({ number }) => number);
 
+/** The parcels that the record gains or loses, compared with its version in the draft. */
+function listChangedParcels(draft: RegisterDraft, record: RecordState): string[] {
+  const before = draft.get({ kind: "record", register: record.register, id: record.number });
+  return [...new Set(parcelsOf(record)).symmetricDifference(new Set(before && parcelsOf(before)))];
+}
+
 /** Updates the record and the items that depend on it, and returns the extracts that are outdated now. */
 function draftRecord(
   draft: RegisterDraft,
@@ -145,14 +155,14 @@ function draftRecord(
   const stateBefore = draft.get({ kind: "record", register, id })?.state ?? state;
   const isReinstated = stateBefore !== state && isEndedOrderState(rules, stateBefore);
   const oldestValidVersion = hasJustEnded || isReinstated ? record.version : record.since;
-  draft.set({ kind: "record", register, id }, record);
-  if (isNewRecord(record)) {
-    for (const parcel of new Set(parcelsOf(record))) {
-      const item: ItemId<"titles"> = { kind: "titles", register, id: parcel };
-      draft.set(item, [...(draft.get(item) ?? []), id].sort());
-    }
-    return [];
+  for (const parcel of listChangedParcels(draft, record)) {
+    const item: ItemId<"titles"> = { kind: "titles", register, id: parcel };
+    const otherTitles = (draft.get(item) ?? []).filter((number) => number !== id);
+    draft.set(item, parcelsOf(record).includes(parcel) ? [...otherTitles, id].sort() : otherTitles);
   }
+  draft.set({ kind: "record", register, id }, record);
+  if (isNewRecord(record)) return [];
+
   const item: ItemId<"extracts"> = { kind: "extracts", register, id };
   const { outdated = [], current = [] } = Object.groupBy(draft.get(item) ?? [], ({ version, entry }) =>
     version < oldestValidVersion && !lastingPapers.includes(entry) ? "outdated" : "current",

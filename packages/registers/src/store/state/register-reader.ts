@@ -87,7 +87,7 @@ export interface RegisterReader extends RegisterSearches, SubscriptionReader {
    * suggests, or with `isThorough` every one that the log has, so that a deleted row is reported.
    */
   findWaiting(register: string, isThorough?: boolean): Promise<Incomplete<Proved<RegisterApplication>>>;
-  /** The numbers of applications on their way to the ledger that open a title for one of these parcels. */
+  /** The numbers of applications on their way to the ledger that give one of these parcels to a title. */
   listClaims(register: string, parcels: readonly string[]): Promise<number[]>;
   /** Oldest first. */
   listObjections(register: string, application: number): Promise<readonly Objection[]>;

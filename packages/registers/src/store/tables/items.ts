@@ -161,7 +161,7 @@ export const line: RegisterItem<readonly number[]> = {
   read: async (sql, register, ids) => groupNumbersById(ids, await listWaiting(sql, register, ids), recordsOf),
 };
 
-/** By parcel: the numbers of the submitted applications that open a title for it, ascending. */
+/** By parcel: the numbers of the submitted applications that give it to a title, ascending. */
 export const claims: RegisterItem<readonly number[]> = {
   tables: [],
   async read(sql, register, ids) {

@@ -171,9 +171,8 @@ function particularsOf(step: string, rules: Rules, record: RegisterRecord | unde
   const rule = rules.steps[step] as StepRule;
   const profileFields = listProfileFields(rules, profile, step);
   if (profile?.steps[step]?.fields !== undefined) return profileFields;
-  const ruleFields = (rule.change.includes("set") ? Object.values(rules.steps) : [rule]).flatMap((stepRule) =>
-    allowedTargetsOf(stepRule, "set"),
-  );
+  const stepRules = rule.change.includes("set") ? ordinaryStepsOf(rules).map(([, other]) => other) : [rule];
+  const ruleFields = stepRules.flatMap((stepRule) => allowedTargetsOf(stepRule, "set"));
   const existingFields = [
     ...(record?.fields.map(({ name }) => name) ?? []),
     ...[rules.visibility.confidentialBy ?? []].flat(),
