@@ -3,6 +3,7 @@
 import { deceasedKind, legalForceOf } from "@attestry/core/internal/register";
 import { type Change, type RecordState, type Rules, recordsOf, type Step, valuesIn } from "@attestry/core/register";
 import { areAlike, type ComparedValue, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
+import { correctHistory } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
@@ -78,20 +79,20 @@ async function findMarks(context: ReadContext, register: string, target: string)
     register,
     steps.flatMap(({ parsedStep }) => recordsOf(parsedStep)),
   );
-  return births.flatMap((birth) =>
-    birth.entries.flatMap(({ kind, id }) => {
-      const step = kind === deceasedKind ? steps.find(({ number }) => id.startsWith(`${number}.`)) : undefined;
-      return step === undefined ? [] : { birth, id, entry: step.entry };
-    }),
-  );
+  const marks = await Array.fromAsync(births, async (birth) => {
+    const mark = birth.entries.find(({ kind }) => kind === deceasedKind);
+    // A mark that a correction has restored has a new id, so the history says which step made it.
+    const step = mark && correctHistory(await reader.readSteps(register, birth.number)).findLast(addsMark);
+    return mark && step && linksTo(step.parsedStep, target) ? { birth, id: mark.id, entry: step.entry } : [];
+  });
+  return marks.flat();
 }
 
-/** Where the log has the last step that set the death's name or date of birth. */
-async function findIdentityEntry({ reader }: ReadContext, { register, number }: RecordState): Promise<number> {
-  const setsIdentity = ({ parsedStep }: HistoryStep): boolean =>
-    valuesIn(parsedStep.change).some(({ name }) => isPersonalField(name));
-  return (await reader.readSteps(register, number)).findLast(setsIdentity)?.entry ?? 0;
-}
+const addsMark = ({ parsedStep }: HistoryStep): boolean =>
+  parsedStep.change.some((item) => item.verb === "add" && item.kind === deceasedKind);
+
+const setsIdentity = ({ parsedStep }: HistoryStep): boolean =>
+  valuesIn(parsedStep.change).some(({ name }) => isPersonalField(name));
 
 /**
  * Call `SearchIndex.catchUpFully` first.
@@ -108,9 +109,12 @@ export async function planProposals(
   const { ruleBook, reader } = context;
   const { rules } = ruleBook.current(register);
   const target = linkTargetOf(death);
-  const isInForce = legalForceOf(ruleBook.current(death.register).rules, death.state) === "full";
+  const deathRules = ruleBook.current(death.register).rules;
+  const isInForce = legalForceOf(deathRules, death.state) === "full";
   const marks = await findMarks(context, register, target);
-  const identityEntry = marks.length + matches.length === 0 ? 0 : await findIdentityEntry(context, death);
+  const deathSteps = marks.length + matches.length === 0 ? [] : await reader.readSteps(death.register, death.number);
+  const identityEntry = deathSteps.findLast(setsIdentity)?.entry ?? 0;
+  const stateEntry = deathSteps.findLast(({ parsedStep }) => deathRules.steps[parsedStep.name]?.to)?.entry ?? 0;
   // A mark that never matched was made by hand, as after a change of name. Only a later correction puts it in doubt.
   const doubtfulMarks = marks.filter(
     ({ birth, entry }) =>
@@ -136,11 +140,12 @@ export async function planProposals(
     const { knownItems } = await reader.listApplications(register, { record: birth.number }, maxItems);
     const earlier = knownItems.filter((application) => isProposal(application) && application.step.name === name);
     // A proposal that has lapsed, or that a change of rules has ended, is made again. A registrar's refusal stands, and
-    // so does an approval until the death's name or date of birth is corrected.
+    // so does an approval until the death's state, name or date of birth changes.
     if (earlier.some(({ code }) => code.startsWith("REFUSED_BY_"))) continue;
     const approved = earlier.flatMap(({ state, number }) => (state === "registered" ? number : []));
     const steps = approved.length === 0 ? [] : await reader.readSteps(register, birth.number);
-    if (steps.some(({ number, entry }) => approved.includes(number) && entry > identityEntry)) continue;
+    if (steps.some(({ number, entry }) => approved.includes(number) && entry > Math.max(identityEntry, stateEntry)))
+      continue;
     isOpen = true;
     if (!earlier.some(isPending)) missing.push(proposal);
   }

@@ -1,4 +1,5 @@
 // A registered death proposes the mark "deceased" on the matching birth.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { OldRecord } from "@attestry/core/client";
@@ -6,6 +7,7 @@ import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { findingsOf } from "../../../server/test-kit/backup.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { createPeople } from "../../test-kit/county.ts";
+import type { Person } from "../../test-kit/register.ts";
 import { appointVitalOfficials, vitalOfficeAt } from "../../test-kit/vital.ts";
 
 const people = createPeople();
@@ -93,6 +95,18 @@ test("deaths propose marks, which a registrar confirms or dismisses", async (t) 
     for (const number of ["D5", "D1"]) await office.take({ about: ["deaths", number, "revoke"] }, clerk, officer);
     await office.approve("births", await office.awaitProposals("unmark-deceased B1"), officer);
     assert.equal(await office.isMarked("B1"), false);
+  });
+
+  await t.test("a canceled revocation proposes the mark again, and a canceled mark stays away", async () => {
+    async function cancelLast(register: string, number: string, ...approvers: Person[]): Promise<void> {
+      const application = (await office.admin.record(register, number)).steps.at(-1)?.application ?? 0;
+      const filed = await office.admin.correctMistake(register, number, { application, reason: "Wrong", cancel: true });
+      for (const person of approvers) await office.approve(register, filed.application, person);
+    }
+    await cancelLast("deaths", "D1", clerk, officer);
+    await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
+    await cancelLast("births", "B1", officer, people.senior);
+    assert.equal(await office.isMarked("B1"), false); // the next cases fail if it is proposed again
   });
 
   await t.test("a birth that is imported after its death is proposed too", async () => {
