@@ -2,7 +2,9 @@
  * What a rule file can say about records of births (docs/format/register.md): a sealed original, and the marks on a
  * certificate. As in `sealing.ts`, it uses only members that every verifier knows.
  */
+
 import type { ChangeDraft } from "./change-draft.ts";
+import { correctionReasonField } from "./correction-steps.ts";
 import { isNameField } from "./party-names.ts";
 import type { RecordState } from "./record-state.ts";
 import { refuseStep } from "./refusal-reasons.ts";
@@ -32,8 +34,17 @@ export const sealsOriginal = (rule: StepRule | undefined): boolean => rule?.grou
 /** Whether the step lets the court that signs it read a sealed original. */
 export const opensOriginal = (rule: StepRule | undefined): boolean => rule?.ground === "opening of the original";
 
-/** The facts of the birth itself. Any other field may name the family, so it does not outlast a sealing. */
-const lastingFields: readonly string[] = ["date-of-birth", "place-of-birth", "sex", "date-of-registration"];
+/**
+ * The facts of the birth itself, and a correction's reason, which shows only in the history that gets sealed. Any other
+ * field may name the family, so it does not outlast a sealing.
+ */
+const lastingFields: readonly string[] = [
+  "date-of-birth",
+  "place-of-birth",
+  "sex",
+  "date-of-registration",
+  correctionReasonField,
+];
 
 interface RecordContents {
   readonly fields: readonly { readonly name: string }[];

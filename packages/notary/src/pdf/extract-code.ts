@@ -5,7 +5,7 @@
 import { encodeHex } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { parseGeometry } from "@attestry/core/internal/outline";
-import { counterDataFields, type Profile, parsePaper } from "@attestry/core/internal/register";
+import { counterDataFields, type Profile, parsePaper, removedValue } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { CertificateLanguage } from "./localization.ts";
 
@@ -53,6 +53,7 @@ export function sortPrintedFields(
   const positionOf = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length);
   return fields
     .filter((field) => !counterDataFields.includes(field.name) && geometryOf(field) === undefined)
+    .filter(({ value }) => value !== removedValue)
     .sort((a, b) => positionOf(a.name) - positionOf(b.name));
 }
 

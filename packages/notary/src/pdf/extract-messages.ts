@@ -41,6 +41,8 @@ export interface ExtractMessages {
     readonly step: (step: StepMessageParams) => string;
     readonly ended: string;
     readonly rekey: (name: string | undefined) => string;
+    readonly corrected: (version: number) => string;
+    readonly canceled: (version: number) => string;
   } & Readonly<Record<"share" | "from" | "to" | "of", (text: string) => string>>;
   /** Who acted for the parties without a key, and on what. */
   readonly represented: (actor: string, ground: string) => string;
@@ -110,6 +112,8 @@ const en: ExtractMessages = {
     to: (name) => `to ${name}`,
     of: (name) => `for ${name}`,
     ended: "ended",
+    corrected: (version) => `Corrected in version ${version}.`,
+    canceled: (version) => `Recorded in error, and canceled in version ${version}.`,
     rekey: (name = "A party") => `${name} got a passkey`,
     step: ({ name, application, lodged, registered }) =>
       `${name}: application ${application} of ${lodged}, recorded ${registered}`,
@@ -194,6 +198,8 @@ const es: ExtractMessages = {
     to: (name) => `a ${name}`,
     of: (name) => `a favor de ${name}`,
     ended: "terminó",
+    corrected: (version) => `Corregido en la versión ${version}.`,
+    canceled: (version) => `Inscrito por error y anulado en la versión ${version}.`,
     rekey: (name = "Una parte") => `${name} obtuvo una llave de acceso`,
     step: ({ name, application, lodged, registered }) =>
       `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}`,

@@ -142,7 +142,9 @@ function buildNotices(
 ): PaperNotice[] {
   const issuedAt = formatTime(now, { language, timeZone });
   const { inForce, closed, provisional } = messages;
-  const state = labelFor("states", record.state);
+  const [firstStep] = record.steps;
+  const cancellation = record.steps.find(({ application }) => application === firstStep?.canceledBy);
+  const state = cancellation ? labelFor("steps", cancellation.name) : labelFor("states", record.state);
   const reason = localize(new Map(Object.entries(profile.states)).get(record.state)?.provisional, language);
   const boxByLegalForce = {
     full: laterInstruments
@@ -159,7 +161,6 @@ function buildNotices(
   boxes.push(...recoveryNoticesOf(recoveries, language, formatDate));
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
-  const [firstStep] = record.steps;
   if (firstStep !== undefined && parseStepName(firstStep.name).isImported) {
     const { heading, text } = messages.notExamined;
     boxes.push({ tone: "warn", heading, text: text(formatDate(firstStep.registeredAt)) });
@@ -243,7 +244,7 @@ function historyRows({ record }: ExtractOptions, text: ExtractFormatters): Label
   const { steps } = record;
   const { messages, labelFor, formatDate } = text;
   const grounds = new Map(Object.entries(messages.grounds));
-  return steps.map(({ version, name, application, lodgedAt, registeredAt, represented, changes = [] }) => {
+  return steps.map(({ version, name, application, lodgedAt, registeredAt, represented, changes = [], corrects }) => {
     const stepParams = {
       application,
       lodged: formatDate(lodgedAt),
@@ -252,9 +253,15 @@ function historyRows({ record }: ExtractOptions, text: ExtractFormatters): Label
     const ground = represented && (grounds.get(represented.ground) ?? represented.ground);
     // Former values are printed only as the terms of a sale. A corrected one may be what a person has left behind.
     const printedChanges = changes.filter(
-      ({ verb }) => verb !== "set" || changes.some((stepChange) => stepChange.verb === "move"),
+      ({ verb }) => verb !== "set" || (!corrects && changes.some((stepChange) => stepChange.verb === "move")),
+    );
+    const corrections = steps.filter(
+      (later) => later.corrects?.application === application && later.canceledBy === undefined,
     );
     const notes = [
+      ...corrections.map((later) =>
+        messages.history[later.corrects?.isCanceled ? "canceled" : "corrected"](later.version),
+      ),
       ...printedChanges.map((change) => `${describeChange(change, text)}.`),
       ...(ground === undefined
         ? []

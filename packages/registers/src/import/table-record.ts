@@ -2,7 +2,7 @@
 
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
-import { referenceLinkKind, removedValue } from "@attestry/core/internal/register";
+import { correctionReasonField, referenceLinkKind, removedValue } from "@attestry/core/internal/register";
 import { startOfDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
@@ -27,7 +27,7 @@ export function toTableRecord(record: RecordState, names: RecordNames): OldRecor
   const rankedCharges = charges(record);
   const entries = [...rankedCharges, ...record.entries.filter((entry) => !rankedCharges.includes(entry))];
   const fields = record.fields.flatMap(({ name, digest }) => {
-    const value = isNameField(name) ? undefined : names.readValue(digest);
+    const value = isNameField(name) || name === correctionReasonField ? undefined : names.readValue(digest);
     return value === undefined || value === removedValue ? [] : [[name, value] as const];
   });
   const referencedRecords = record.links.flatMap((link) => (link.kind === referenceLinkKind && link.record) || []);

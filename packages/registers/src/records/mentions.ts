@@ -1,5 +1,6 @@
 /** Every name and value that a record has or once had, by its hashes. It decrypts nothing, and knows no viewer. */
 
+import { correctionReasonField } from "@attestry/core/internal/register";
 import {
   type Change,
   type Hash,
@@ -95,7 +96,8 @@ export function listMentions(record: RecordState, history: readonly HistoryStep[
     for (const { party } of contents.holders ?? []) add("holder", holderRole, party);
     for (const { kind, party, digest } of contents.entries ?? []) add("entry", kind, party, digest);
     for (const { name, digest } of contents.fields ?? [])
-      if (!isNameField(name) && !isOutlineField(name)) add("field", name, undefined, digest);
+      if (!isNameField(name) && !isOutlineField(name) && name !== correctionReasonField)
+        add("field", name, undefined, digest);
   }
   for (const [stepIndex, { parsedStep }] of history.entries())
     for (const [, operation] of changesOn(record.number, parsedStep))

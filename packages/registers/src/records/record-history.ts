@@ -1,6 +1,7 @@
 /** The names and values of a record's history, as far as they are granted. */
 
 import type { StepChange } from "@attestry/core/client";
+import { unlessRemoved } from "@attestry/core/internal/register";
 import { type Change, type Grants, type Hash, isByName, isGranted, type RecordState } from "@attestry/core/register";
 import { isRespelling } from "../fields/names/respelling.ts";
 import { isFieldGranted } from "../fields/place-fields.ts";
@@ -104,7 +105,7 @@ export async function decryptMentions(
 }
 
 function readMention(values: HistoryValues, source: Mention["source"], hash: Hash | undefined): string | undefined {
-  return source === "field" ? values.readField(hash) : values.readName([hash]);
+  return source === "field" ? unlessRemoved(values.readField(hash)) : values.readName([hash]);
 }
 
 /** A party's earlier names are shown only to a viewer who sees the history. */

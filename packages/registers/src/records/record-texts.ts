@@ -1,5 +1,7 @@
 /** The names and values by which people recognize a record, as far as the viewer may see them. */
+
 import type { FoundRecord } from "@attestry/core/client";
+import { removedValue } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -47,7 +49,7 @@ export async function decryptRecordTexts(
     selectedHashes
       .filter(isShown)
       .flatMap((hash) => findOpening(hash) ?? [])
-      .flatMap(({ field, value }) => (isAllowed(field) ? value : []));
+      .flatMap(({ field, value }) => (isAllowed(field) && value !== removedValue ? value : []));
   return (record) => ({
     names: new Map(
       grantedPartiesOf(record).flatMap((party) =>
