@@ -150,7 +150,10 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
       if (document === undefined)
         throw new AttestryError("NOT_FOUND", `Application ${request.number} has no such document that you may see.`);
       if (document.state === "withheld")
-        throw new AttestryError("POLICY_FORBIDDEN", "Only its sender and those who decide can read this document.");
+        throw new AttestryError(
+          "POLICY_FORBIDDEN",
+          "Only its sender and those who decide can read this document. If it was recorded in error, only an auditor can.",
+        );
       return readDocument(vault, application, document, actorNameOf(request));
     },
     async requestDocuments(request, text) {

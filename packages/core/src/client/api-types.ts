@@ -1718,6 +1718,8 @@ export interface OrderStatus {
   readonly extendedOn?: string;
   /** The day of the last other change after this paper */
   readonly amendedOn?: string;
+  /** The day of the last correction of what a certified copy of this paper prints */
+  readonly correctedOn?: string;
   /** The day on which the court brought the order back, after it had ended */
   readonly reinstatedOn?: string;
   /** The day on which the order was stayed, vacated or closed */
@@ -1930,6 +1932,8 @@ export interface RecordEnding {
   readonly note?: string;
   /** A day in the agency's time zone: 2026-12-31 */
   readonly lastDay?: string;
+  /** The agency recorded it in error */
+  readonly isMistake?: boolean;
 }
 
 /** A related record */

@@ -25,6 +25,15 @@ export const isCorrectionName = (name: string): boolean => /^correct-mistake( by
 /** Whether the step cancels a whole record, which then counts as recorded in error. */
 export const cancelsRecord = (name: string): boolean => isCorrectionName(name) && name.endsWith(` to ${canceledState}`);
 
+/** Whether a correction has ended the whole effect of a document's step. */
+export function isRecordedInError({
+  ended,
+}: {
+  readonly ended?: { readonly name: string; readonly isPartly?: boolean };
+}): boolean {
+  return ended !== undefined && isCorrectionName(ended.name) && ended.isPartly !== true;
+}
+
 /**
  * A rule has one resulting state, so each state has its own step.
  * @param isByName whether somebody who has no key, and so cannot consent, loses or gains by the correction

@@ -10,6 +10,8 @@ export {
   correctionStepName,
   encodeMistake,
   isCorrectionName,
+  isRecordedInError,
+  type Mistake,
   ordinaryStepsOf,
 } from "./correction-steps.ts";
 export {

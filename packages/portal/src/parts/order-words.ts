@@ -26,6 +26,7 @@ export function orderHeadlineOf(words: OrderWords, standing: Standing, formatDay
     return lastDay
       ? { title: words.until(lastDay), sentence: words.throughTheDay }
       : { title: words.inForce, sentence: words.noLastDay };
+  if (standing.isMistake) return { title: words.mistake, sentence: words.mistakeText };
   const day = standing.order?.endedOn && formatDay(standing.order.endedOn);
   switch (standing.reason) {
     case "expired":
@@ -41,7 +42,7 @@ export function orderHeadlineOf(words: OrderWords, standing: Standing, formatDay
 
 /** Whether the order was served, and what the court has changed since the paper. */
 export function orderNotesOf(words: OrderWords, order: OrderStatus, formatDay: FormatDay): string[] {
-  const { service, servedOn, extendedOn, amendedOn, reinstatedOn } = order;
+  const { service, servedOn, extendedOn, amendedOn, reinstatedOn, correctedOn } = order;
   const served = words.served(servedOn && formatDay(servedOn));
   const services = { none: words.notServed, served, served_before_change: `${served} ${words.changeNotServed}` };
   return [
@@ -49,5 +50,6 @@ export function orderNotesOf(words: OrderWords, order: OrderStatus, formatDay: F
     ...(reinstatedOn === undefined ? [] : [words.reinstated(formatDay(reinstatedOn))]),
     ...(extendedOn === undefined ? [] : [words.extended(formatDay(extendedOn))]),
     ...(amendedOn === undefined ? [] : [words.amended(formatDay(amendedOn))]),
+    ...(correctedOn === undefined ? [] : [words.corrected(formatDay(correctedOn))]),
   ];
 }

@@ -66,6 +66,7 @@ function isRemoved({ standing, behindSteps = [] }: HeadlineInput): boolean {
 /** Undefined if the paper's verdict says all, as for one in force that is no recorded instrument. */
 export function standingHeadlineOf({ standing: words }: typeof verdicts, standing: Standing): Headline | undefined {
   if (standing.state === "in_force") return standing.isOnRecord && words.onRecord;
+  if (standing.state === "ended" && standing.isMistake) return words.mistake;
   if (standing.state !== "unknown") return standing.state === "ended" ? words.ended[standing.reason] : words.disputed;
   const { cause } = standing;
   if (cause === "pending" || cause === "review" || cause === "attachment" || cause === "stored") return words[cause];
@@ -102,7 +103,7 @@ export function appearanceOf({ outcome, standing }: Judged): Appearance {
     case "in_force":
       return outcome === "registered" ? { tone: "open", icon: "info" } : { tone: "good", icon: "check" };
     case "ended":
-      return standing.reason === "replaced" ? { tone: "caution", icon: "replaced" } : bad;
+      return standing.reason === "replaced" && !standing.isMistake ? { tone: "caution", icon: "replaced" } : bad;
     case "disputed":
       return caution;
     default:

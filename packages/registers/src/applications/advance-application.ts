@@ -2,6 +2,7 @@
  * Decides an application by the rules, and acts on the decision: the application waits, is refused, goes to the ledger,
  * or is registered.
  */
+import { parseStepMeaning } from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,
@@ -207,7 +208,7 @@ async function registerStep(
     entered: enteredAt,
   });
   const voiding = await findOutdatedCopies(tx, application, decision.record);
-  const lastingPapers = await findLastingPapers(tx, decision.record);
+  const lastingPapers = await findLastingPapers(tx, decision.record, parseStepMeaning(step).mistake);
   const courtEffects = await applyCourtStep(tx, { application, approvals, recordAfter: decision.record });
   const steps = [
     { register, number, body, recordsAfter: updatedRecords, application, voiding, lastingPapers },

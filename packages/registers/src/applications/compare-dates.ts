@@ -15,6 +15,7 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isDay, type RecordState, type Rules, type Step, valuesIn } from "@attestry/core/register";
+import { correctHistory } from "../model/corrected-history.ts";
 import type { Refusal } from "../model/register-kind.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { templateComparisonsFor } from "../store/state/templates.ts";
@@ -153,7 +154,7 @@ async function readOperands(
   const fieldValues = await readValuesAfterStep(context, comparedStep, record, (name) => operands.includes(name));
   const values = new Map<string, string | number | undefined>(fieldValues);
   const needsHistory = record !== undefined && operands.some((operand) => stateOfOperand(operand) !== undefined);
-  const history = needsHistory ? await context.reader.readSteps(step.register, step.record) : [];
+  const history = needsHistory ? correctHistory(await context.reader.readSteps(step.register, step.record)) : [];
   const entries = history.map(({ parsedStep, registeredStep }) => ({
     name: parsedStep.name,
     time: registeredStep.entered,

@@ -12,7 +12,7 @@ import { grantsAllValues } from "../records/audience/visibility.ts";
 import { findRecordedScan, listScanSubjects } from "../records/record-scans.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { findRelation } from "../views/application-view.ts";
-import { documentAccessOf } from "../views/approver-view.ts";
+import { readDocumentAccess } from "../views/approver-view.ts";
 
 /** The claims that count. A scan's claim does not if its step failed, since its number then went to another paper. */
 export async function listValidClaims(
@@ -59,7 +59,7 @@ export async function mayReadPaper(
   const attachment = paper.kind === "document" ? await findAttachment(context, paper, claim) : undefined;
   if (attachment !== undefined) {
     const relation = await findRelation(context, rules, viewer, attachment.application);
-    return relation !== undefined && documentAccessOf(relation, attachment.note) === "read";
+    return relation !== undefined && (await readDocumentAccess(context, relation))(attachment.note) === "read";
   }
   if (record === undefined) return grantsAllValues(viewerGrantsOf(rules, viewer));
   if (await hasSealedOriginal(context, record))

@@ -4,8 +4,16 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { credentialContentType } from "@attestry/core/credential";
-import { isBlockingKind, isSealed } from "@attestry/core/internal/register";
-import { isNameField, nameFieldOf, type RecordState, type Rules, versionStatus } from "@attestry/core/register";
+import { isBlockingKind, isSealed, type Mistake } from "@attestry/core/internal/register";
+import {
+  isNameField,
+  nameFieldOf,
+  partiesOf,
+  partyOf,
+  type RecordState,
+  type Rules,
+  versionStatus,
+} from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** These entries say who may order papers, and that somebody has asked for a correction. Neither is a fact of the record. */
@@ -51,8 +59,16 @@ export function findUnchangedKinds(
   };
 }
 
-/** Call it before the step is registered. Returns the papers' entries. @throws UNAVAILABLE_MISMATCH */
-export async function findLastingPapers(context: ReadContext, after: RecordState): Promise<number[]> {
+/**
+ * Call it before the step is registered. Returns the papers' entries.
+ * @param mistake set if the step is a correction
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function findLastingPapers(
+  context: ReadContext,
+  after: RecordState,
+  mistake: Mistake | undefined,
+): Promise<number[]> {
   const { reader, ruleBook, issuer } = context;
   const { register, number } = after;
   const { rules } = ruleBook.current(register);
@@ -64,17 +80,43 @@ export async function findLastingPapers(context: ReadContext, after: RecordState
   const unchanged = findUnchangedKinds(history, before, after);
   if (!unchanged.certificate && !unchanged.credential) return [];
   const endedSince = await findOldestEndedEntry(context, before, after);
+  const mistakenVersions = mistake ? await listMistakenVersions(context, before, after, mistake) : [];
   const lasting: number[] = [];
   let followsCertificatePages = false;
-  for (const { entry } of papers) {
+  for (const { entry, version } of papers) {
     const { statement } = await issuer.notaryState.log.readEntry(entry);
     const isCredential = statement.contentType === credentialContentType;
     const isCertificate = isCertificatePages(statement) || (!isCredential && followsCertificatePages);
     followsCertificatePages = isCertificatePages(statement);
+    if (mistakenVersions.includes(version)) continue;
     if (isCredential ? unchanged.credential && entry < endedSince : isCertificate && unchanged.certificate)
       lasting.push(entry);
   }
   return lasting;
+}
+
+/**
+ * The versions whose papers should not have been issued, although they say nothing wrong: the step that ordered them is
+ * canceled, or they may have gone to somebody who was on the record by mistake.
+ */
+async function listMistakenVersions(
+  { reader, ruleBook }: ReadContext,
+  before: RecordState,
+  after: RecordState,
+  { application, isCanceled }: Mistake,
+): Promise<number[]> {
+  const history = await reader.readSteps(before.register, before.number);
+  const mistakeIndex = history.findIndex(({ number }) => number === application);
+  const strangers = [...partiesOf(before)].filter((party) => !partiesOf(after).has(party));
+  const certificates = Object.values(ruleBook.current(before.register).rules.certificates);
+
+  return history.flatMap(({ parsedStep, registeredStep }, index) => {
+    const isOrder = certificates.some(({ steps }) => steps.includes(parsedStep.name));
+    const signers = registeredStep.approvals.map(({ key }) => partyOf(key));
+    const isCanceledOrder = isOrder && isCanceled && index === mistakeIndex;
+    const isForStranger = index >= mistakeIndex && strangers.some((party) => !isOrder || signers.includes(party));
+    return isCanceledOrder || isForStranger ? index + 1 : [];
+  });
 }
 
 /** Whether the entry is the second of a certificate that no step has replaced. */

@@ -148,7 +148,7 @@ function findCorrectionTime({ rules, history, grants, hidden }: StepFacts, id: s
 const omitUndefined = (change: PartialStepChange): StepChange =>
   Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined)) as unknown as StepChange;
 
-const endedIdsOf = ({ parsedStep }: HistoryStep): string[] =>
+export const endedIdsOf = ({ parsedStep }: HistoryStep): string[] =>
   parsedStep.change.flatMap((operation) => (operation.verb === "end" ? operation.entry : []));
 
 /** The entries that the record's steps end, by their ids, with their last holders. Some were added to a predecessor. */

@@ -277,6 +277,7 @@ const endingSchema = defineResource("RecordEnding", "Why, when and by whom, as f
   instrument: instrumentSchema,
   note: optionalText("The signer's own words"),
   lastDay: Type.Optional(daySchema),
+  isMistake: optionalFlag("The agency recorded it in error"),
 });
 
 const optionalDay = (description: string): TOptional<TString> => Type.Optional({ ...daySchema, description });
@@ -291,6 +292,7 @@ const orderStatusSchema = defineResource(
     lastDay: optionalDay("The order's last day in force, as the court last set it"),
     extendedOn: optionalDay("The day of the last extension after this paper"),
     amendedOn: optionalDay("The day of the last other change after this paper"),
+    correctedOn: optionalDay("The day of the last correction of what a certified copy of this paper prints"),
     reinstatedOn: optionalDay("The day on which the court brought the order back, after it had ended"),
     endedOn: optionalDay("The day on which the order was stayed, vacated or closed"),
   },

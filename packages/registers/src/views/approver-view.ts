@@ -14,6 +14,7 @@ import {
   type Rules,
 } from "@attestry/core/register";
 import type { DocumentAccess } from "../applications/application-documents.ts";
+import { documentsOf } from "../applications/application-documents.ts";
 import type { WarningCode } from "../applications/application-warnings.ts";
 import { allSignersOf } from "../applications/approvals.ts";
 import { holdsName } from "../fields/search-words.ts";
@@ -26,6 +27,7 @@ import { hasKnownSigner, isExaminer, isRecordParty, viewerGrantsOf } from "../re
 import { grantsAllValues } from "../records/audience/visibility.ts";
 import { describeCertified } from "../records/extracts/issue-certificate.ts";
 import { decryptRecordTexts, decryptSuppliedNames } from "../records/record-texts.ts";
+import { findWithdrawal } from "../records/withdrawn-documents.ts";
 import type { DocumentNote } from "../store/register-store.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import { isDecided, isPending } from "../store/state/application-state.ts";
@@ -192,11 +194,34 @@ export async function readSummaryTexts(context: ReadContext, record: RecordState
 }
 
 /**
+ * The viewer's access to each document of the application. One that was recorded in error may be somebody else's, so it
+ * is only listed. Auditors can still read it.
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function readDocumentAccess(
+  { reader }: ReadContext,
+  relation: ViewerRelation,
+): Promise<(note: DocumentNote) => DocumentAccess> {
+  const { viewer, application } = relation;
+  const mayBeWithdrawn =
+    application.state === "registered" &&
+    !viewer.roles.includes("auditors") &&
+    documentsOf(application).some((note) => documentAccessOf(relation, note) === "read");
+  const history = mayBeWithdrawn ? await reader.readSteps(application.register, application.record) : [];
+  const step = history.find(({ number }) => number === application.number);
+
+  return (note) => {
+    const access = documentAccessOf(relation, note);
+    return access === "read" && step && findWithdrawal(history, step, note.hash) ? "list" : access;
+  };
+}
+
+/**
  * The viewer's access to a document. It may be a passport or a loan's terms, so only its sender, examiners and staff can
  * read it, and the other parties see that it exists. But they read a deed that the step names, since they sign for it,
  * unless it only shows a ground to the office, as a passport or a death certificate does.
  */
-export function documentAccessOf(relation: ViewerRelation, { by: readers, hash }: DocumentNote): DocumentAccess {
+function documentAccessOf(relation: ViewerRelation, { by: readers, hash }: DocumentNote): DocumentAccess {
   const { rules, viewer, isParty, sealedAccess } = relation;
   const { step } = relation.application;
   if (sealedAccess !== undefined) return sealedAccess === "opened" ? "read" : "none";

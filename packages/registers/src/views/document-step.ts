@@ -14,6 +14,7 @@ import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { isRemoved, isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { fieldsSetBy } from "../records/field-values.ts";
+import { findWithdrawal } from "../records/withdrawn-documents.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { asFileHolder, confirmsFilesOf, precedesNewParent } from "./file-holder.ts";
@@ -87,7 +88,9 @@ export function createStepDescriber(lookup: DocumentLookup, describeOutcome: Des
       const step = located?.history[located.index];
       if (located === undefined || step === undefined) return undefined;
 
-      const { ending, ...doubts } = await describeOutcome(context, view, located);
+      const withdrawal = findWithdrawal(located.history, step, located.document);
+      const outcome: StepOutcome = withdrawal ? {} : await describeOutcome(context, view, located);
+      const { ending, ...doubts } = outcome;
       return {
         register: lookup.register,
         record: record.number,
@@ -97,7 +100,9 @@ export function createStepDescriber(lookup: DocumentLookup, describeOutcome: Des
         ...(located.scanHash && lookup.scan && { salt: encodeBase64Url(lookup.scan.salt) }),
         ...(ending && { ended: describeEnding(context, ending) }),
         ...doubts,
-        ...((await isUnderReview(context, record)) && reviewStanding),
+        ...(withdrawal
+          ? { ended: describeWithdrawal(context, withdrawal) }
+          : (await isUnderReview(context, record)) && reviewStanding),
       };
     });
   };
@@ -163,6 +168,11 @@ function describeEnding(
   { step, ...details }: NonNullable<StepOutcome["ending"]>,
 ): NonNullable<PaperStep["ended"]> {
   return { ...summarizeStep(context, step), ...details };
+}
+
+/** A file's holder learns this even if the correction is hidden otherwise. Every released verifier knows both reasons. */
+export function describeWithdrawal(context: ReadContext, correction: HistoryStep): NonNullable<PaperStep["ended"]> {
+  return describeEnding(context, { step: correction, reason: correction.mistake?.isCanceled ? "revoked" : "replaced" });
 }
 
 export function summarizeStep(

@@ -2,7 +2,7 @@
 
 import { encodeHex, sha256 } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import { confirmsFiles } from "@attestry/core/internal/register";
+import { confirmsFiles, isRecordedInError } from "@attestry/core/internal/register";
 import { type Hash, isPartlyGranted } from "@attestry/core/register";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { DocumentAnswer } from "../model/register-kind.ts";
@@ -54,7 +54,10 @@ export async function findStepsByDocument(
   }
 
   const isComplete = isCaughtUp && (answers.length > 0 || (await provesAbsence(context, searchedRegisters)));
-  return { steps: withoutStandingOfFreezes(answers, orderSteps), ...(!isComplete && { incomplete: true }) };
+  return {
+    steps: withoutStandingOfFreezes(withoutMistakes(answers), orderSteps),
+    ...(!isComplete && { incomplete: true }),
+  };
 }
 
 function maySeeAnyStep({ grants, viewer, rules }: RegisterView): boolean {
@@ -76,6 +79,15 @@ async function provesAbsence({ issuer, searchIndex }: ReadContext, registers: re
   const { mismatches } = issuer.notaryState.log;
   const isDamaged = registers.some((register) => requiredItemKinds.some((kind) => mismatches.has({ register, kind })));
   return !isDamaged && searchIndex.checkComplete().catch(skipMismatch(false));
+}
+
+/** A file that is on record where it belongs says nothing of a mistake. The code of a certified copy asks about its own order. */
+function withoutMistakes(answers: readonly DocumentAnswer[]): DocumentAnswer[] {
+  const standing = answers.filter(({ shown }) => !isRecordedInError(shown));
+  const isOfCopy = ({ shown }: DocumentAnswer): boolean => shown.caption !== undefined;
+  const standsElsewhere = (answer: DocumentAnswer): boolean =>
+    standing.some((other) => isOfCopy(other) || !isOfCopy(answer));
+  return answers.filter((answer) => standing.includes(answer) || !standsElsewhere(answer));
 }
 
 /**

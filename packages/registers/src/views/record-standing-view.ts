@@ -8,12 +8,14 @@ import { forceOf } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import { type Grants, isGranted, type RecordState, recordSubject } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { correctHistory } from "../model/corrected-history.ts";
 import type { ReadScanHash, Standing } from "../model/register-kind.ts";
 import type { Shown } from "../model/viewer.ts";
 import { isUnderReview, reviewStanding } from "../records/audience/withdrawals.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { hasExpired, lastDayOf } from "../records/record-expiry.ts";
 import { readVoidingOrder } from "../records/voiding-order.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { RegisterView } from "./register-view.ts";
 
@@ -68,11 +70,18 @@ async function describeVisible(
   }
   if (forceOf(rules, record.state) !== "full") {
     const history = await context.reader.readSteps(record.register, record.number);
-    const step = history.findLast(({ parsedStep }) => rules.steps[parsedStep.name]?.to === record.state);
+    const cancellation = findRecordCancellation(history);
+    const step =
+      cancellation ??
+      correctHistory(history).findLast(({ parsedStep }) => rules.steps[parsedStep.name]?.to === record.state);
     const shownStep = step && isGranted(grants, "step", step.parsedStep.name) ? step : undefined;
     const force = forceOf(rules, record.state, shownStep?.parsedStep.name);
     if (force === "pending" || force === "full") return { isPending: true };
-    return { ended: { reason: force, ...(shownStep && { at: toIsoTime(shownStep.registeredStep.entered) }) } };
+    const details = shownStep && {
+      at: toIsoTime(shownStep.registeredStep.entered),
+      ...(cancellation && { isMistake: true }),
+    };
+    return { ended: { reason: force, ...details } };
   }
   const standing = await context
     .kindOf(record.register)

@@ -60,8 +60,8 @@ import {
   type ViewerRelation,
 } from "./application-view.ts";
 import {
-  documentAccessOf,
   listVisibleWarningCodes,
+  readDocumentAccess,
   readSummaryTexts,
   readVisibleNames,
   withKnownNames,
@@ -369,7 +369,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     async showDocuments(application, listDocuments) {
       const relation = await findViewerRelation(application);
       if (relation === undefined) return undefined;
-      const documents = await listDocuments((note) => documentAccessOf(relation, note));
+      const documents = await listDocuments(await readDocumentAccess(context, relation));
       const isAnyReadable = documents.some(({ state }) => state === "readable");
       const record = isAnyReadable ? await reader.readRecord(register, application.record) : undefined;
       const isErased = record && visibilityWithoutValues(context, viewer, record).secrecy === "expunged";

@@ -2,10 +2,12 @@
  * Asks the registers what has become of the record behind a paper. A release, a dispute, and the reason why a closed
  * record has changed are not in the log (docs/format/standing.md).
  */
+
 import { decodeHex } from "../../bytes.ts";
 import { findAddresses } from "../../document/pdf/find-addresses.ts";
 import { isAttestryError } from "../../errors.ts";
 import type { Content } from "../../recording/random-access-content.ts";
+import { isRecordedInError } from "../../register/correction-steps.ts";
 import { orderCodeSubject, parseOrderCode } from "../../register/order-code.ts";
 import { closedSubject } from "../../register/record-subject.ts";
 import { auditReportSubject } from "../../statement/capacity.ts";
@@ -192,7 +194,8 @@ export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer
     if (step === undefined || step.isPartly) return [];
     // A notary of version 0.4.0 gives no reason. In that version, a correction ends a paper only on a court's order.
     const { reason = step.name === "correct-index" ? "void" : "closed", registeredAt: at, instrument } = step;
-    return { reason, at, ...(instrument !== undefined && { instrument }) };
+    const isMistake = isRecordedInError({ ended: step });
+    return { reason, at, ...(instrument !== undefined && { instrument }), ...(isMistake && { isMistake }) };
   });
   const ending = endings.find(({ reason }) => reason !== "void") ?? endings[0];
   // A paper that was recorded twice has the later instruments of both recordings.

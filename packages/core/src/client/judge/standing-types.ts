@@ -15,6 +15,8 @@ export interface Ending {
   readonly note?: string;
   /** For `expired`: the last day on which it held. */
   readonly lastDay?: string;
+  /** The agency recorded the paper, or its record, in error. */
+  readonly isMistake?: boolean;
   /** For a court's order. */
   readonly order?: OrderStatus;
 }

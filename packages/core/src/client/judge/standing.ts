@@ -134,9 +134,17 @@ function standingsOfRecord(answer: RecordAnswer | undefined): Standing[] {
 }
 
 /** Takes only the members that this version knows from a notary's answer. */
-function toEnding({ reason, at, by, instrument, note, lastDay }: NonNullable<RecordAnswer["ended"]>): Ending {
+function toEnding({
+  reason,
+  at,
+  by,
+  instrument,
+  note,
+  lastDay,
+  isMistake,
+}: NonNullable<RecordAnswer["ended"]>): Ending {
   const details = Object.entries({ at, by, instrument, note, lastDay }).filter(([, text]) => typeof text === "string");
-  return { reason: toEndReason(reason), ...Object.fromEntries(details) };
+  return { reason: toEndReason(reason), ...Object.fromEntries(details), ...(isMistake === true && { isMistake }) };
 }
 
 /** The ending of a paper that the log shows as withdrawn. The paper's register may know a more exact reason. */

@@ -14,6 +14,8 @@ const endTexts: Readonly<Record<EndReason, string>> = {
   closed: "Its record was closed",
 };
 
+const mistakeText = "It was recorded in error. The agency has withdrawn it";
+
 /** A cause without a text here is already explained by the verdict's own sentence, or by an open check. */
 const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
   stored: "It was stored, not certified: this shows only that it is unchanged since it was stored.",
@@ -55,7 +57,7 @@ function describeLater(instruments: readonly LaterInstrument[]): string | undefi
   return items.length === 0 ? undefined : `Later instruments that refer to it: ${items.join("; ")}.`;
 }
 
-function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn }: OrderStatus): string[] {
+function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn, correctedOn }: OrderStatus): string[] {
   const served = servedOn === undefined ? "It was served" : `It was served on ${servedOn}`;
   const services = {
     none: "No service is on record.",
@@ -68,6 +70,9 @@ function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn 
     ...(amendedOn === undefined
       ? []
       : [`The court amended it on ${amendedOn}, so its terms may differ from this document.`]),
+    ...(correctedOn === undefined
+      ? []
+      : [`The court corrected its details on ${correctedOn}, so an earlier copy may show wrong ones.`]),
     services[service],
   ];
 }
@@ -75,7 +80,8 @@ function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn 
 function describeState(standing: Standing): string | undefined {
   if (standing.state === "unknown") return unknownTexts[standing.cause];
   if (standing.state === "in_force") return standing.lastDay && `It is in force until the end of ${standing.lastDay}.`;
-  if (standing.state === "ended") return `${endTexts[standing.reason]}${describeEnding(standing)}`;
+  if (standing.state === "ended")
+    return `${standing.isMistake ? mistakeText : endTexts[standing.reason]}${describeEnding(standing)}`;
   return `It is disputed. It is on record, but another signer has ${standing.reason} it${describeEnding(standing)} If they wrote it, ask them whether it still counts.`;
 }
 

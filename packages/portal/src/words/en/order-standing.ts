@@ -15,6 +15,9 @@ export const words = {
   lastDay: (day: string): string => `Its last day was ${day}.`,
   ended: (day: string | undefined): string => (day === undefined ? "Ended" : `Ended on ${day}`),
   endedText: "The order is no longer in force.",
+  mistake: "Recorded in error",
+  mistakeText:
+    "The court has withdrawn this document from this record. Do not rely on it. Ask the court whether an order is in force.",
   pending: "Not in force yet",
   pendingText: "A judge has signed the order. The clerk has not entered it.",
   review: "Under review",
@@ -27,6 +30,7 @@ export const words = {
   reinstated: (day: string): string => `Reinstated on ${day}, after it had ended.`,
   extended: (day: string): string => `Extended on ${day}. This document may show an earlier last day.`,
   amended: (day: string): string => `Amended on ${day}. The terms may differ from this document: ask the court.`,
+  corrected: (day: string): string => `Details corrected on ${day}. An earlier copy may show a wrong name or date.`,
   ancillary: "This document is not the order itself, but a related one, such as a stay. The answer is about the order.",
   compare: "Compare with the document",
   host: (host: string): string => `Check that ${host} is the court’s website.`,

@@ -91,6 +91,7 @@ export const verdicts = {
       title: askFirst as string,
       sentence: "Disputed: recorded, but another signer revoked or replaced it.",
     },
+    mistake: { title: "Recorded in error", sentence: "The agency has withdrawn it. Do not rely on it." },
     removed: { title: notInForce as string, sentence: "The agency has removed its record. Do not rely on it." },
     review: { title: askFirst as string, sentence: "The agency is reviewing its record." },
     onRecord: { title: "On record", sentence: "Recording does not prove ownership or validity." },

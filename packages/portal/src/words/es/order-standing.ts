@@ -17,6 +17,9 @@ export const words: typeof en = {
   lastDay: (day) => `Su último día fue el ${day}.`,
   ended: (day) => (day === undefined ? "Terminada" : `Terminada el ${day}`),
   endedText: "La orden ya no está vigente.",
+  mistake: "Inscrito por error",
+  mistakeText:
+    "El tribunal retiró este documento de esta inscripción. No confíe en él. Pregunte al tribunal si hay una orden vigente.",
   pending: "Aún no está vigente",
   pendingText: "Un juez firmó la orden. El secretario aún no la ha registrado.",
   review: "En revisión",
@@ -30,6 +33,7 @@ export const words: typeof en = {
   reinstated: (day) => `Restablecida el ${day}, después de haber terminado.`,
   extended: (day) => `Prorrogada el ${day}. Este documento puede mostrar un último día anterior.`,
   amended: (day) => `Modificada el ${day}. Los términos pueden diferir de este documento: consulte al tribunal.`,
+  corrected: (day) => `Datos corregidos el ${day}. Una copia anterior puede mostrar un nombre o una fecha incorrectos.`,
   ancillary:
     "Este documento no es la orden misma, sino que se refiere a ella, como una suspensión. La respuesta trata de la orden.",
   compare: "Compare con el documento",

@@ -86,6 +86,7 @@ export const verdicts: typeof en = {
       closed: { title: notInForce, sentence: "Su inscripción está cerrada. No confíe en él." },
     },
     disputed: { title: askFirst, sentence: "En disputa: inscrito, pero otro firmante lo revocó o sustituyó." },
+    mistake: { title: "Inscrito por error", sentence: "La agencia lo retiró. No confíe en él." },
     removed: { title: notInForce, sentence: "La agencia retiró su inscripción. No confíe en él." },
     review: { title: askFirst, sentence: "La agencia está revisando su inscripción." },
     onRecord: { title: "Inscrito", sentence: "La inscripción no prueba propiedad ni validez." },

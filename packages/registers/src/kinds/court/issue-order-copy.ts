@@ -17,10 +17,12 @@ import { portalLinkOf } from "../../counter/paper-input.ts";
 import type { PdfWorker } from "../../counter/pdf-worker.ts";
 import { drawPages } from "../../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../../counter/render-paper.ts";
+import { correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { visibilityWithoutValues } from "../../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../../records/audience/withdrawals.ts";
+import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import { type RegisterContext, requireRecord } from "../../store/state/register-context.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
 import { computeOrderKey } from "./order-holder.ts";
@@ -102,16 +104,27 @@ async function readOrderDocument(
   record: RecordState,
   { register, number, document, clerk }: OrderCopyRequest,
 ): Promise<{ readonly paper: OrderPaper; readonly hash: Hash; readonly content: Uint8Array }> {
-  const history = await reader.readSteps(register, number);
+  const steps = await reader.readSteps(register, number);
+  const history = correctHistory(steps);
+  const hasDocument = ({ documents }: HistoryStep): boolean => documents.includes(document ?? "");
+  if (findRecordCancellation(steps) !== undefined || (steps.some(hasDocument) && !history.some(hasDocument)))
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      `The document was recorded in ${number} in error, so it cannot be certified.`,
+    );
+
   for (const [index, step] of [...history.entries()].reverse()) {
     if (document === undefined && isAncillary(ruleBook.current(register).rules, step)) continue;
-    const application = await reader.readApplication(register, step.number);
-    const note =
-      application && documentsOf(application).find(({ hash }) => namesFile(step, hash) && hash === (document ?? hash));
-    if (application === undefined || note === undefined) continue;
-    const { hash, size, object } = note;
-    const content = await readDocument(vault, application, { sha256: hash, size, object }, clerk);
-    return { paper: { record, history, index }, hash, content };
+    for (const source of [step, ...step.corrections]) {
+      const application = await reader.readApplication(register, source.number);
+      const note =
+        application &&
+        documentsOf(application).find(({ hash }) => namesFile(step, hash) && hash === (document ?? hash));
+      if (application === undefined || note === undefined) continue;
+      const { hash, size, object } = note;
+      const content = await readDocument(vault, application, { sha256: hash, size, object }, clerk);
+      return { paper: { record, history, index }, hash, content };
+    }
   }
   const message = `The agency has not stored the judge's document of ${number}. Add it to the order, with the change "file-order".`;
   throw new AttestryError("NOT_FOUND", message);

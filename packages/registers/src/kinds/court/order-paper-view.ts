@@ -9,14 +9,16 @@ import type { PaperStep } from "@attestry/core/client";
 import { endOfDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { DocumentAnswer } from "../../model/register-kind.ts";
 import type { Shown } from "../../model/viewer.ts";
 import { maySeeLinkedRecord } from "../../records/audience/link-visibility.ts";
 import { isUnderReview, reviewStanding } from "../../records/audience/withdrawals.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../../records/ledger-check.ts";
+import { findWithdrawal, supportedStepOf } from "../../records/withdrawn-documents.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
-import { summarizeStep } from "../../views/document-step.ts";
+import { describeWithdrawal, summarizeStep } from "../../views/document-step.ts";
 import type { RegisterView } from "../../views/register-view.ts";
 import { isHashPublished } from "./order-holder.ts";
 import { isAncillary, type OrderOutcome, readCaption, readOrderOutcome } from "./order-status.ts";
@@ -33,29 +35,39 @@ export async function showOrderPaper(
   const { register } = rules;
   const record = await context.reader.readRecord(register, candidate.parsedStep.record);
   if (record === undefined) return undefined;
-  const history = await context.reader.readSteps(register, record.number);
-  const index = history.findIndex(({ entry }) => entry === candidate.entry);
-  const step = history[index];
+  const steps = await context.reader.readSteps(register, record.number);
+  const step = steps.find(({ entry }) => entry === candidate.entry);
   if (step === undefined || !step.documents.includes(hash)) return undefined;
   return view.describeRecord(record, async ({ grants, secrecy }) => {
     if (secrecy === "expunged") return undefined;
     // An order that is only confidential was promised to tell nobody, and a published hash proves nothing.
     const isHidden = !hasCopy && !isGranted(grants, "state", record.state);
     if (isHidden && (secrecy !== "sealed" || (await isHashPublished(context, hash)))) return undefined;
-    const paper = { record, history, index };
+
+    const summary = {
+      register,
+      record: record.number,
+      ...summarizeStep(context, step),
+      entryIndex: step.entry,
+      ...((hasCopy || (await seesAllLinks(context, view, step))) && { step: encodeBase64Url(step.step) }),
+    };
+    // A wrong file may be of another case, so its holder learns nothing of this order. Without a caption, a copy's code
+    // would count as unknown.
+    const withdrawal = findWithdrawal(steps, step, hash);
+    if (withdrawal !== undefined)
+      return { ...summary, ...(hasCopy && { caption: [] }), ended: describeWithdrawal(context, withdrawal) };
+
+    const history = correctHistory(steps);
+    const paper = { record, history, index: history.findIndex(({ number }) => number === supportedStepOf(step)) };
     const outcome = await readOrderOutcome(context, paper);
     // The change that waits may be an extension, or the end of a stay.
     const review = (await isUnderReview(context, record)) && reviewStanding;
     const ended = review ? undefined : describeEnding(context, outcome);
     const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
     return {
-      register,
-      record: record.number,
-      ...summarizeStep(context, step),
-      entryIndex: step.entry,
-      ...((hasCopy || (await seesAllLinks(context, view, step))) && { step: encodeBase64Url(step.step) }),
+      ...summary,
       order: outcome.status,
-      ...(isAncillary(rules, step) && { isAncillary: true }),
+      ...(isAncillary(rules, history[paper.index] as HistoryStep) && { isAncillary: true }),
       ...(hasCopy && { caption: await readCaption(context, paper) }),
       ...(ended && { ended }),
       ...review,

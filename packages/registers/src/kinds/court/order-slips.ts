@@ -2,6 +2,7 @@
  * Refuses the steps that would end, shorten or misdate a court's order. The values are encrypted and the day is the
  * agency's, so neither a rule file nor a ledger can say this. It therefore also holds under rules of earlier versions.
  */
+
 import {
   isExpiredOn,
   isExtension,
@@ -14,7 +15,9 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, type Rules, type Step, valuesIn } from "@attestry/core/register";
+import { correctHistory } from "../../model/corrected-history.ts";
 import type { Refusal } from "../../model/register-kind.ts";
+import { setsField } from "../../records/field-values.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 
 /** An order's fields by their names, as they are stored. One whose value is erased is empty. */
@@ -160,7 +163,12 @@ export async function findOrderRefusals(
   if (!rules.steps[name]?.from.includes(record?.state ?? "none")) return [];
   const isCompared = (field: { readonly name: string }): boolean =>
     [rules.expires, servedOnField, orderDayField, "order-type"].includes(field.name);
-  const [oldFields, newFields] = [record?.fields.filter(isCompared) ?? [], valuesIn(change).filter(isCompared)];
+  const newFields = valuesIn(change).filter(isCompared);
+  const history = record ? correctHistory(await context.reader.readSteps(register, step.record)) : [];
+  // A field that only a canceled step has set counts as never set.
+  const oldFields = (record?.fields ?? []).filter(
+    (field) => isCompared(field) && history.some((earlier) => setsField(earlier, field.name)),
+  );
   const findOpening = await (await context.loadSecrets()).decryptAll(
     [...oldFields, ...newFields].map(({ digest }) => digest).filter((digest) => !suppliedValues?.has(digest)),
     suppliedValues === undefined ? { register, number: at.number } : undefined,
@@ -170,7 +178,7 @@ export async function findOrderRefusals(
     Object.fromEntries(
       fields.map((field) => [field.name, suppliedValues?.get(field.digest) ?? findOpening(field.digest)?.value ?? ""]),
     );
-  const [opening] = record && newFields.length > 0 ? await context.reader.readSteps(register, step.record) : [];
+  const [opening] = history;
   // Where the agency has not said where it is, orders expire by UTC.
   const dayOf = (time: number): string => formatLocalDay(time, context.timeZone ?? "UTC");
   const slip = findOrderSlip(rules, {

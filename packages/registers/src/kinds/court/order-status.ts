@@ -18,6 +18,7 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { allows, type Change, type RecordState, type Rules, type StepRule } from "@attestry/core/register";
+import type { CorrectedStep } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { readValueSetBy, setsField } from "../../records/field-values.ts";
 import { lastDayOf } from "../../records/record-expiry.ts";
@@ -27,7 +28,7 @@ import { describeService, type ServiceEvent } from "./order-service.ts";
 /** One of an order's documents, by the step that it supports. */
 export interface OrderPaper {
   readonly record: RecordState;
-  readonly history: readonly HistoryStep[];
+  readonly history: readonly CorrectedStep[];
   /** The step's position in the history. */
   readonly index: number;
 }
@@ -106,12 +107,18 @@ export async function readOrderOutcome(
     serviceEvents.push({ kind, day, value });
   }
   const { service, servedOn } = describeService(serviceEvents);
+  const printedFields = [...captionFields, rules.expires ?? ""];
+  const printedCorrections = history
+    .slice(0, index + 1)
+    .flatMap(({ corrections }) => corrections)
+    .filter((correction) => printedFields.some((field) => setsField(correction, field)));
   const days = {
     lastDay: lastDay || undefined,
     endedOn: hasExpired || force === "full" || force === "pending" ? undefined : dayOf(stateStep),
     extendedOn: dayOf(laterChanges.findLast(extendsOnly)),
     amendedOn: dayOf(laterChanges.findLast((step) => !extendsOnly(step))),
     reinstatedOn: dayOf(reinstatement),
+    correctedOn: printedCorrections.map(dayOf).sort().at(-1),
     servedOn,
   };
   return {
@@ -135,7 +142,9 @@ export async function readCaption(
   { record, history, index }: OrderPaper,
 ): Promise<{ name: string; value: string }[]> {
   const steps = history.slice(0, index + 1);
-  const values = await Array.fromAsync(captionFields, (name) => readValueSetBy(context, record, steps, name));
+  const values = await Array.fromAsync(captionFields, async (name) =>
+    unlessRemoved(await readValueSetBy(context, record, steps, name)),
+  );
   return captionFields.flatMap((name, position) =>
     values[position] === undefined ? [] : { name, value: values[position] },
   );

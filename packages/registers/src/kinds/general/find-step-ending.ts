@@ -2,12 +2,16 @@
 
 import { endReasonOfStep, forceOf, legalForceOf } from "@attestry/core/internal/register";
 import { type Change, isGranted, isNameField, type RegisterParty, type Rules } from "@attestry/core/register";
+import { type CorrectedStep, correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { findReplacement } from "../../records/find-replacement.ts";
 import { changesOn } from "../../records/mentions.ts";
+import { endedIdsOf } from "../../records/step-changes.ts";
+import { supportedStepOf } from "../../records/withdrawn-documents.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import type { StepInRecord, StepOutcome } from "../../views/document-step.ts";
 import type { RegisterView } from "../../views/register-view.ts";
+import { traceRestoredEntries } from "./restored-entries.ts";
 
 interface StepEnding {
   readonly step: HistoryStep;
@@ -40,8 +44,10 @@ export async function describeStepEnding(
  */
 function findStepEnding(rules: Rules, { record, history, index, document }: StepInRecord): StepEnding | undefined {
   const changesOf = ({ parsedStep }: HistoryStep) => changesOn(record.number, parsedStep);
-  const step = history[index] as HistoryStep;
-  const laterSteps = history.slice(index + 1);
+  const corrected = correctHistory(history);
+  const stepIndex = corrected.findIndex(({ number }) => number === supportedStepOf(history[index] as HistoryStep));
+  const step = corrected[stepIndex] as CorrectedStep;
+  const laterSteps = corrected.slice(stepIndex + 1);
   const ruleOf = ({ parsedStep }: HistoryStep) => rules.steps[parsedStep.name];
   const closingStep = laterSteps.findLast((laterStep) => ruleOf(laterStep)?.to !== undefined);
   const hasEnded = legalForceOf(rules, record.state) === "none";
@@ -56,7 +62,9 @@ function findStepEnding(rules: Rules, { record, history, index, document }: Step
   }
 
   const stepChanges = changesOf(step);
-  const recipients = new Set(stepChanges.flatMap(([, operation]) => recipientsOf(operation)));
+  const recipients = new Set(
+    [step, ...step.corrections].flatMap(changesOf).flatMap(([, operation]) => recipientsOf(operation)),
+  );
   const entries = new Set(
     stepChanges.flatMap(([position, { verb }]) => (verb === "add" ? `${step.number}.${position}` : [])),
   );
@@ -64,13 +72,18 @@ function findStepEnding(rules: Rules, { record, history, index, document }: Step
     operation.verb === "set" && operation.field && !isNameField(operation.field) ? operation.field : [],
   );
   const fields = new Set(recipients.size + entries.size === 0 ? setFields : []);
+
+  const firstIds = traceRestoredEntries(history);
   let lastEndingStep: HistoryStep | undefined;
+  for (const correction of step.corrections)
+    for (const id of listRemovedIds(correction, firstIds)) if (entries.delete(id)) lastEndingStep = correction;
+
   for (const laterStep of laterSteps.filter((candidate) => !isIndexCorrection(candidate))) {
     const changes = changesOf(laterStep);
     const rule = ruleOf(laterStep);
     for (const [, operation] of changes) {
       if (operation.verb === "set" && fields.delete(operation.field ?? "")) lastEndingStep = laterStep;
-      if (operation.verb === "end" && entries.delete(operation.entry)) {
+      if (operation.verb === "end" && entries.delete(firstIds.get(operation.entry) ?? operation.entry)) {
         const assigned = rule?.checks.includes("assigns") ? changes.find(([, { verb }]) => verb === "add") : undefined;
         if (assigned === undefined) lastEndingStep = laterStep;
         else entries.add(`${laterStep.number}.${assigned[0]}`);
@@ -87,6 +100,14 @@ function findStepEnding(rules: Rules, { record, history, index, document }: Step
   }
   const isPartial = entries.size + fields.size > 0 || record.holders.some(({ party }) => recipients.has(party));
   return lastEndingStep && { step: lastEndingStep, isPartial };
+}
+
+/** The entries that a correction ends without adding them again, by their first ids. */
+function listRemovedIds(correction: HistoryStep, firstIds: ReadonlyMap<string, string>): string[] {
+  const keptIds = correction.parsedStep.change.map((_, position) => firstIds.get(`${correction.number}.${position}`));
+  return endedIdsOf(correction)
+    .map((id) => firstIds.get(id) ?? id)
+    .filter((id) => !keptIds.includes(id));
 }
 
 const isIndexCorrection = ({ origin, parsedStep }: HistoryStep): boolean =>

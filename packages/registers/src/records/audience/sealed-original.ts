@@ -12,6 +12,7 @@ import {
   seesSealed,
 } from "@attestry/core/internal/register";
 import { deadline, hidesLink, isNameField, partyOf, type RecordState, readApproval } from "@attestry/core/register";
+import { correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { Viewer } from "../../model/viewer.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
@@ -146,7 +147,7 @@ export function isOriginalOpenTo(
   const { rules } = context.ruleBook.current(record.register);
   if (lastSeal === undefined) return false;
 
-  return history.slice(lastSeal).some((step) => {
+  return correctHistory(history.slice(lastSeal)).some((step) => {
     const rule = ruleOf(context, step);
     const { approvals, entered } = step.registeredStep;
     if (!opensOriginal(rule) || context.now() > deadline(entered, rule?.days ?? 0, rules.holidays)) return false;
@@ -168,7 +169,7 @@ export async function readOriginalFacts(
   if (record === undefined) return [];
   const history = await context.reader.readSteps(register, number);
   const [firstSeal = 0] = findSeals(context, record, history);
-  const fields = fieldsSetBy(history.slice(0, firstSeal)).filter(({ name }) => !isNameField(name));
+  const fields = fieldsSetBy(correctHistory(history.slice(0, firstSeal))).filter(({ name }) => !isNameField(name));
   const findOpening = await (await context.loadSecrets()).decryptAll(fields.map(({ digest }) => digest));
   return fields.flatMap(({ name, digest }) => {
     const opening = findOpening(digest);

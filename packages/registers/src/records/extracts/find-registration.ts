@@ -1,6 +1,8 @@
 /** When and how a record was registered, as its certificates say it. */
+
 import { isSealed, lateKind, legalForceOf } from "@attestry/core/internal/register";
 import { hidesLink, type RecordState } from "@attestry/core/register";
+import { correctHistory } from "../../model/corrected-history.ts";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { maySealOriginals } from "../audience/sealed-original.ts";
@@ -18,7 +20,7 @@ export interface Registration {
 export async function findRegistration(context: ReadContext, record: RecordState): Promise<Registration> {
   const { rules } = context.ruleBook.current(record.register);
   const original = (await findReplacedRecord(context, record)) ?? record;
-  const history = await context.reader.readSteps(original.register, original.number);
+  const history = correctHistory(await context.reader.readSteps(original.register, original.number));
   const step =
     history.find(({ parsedStep }) => legalForceOf(rules, rules.steps[parsedStep.name]?.to ?? "") === "full") ??
     history[0];

@@ -1,6 +1,6 @@
 /** Buttons by which a clerk issues the certified copy of each of an order's documents, the newest first. */
 
-import type { RegisterRecord } from "@attestry/core/client";
+import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import { isExpunged, parseStepMeaning, profileLabelOf, statesTerms } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -28,6 +28,23 @@ export function OrderCopyHint(): VNode {
   return <p>{useOrderWords().words.copy.askClerk}</p>;
 }
 
+/** The order's documents, each with its step. A correction's documents replace those of the step that it corrects. */
+function listDocuments(steps: readonly RegisterStep[]): Map<string, RegisterStep> {
+  const documentsOf = (step: RegisterStep): readonly string[] => parseStepMeaning(step).documents;
+  const standing = steps.filter(({ canceledBy }) => canceledBy === undefined);
+
+  return new Map(
+    standing
+      .filter(({ corrects }) => corrects === undefined)
+      .flatMap((step) => {
+        const replacement = standing.findLast(
+          (later) => later.corrects?.application === step.application && documentsOf(later).length > 0,
+        );
+        return documentsOf(replacement ?? step).map((hash) => [hash, step] as const);
+      }),
+  );
+}
+
 export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsProps): VNode | null {
   const { language } = useShell();
   const paper = usePaperLanguage();
@@ -36,10 +53,9 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
   const [objectUrl, setObjectUrl] = useState<string>();
   useEffect(() => () => objectUrl && URL.revokeObjectURL(objectUrl), [objectUrl]);
   const { register, number, steps, entries } = record;
-  if (isExpunged(rules, { entries: entries.map(({ id, kind }) => ({ id, kind })) })) return null;
-  const stepByHash = new Map(
-    steps.flatMap((step) => parseStepMeaning(step).documents.map((hash) => [hash, step] as const)),
-  );
+  const isCanceled = steps[0]?.canceledBy !== undefined;
+  if (isCanceled || isExpunged(rules, { entries: entries.map(({ id, kind }) => ({ id, kind })) })) return null;
+  const stepByHash = listDocuments(steps);
   const hasTerms = ({ name }: { readonly name: string }): boolean => statesTerms(rules, rules.steps[name]);
   const hasOrderDocument = [...stepByHash.values()].some(hasTerms);
   const canFile = rules.steps["file-order"]?.from.includes(record.expiredFrom ?? record.state) === true;
