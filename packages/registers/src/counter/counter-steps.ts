@@ -42,7 +42,7 @@ export interface CounterStep extends StepHeader, Pick<Step, "name"> {
   readonly isRestricted?: boolean | undefined;
   /** Names that it has already, and whose followers are alerted of this step. */
   readonly alertedNames?: readonly string[];
-  /** What the request is recognized by. It is the step's instrument, and is logged first for `findReservedNumber`. */
+  /** What the request is recognized by. It is the step's instrument, and is logged first for `listReservedNumbers`. */
   readonly idempotencyKey?: Hash;
 }
 

@@ -38,7 +38,7 @@ import { correctIndex } from "./change-instrument.ts";
 import { correctFee } from "./correct-fee.ts";
 import { readRecordedValues } from "./counter-steps.ts";
 import { findUnshielded } from "./find-unshielded.ts";
-import { findReservedNumber } from "./instrument-numbers.ts";
+import { findScanOwner } from "./instrument-numbers.ts";
 import { readInstrumentVersions } from "./instrument-versions.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
@@ -212,7 +212,7 @@ export function createCounter(
           if (answer !== undefined) return answer;
         }
         const { id, pages, saltedHash } = await store(file);
-        const number = await findReservedNumber(context, register, saltedHash);
+        const number = await findScanOwner(context, register, saltedHash);
         return { scan: id, pages, ...(number !== undefined && { number }) };
       }),
     renderPage: (request, scan, page, turns) =>

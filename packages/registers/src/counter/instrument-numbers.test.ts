@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ReadContext } from "../store/state/register-context.ts";
-import { findNextInstrumentNumber, findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
+import { findNextInstrumentNumber, listReservedNumbers, logNumberReservation } from "./instrument-numbers.ts";
 
 const ruleBook = { current: () => ({ rules: { numbers: "{year}-{application}", hash: "0".repeat(64) } }) };
 const newYear = Date.parse("2031-01-01T03:00:00Z") / 1000;
@@ -87,11 +87,12 @@ const draws: Record<string, [Parameters<typeof drawAll>[0], found: string | unde
 };
 for (const [name, [applications, found]] of Object.entries(draws))
   test(`a repeated request ${name}`, async () => {
-    assert.equal(await findReservedNumber((await drawAll(applications)).context, "instruments", key), found);
+    const { context } = await drawAll(applications);
+    assert.deepEqual(await listReservedNumbers(context, "instruments", key), found ? [found] : []);
   });
 
 test("a draw counts only in its register, and the log does not show the request's key", async () => {
   const { context, statements } = await drawAll([applicationFor("A")]);
-  assert.equal(await findReservedNumber(context, "deeds", key), undefined);
+  assert.deepEqual(await listReservedNumbers(context, "deeds", key), []);
   assert.ok(!JSON.stringify(statements).includes(key));
 });

@@ -6,7 +6,8 @@
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { formatSeriesNumber, type NumberSeries, parseSeriesNumber } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import type { Rules } from "@attestry/core/register";
+import type { Hash, Rules } from "@attestry/core/register";
+import { isCurrentScan } from "../records/record-scans.ts";
 import { lastSkippedInstrumentOf, type NumberGap, type YearSeries } from "../store/state/gap-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -87,14 +88,15 @@ export async function logNumberReservation(
 }
 
 /**
- * The record that an earlier request with that key has opened. After a crash, another request may have got its
+ * The records that earlier requests with that key have opened or changed. After a crash, another request may have got its
  * application's number, so the step must have the request's idempotency key among its instruments.
  */
-export async function findReservedNumber(
+export async function listReservedNumbers(
   { issuer, reader }: ReadContext,
   register: string,
   idempotencyKey: string,
-): Promise<string | undefined> {
+): Promise<string[]> {
+  const numbers = new Set<string>();
   for (const index of await issuer.notaryState.listEventIndexes(
     reservationContentType,
     subjectOf(register, idempotencyKey),
@@ -102,7 +104,18 @@ export async function findReservedNumber(
     const [applicationSubject = ""] = (await issuer.notaryState.log.readEntry(index)).statement.also ?? [];
     const application = await reader.readApplication(register, Number(applicationSubject.split(" ")[1]));
     if (application?.state === "registered" && application.step.instruments.includes(idempotencyKey))
-      return application.record;
+      numbers.add(application.record);
   }
+  return [...numbers];
+}
+
+/** The instrument whose current scan is this file. A file that was replaced, or recorded in error, belongs to none. */
+export async function findScanOwner(
+  context: ReadContext,
+  register: string,
+  saltedHash: Hash,
+): Promise<string | undefined> {
+  for (const number of await listReservedNumbers(context, register, saltedHash))
+    if (isCurrentScan(await context.reader.readSteps(register, number), saltedHash)) return number;
   return undefined;
 }

@@ -10,6 +10,7 @@ import { findNewestEntry } from "../../../notary/src/log/find-entries.ts";
 import { noPdfText, paper, secretArea, textOf } from "../../test-kit/counter.ts";
 import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
+import { scanSubjectOf } from "../records/scan-hashes.ts";
 
 const { register } = clerk;
 const visitor = { register, viewer: anonymousViewer, accountName: undefined };
@@ -17,7 +18,7 @@ const lines = [{ role: "grantor", name: "PINE, AL" }];
 const hasFault = (fault: string) => (error: { data: Record<string, unknown> }) => error.data["fault"] === fault;
 
 test("versions of an instrument", { skip: noPdfText }, async (t) => {
-  const { counter, registers, notary, fieldsOf } = await openCounter(t);
+  const { counter, registers, notary, vault, fieldsOf } = await openCounter(t);
   const profile = JSON.parse((await registers.getProfile(register)).text);
   const rate = { unit: 50_000, rounding: "up", brackets: [{ amount: 50 }] };
   profile.fees.items.push({
@@ -67,7 +68,29 @@ test("versions of an instrument", { skip: noPdfText }, async (t) => {
     await assert.rejects(rescan(number, "Flat", { version: 2 }), hasFault("same_scan"));
     await assert.rejects(rescan(number, "Other"), { code: "CONFLICT_EXISTS" });
     await assert.rejects(rescan(number, "Other", { version: 2, note: " " }), hasFault("reason"));
-    await assert.rejects(rescan(await record("Second"), "Folded"), hasFault("other_instrument"));
+    await assert.rejects(rescan(await record("Second"), "Flat"), hasFault("other_instrument"));
+  });
+
+  await t.test("a replaced scan can be recorded where it belongs, and then verifies only as that", async () => {
+    const lien = await record("The next customer's deed");
+    await rescan(lien, "The lien");
+    assert.equal(await record("The next customer's deed"), lien, "a late repetition of the first request");
+    assert.equal((await counter.uploadScan(clerk, await paper("The next customer's deed"))).number, undefined);
+
+    const deed = await record("The next customer's deed", { values: { kind: "easement" } });
+    assert.notEqual(deed, lien);
+    assert.equal(await record("The next customer's deed", { values: { kind: "easement" } }), deed);
+    await assert.rejects(record("The next customer's deed"), hasFault("other_details"));
+    const steps = await findSteps("The next customer's deed");
+    assert.deepEqual(
+      steps.map(({ record, ended }) => [record, ended]),
+      [[deed, undefined]],
+    );
+    const stored = await vault.papers.find(scanSubjectOf(register, await upload("The next customer's deed")));
+    assert.equal((await counter.storedScans.findInstrument(stored?.id ?? "", registrarViewer, "en"))?.number, deed);
+
+    await counter.shieldNames(clerk, deed, { version: 1, hidden: [secretArea] });
+    assert.deepEqual(await findSteps("The next customer's deed"), []);
   });
 
   await t.test("the earlier choice of pages does not apply to the new scan", async () => {

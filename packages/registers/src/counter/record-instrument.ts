@@ -20,9 +20,9 @@ import type { ReadContext, RegisterContext } from "../store/state/register-conte
 import { checkRelated } from "./check-related.ts";
 import { registerCounterStep, toLocalTimeText } from "./counter-steps.ts";
 import { stampFormatMark } from "./describe-stamp.ts";
-import { findNextInstrumentNumber, findReservedNumber } from "./instrument-numbers.ts";
+import { findNextInstrumentNumber, findScanOwner } from "./instrument-numbers.ts";
 import type { ProtectedNames } from "./protected-names.ts";
-import { checkRepeated, type FirstStep } from "./repeated-step.ts";
+import { type FirstStep, findRepeatedNumber } from "./repeated-step.ts";
 import type { Scan } from "./scan-store.ts";
 
 /** Whether the counter's next number may be that of a system which the register follows. */
@@ -148,11 +148,8 @@ async function createNextRecord(
 ): Promise<CounterAnswer> {
   await evictUnlisted(context);
   return context.transact(async (tx) => {
-    const existingNumber = await findReservedNumber(tx, register, idempotencyKey);
-    if (existingNumber !== undefined) {
-      await checkRepeated(tx, register, existingNumber, step);
-      return { number: existingNumber, isRepeated: true };
-    }
+    const existingNumber = await findRepeatedNumber(tx, register, idempotencyKey, step);
+    if (existingNumber !== undefined) return { number: existingNumber, isRepeated: true };
     if (await sharesNumbers(tx, register))
       throw new AttestryError(
         "POLICY_FORBIDDEN",
@@ -215,7 +212,7 @@ export async function buildRecordStep(
 }
 
 /**
- * A scan is recorded only once.
+ * A file is the current scan of only one instrument.
  * @throws MALFORMED_REQUEST, MALFORMED_STEP; CONFLICT_EXISTS if it was recorded with other details
  */
 export async function recordInstrument(
@@ -223,7 +220,7 @@ export async function recordInstrument(
   instrument: NewInstrument,
   scan: Scan,
 ): Promise<CounterAnswer> {
-  const isRepeated = (await findReservedNumber(counter.context, counter.register, scan.saltedHash)) !== undefined;
+  const isRepeated = (await findScanOwner(counter.context, counter.register, scan.saltedHash)) !== undefined;
   const step = await buildRecordStep(counter, instrument, scan, { isRepeated });
   const pages = instrument.pages?.length ?? scan.pages;
   return createNextRecord(counter, scan.saltedHash, step, (now) => feeValuesOf(counter, instrument, pages, now));

@@ -3,9 +3,11 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import { hashesIn } from "@attestry/core/register";
 import { parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
+import { isRecordedInError } from "../model/corrected-history.ts";
 import { readFieldValues } from "../records/field-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { CounterStep } from "./counter-steps.ts";
+import { findScanOwner, listReservedNumbers } from "./instrument-numbers.ts";
 
 export type FirstStep = Pick<CounterStep, "name" | "fieldValues" | "indexLines" | "referencedRecords" | "isRestricted">;
 
@@ -15,6 +17,31 @@ const derivedFields: readonly string[] = ["recorded", "clerk", "fee", "counter-b
 /** What a step says, as a label and a value. The value is undefined if it was erased. */
 type Detail = readonly [label: string, value: string | undefined];
 
+/**
+ * The record that an earlier request with the same key and details has opened, unless that recording is canceled. With
+ * other details, a scan that has been replaced is a new instrument.
+ * @throws CONFLICT_EXISTS if the key is taken, with other details
+ */
+export async function findRepeatedNumber(
+  context: ReadContext,
+  register: string,
+  idempotencyKey: string,
+  step: FirstStep,
+): Promise<string | undefined> {
+  const numbers = await listReservedNumbers(context, register, idempotencyKey);
+  const owner = step.name === "reject" ? numbers[0] : await findScanOwner(context, register, idempotencyKey);
+  if (owner !== undefined) {
+    await checkRepeated(context, register, owner, step);
+    return owner;
+  }
+
+  for (const number of numbers) {
+    const isCanceled = isRecordedInError(await context.reader.readSteps(register, number));
+    if (!isCanceled && (await hasSameDetails(context, register, number, step))) return number;
+  }
+  return undefined;
+}
+
 /** @throws CONFLICT_EXISTS unless the record was opened with the same details */
 export async function checkRepeated(
   context: ReadContext,
@@ -22,6 +49,17 @@ export async function checkRepeated(
   number: string,
   step: FirstStep,
 ): Promise<void> {
+  if (await hasSameDetails(context, register, number, step)) return;
+  const message = `This is ${number} already, with other details, and nothing was changed. Correct or shield ${number}.`;
+  throw new AttestryError("CONFLICT_EXISTS", message, { data: { fault: "other_details", numbers: [number] } });
+}
+
+async function hasSameDetails(
+  context: ReadContext,
+  register: string,
+  number: string,
+  step: FirstStep,
+): Promise<boolean> {
   const { reader } = context;
   const record = await reader.readRecord(register, number);
   const [first] = await reader.readSteps(register, number);
@@ -47,9 +85,7 @@ export async function checkRepeated(
     return position >= 0 && requested.splice(position, 1).length > 0;
   };
   const isExposed = step.fieldValues["copy"] === "withheld" && copy !== "withheld" && record.version === 1;
-  if (!isExposed && registered.every(takeMatch) && requested.length === 0) return;
-  const message = `This is ${number} already, with other details, and nothing was changed. Correct or shield ${number}.`;
-  throw new AttestryError("CONFLICT_EXISTS", message, { data: { fault: "other_details", numbers: [number] } });
+  return !isExposed && registered.every(takeMatch) && requested.length === 0;
 }
 
 function detailsOf({ fieldValues, indexLines = [], referencedRecords = [] }: FirstStep): Detail[] {

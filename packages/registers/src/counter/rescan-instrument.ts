@@ -13,7 +13,7 @@ import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
 import { readIndexedNames, registerCounterStep } from "./counter-steps.ts";
-import { findReservedNumber } from "./instrument-numbers.ts";
+import { findScanOwner } from "./instrument-numbers.ts";
 import { allPagesOf } from "./instrument-versions.ts";
 import {
   type CounterContext,
@@ -50,7 +50,7 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
     const keptPages = encodeKeptPages(rescan.pages, scan.pages);
     const pageCount = rescan.pages?.length ?? scan.pages;
     checkAreas(hiddenAreas, pageCount);
-    const ownerNumber = await findReservedNumber(tx, register, scan.saltedHash);
+    const ownerNumber = await findScanOwner(tx, register, scan.saltedHash);
     if (ownerNumber !== undefined && ownerNumber !== number)
       throw new AttestryError("CONFLICT_EXISTS", `This scan is recorded as ${ownerNumber}. Scan ${number} itself.`, {
         data: { fault: "other_instrument", numbers: [ownerNumber] },

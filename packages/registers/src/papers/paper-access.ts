@@ -3,6 +3,7 @@
 import type { RecordState } from "@attestry/core/register";
 import type { Paper, PaperClaim } from "@attestry/vault/internal/papers";
 import { documentsOf } from "../applications/application-documents.ts";
+import { isRecordedInError } from "../model/corrected-history.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { imageFacts, readVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
@@ -14,19 +15,25 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { findRelation } from "../views/application-view.ts";
 import { readDocumentAccess } from "../views/approver-view.ts";
 
-/** The claims that count. A scan's claim does not if its step failed, since its number then went to another paper. */
+/**
+ * The claims that count. A scan's claim does not if its step failed, since its number then went to another paper. A
+ * record that no longer has the scan keeps its claim only until the file is recorded as another instrument.
+ */
 export async function listValidClaims(
   context: ReadContext,
   { kind, subject, claims }: Paper,
 ): Promise<readonly PaperClaim[]> {
   if (kind === "document") return claims;
-  const validClaims: PaperClaim[] = [];
+  const current: PaperClaim[] = [];
+  const former: PaperClaim[] = [];
   for (const claim of claims) {
     const record = await context.reader.readRecord(claim.register, claim.number);
     const subjects = record === undefined ? [] : await listScanSubjects(context, record);
-    if (subjects.includes(subject) || subjects.includes(undefined)) validClaims.push(claim);
+    if (!subjects.includes(subject) && !subjects.includes(undefined)) continue;
+    const isCanceled = isRecordedInError(await context.reader.readSteps(claim.register, claim.number));
+    (!isCanceled && (subjects.at(-1) ?? subject) === subject ? current : former).push(claim);
   }
-  return validClaims;
+  return current.length > 0 ? current : former;
 }
 
 export async function isPublicPaper(

@@ -2,9 +2,11 @@
 
 import { accessOfRecord, counterFields, hasSealing, kindFields } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
-import type { RegisterKind } from "../../model/register-kind.ts";
+import type { HistoryStep } from "../../model/history-step.ts";
+import type { DocumentLookup, RegisterKind } from "../../model/register-kind.ts";
 import { readNamedValues } from "../../records/field-values.ts";
 import { dayField } from "../../records/mentions.ts";
+import { isCurrentScan } from "../../records/record-scans.ts";
 import { readIndexLines } from "../../records/record-texts.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
@@ -21,9 +23,10 @@ export const recorderKind: RegisterKind<ReadContext> = {
   findRefusals: async () => [],
 
   fileType: "scan",
-  describeDocument: async (context, lookup, steps) => ({
-    answers: await showSteps(context, lookup, steps, createStepDescriber(lookup, describeInstrumentOutcome)),
-  }),
+  async describeDocument(context, lookup, candidates) {
+    const steps = await withoutFormerOwners(context, lookup, candidates);
+    return { answers: await showSteps(context, lookup, steps, createStepDescriber(lookup, describeInstrumentOutcome)) };
+  },
   readExtractLists: async (context, { register, number }) => ({
     parcelIndexes: [],
     laterInstruments: await listPublicLaterInstruments(context, register, number),
@@ -57,3 +60,19 @@ export const recorderKind: RegisterKind<ReadContext> = {
   withoutHiddenNames,
   withoutHiddenValues,
 };
+
+/** Once a file is recorded where it belongs, only that instrument answers for it, and decides who may learn of it. */
+async function withoutFormerOwners(
+  { reader }: ReadContext,
+  { register, scan }: DocumentLookup,
+  steps: readonly HistoryStep[],
+): Promise<readonly HistoryStep[]> {
+  if (scan === undefined || steps.length < 2) return steps;
+
+  const currentSteps: HistoryStep[] = [];
+  for (const step of steps.filter(({ documents }) => documents.includes(scan.saltedHash))) {
+    const history = await reader.readSteps(register, step.parsedStep.record).catch(skipMismatch(undefined));
+    if (history === undefined || isCurrentScan(history, scan.saltedHash)) currentSteps.push(step);
+  }
+  return currentSteps.length > 0 ? currentSteps : steps;
+}
