@@ -5,7 +5,7 @@
 
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { parseWrongReferences } from "@attestry/core/internal/register";
+import { parseWrongReferences, removedValue } from "@attestry/core/internal/register";
 import { type Change, type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { documentsOf } from "./applications/application-documents.ts";
@@ -202,7 +202,9 @@ async function listScans(
   isCurrentPublic: boolean,
 ): Promise<Attachment[]> {
   const scans = versions.flatMap(({ version, values }) =>
-    values.flatMap(({ field, value }) => (field === scanField && value !== undefined ? { version, id: value } : [])),
+    values.flatMap(({ field, value }) =>
+      field === scanField && value && value !== removedValue ? { version, id: value } : [],
+    ),
   );
   return Array.fromAsync(scans, async (scan): Promise<Attachment> => {
     // The export reports an image without an object as unreadable.

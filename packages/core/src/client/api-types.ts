@@ -629,7 +629,7 @@ export interface DayBookLine {
   readonly previousBill?: CounterBill;
   /** The office's own system differs from the record, and an officer has yet to decide */
   readonly isUnderReview?: boolean;
-  /** For a correction of the price: the fee before it */
+  /** For a correction of the price, or a cancellation: the fee before it */
   readonly previousFee?: string;
 }
 
@@ -1138,6 +1138,8 @@ export interface FoundRecord {
   readonly day?: string;
   /** The recorded order by which a court has struck it */
   readonly voidedBy?: string;
+  /** It was recorded in error */
+  readonly isCanceled?: boolean;
   readonly laterInstruments?: readonly LaterInstrument[];
   /** The office's own system differs from the record, and an officer has yet to decide */
   readonly isUnderReview?: boolean;
@@ -1869,7 +1871,7 @@ export interface ParcelInstrument {
   };
   /** The day of recording */
   readonly day?: string;
-  readonly standing: "recorded" | "released" | "void" | "unknown";
+  readonly standing: "recorded" | "released" | "void" | "canceled" | "unknown";
   /** The office's own system differs from the record, and an officer has yet to decide */
   readonly isUnderReview?: boolean;
   /** The number of the release, or of the court's order */

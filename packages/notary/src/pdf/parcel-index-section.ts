@@ -26,6 +26,7 @@ export const parcelIndexMessages: Readonly<Record<CertificateLanguage, ParcelInd
     standings: {
       released: (number) => `RELEASED by ${number}`,
       void: (number) => `VOID by the court order ${number}`,
+      canceled: () => "RECORDED IN ERROR",
       unknown: () => "Whether it still holds could not be checked",
     },
     later: (list) => `Later documents that refer to it: ${list}`,
@@ -45,6 +46,7 @@ export const parcelIndexMessages: Readonly<Record<CertificateLanguage, ParcelInd
     standings: {
       released: (number) => `CANCELADO por ${number}`,
       void: (number) => `NULO por la orden judicial ${number}`,
+      canceled: () => "INSCRITO POR ERROR",
       unknown: () => "No se pudo comprobar si sigue vigente",
     },
     later: (list) => `Documentos posteriores que remiten a él: ${list}`,

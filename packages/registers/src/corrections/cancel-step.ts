@@ -1,13 +1,32 @@
 /** The record as a cancellation leaves it. */
 
-import { isHidingStep, isSealed, sealKind, sealsOriginal } from "@attestry/core/internal/register";
+import type { ChangeDraft } from "@attestry/core/internal/draft";
+import { canceledState, isHidingStep, isSealed, sealKind, sealsOriginal } from "@attestry/core/internal/register";
 import { frozenBy, type RecordState, recordsOf } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctionError } from "./correction-error.ts";
 import { checkNobodyRelied, type MistakenStep, replayWithout } from "./undo-step.ts";
 
-/** Undefined if the step opened the record, so that the whole record is canceled. @throws MALFORMED_REQUEST */
-export async function cancelStep(context: ReadContext, mistaken: MistakenStep): Promise<RecordState | undefined> {
+/** If the step opened the record, the state is `canceledState`. @param draft gets new values @throws MALFORMED_REQUEST */
+export async function cancelStep(
+  context: ReadContext,
+  mistaken: MistakenStep,
+  draft: ChangeDraft,
+): Promise<RecordState> {
+  const { record } = mistaken;
+  const restored = (await restoreRecord(context, mistaken)) ?? { ...record, state: canceledState };
+
+  const hashField = (name: string, value: string) => ({ name, digest: draft.hashValue(name, value) });
+  const { completeCancellation } = context.kindOf(record.register);
+  const fields = [
+    ...restored.fields,
+    ...((await completeCancellation?.(context, mistaken, restored, hashField)) ?? []),
+  ];
+  return { ...restored, fields: [...new Map(fields.map((field) => [field.name, field])).values()] };
+}
+
+/** Undefined if the step opened the record. */
+async function restoreRecord(context: ReadContext, mistaken: MistakenStep): Promise<RecordState | undefined> {
   const { rules, record, history, step } = mistaken;
   const takesRights = step.parsedStep.change.some(({ verb }) => verb === "move" || verb === "end");
   if (step === history[0] || takesRights) checkNobodyRelied(mistaken);

@@ -38,6 +38,8 @@ export async function correctStep(
       "This entry is a correction itself. Cancel it, or correct the original entry again.",
     );
 
+  await context.kindOf(record.register).checkRightValues?.(context, mistaken, correction);
+
   const newFields = [
     ...(await correctFields(context, mistaken, correction, draft)),
     ...correctNames(mistaken, correction, draft),

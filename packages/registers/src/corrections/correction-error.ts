@@ -7,6 +7,7 @@ export type CorrectionFault =
   | "unchanged"
   | "canceled"
   | "fed"
+  | "counter"
   | "sealed"
   | "later_entry"
   | "freeze"

@@ -8,7 +8,6 @@ import { encodeBase64Url, tidyText } from "@attestry/core";
 import type { MistakeCorrection, RegisterValue } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
 import {
-  canceledState,
   correctionNameOf,
   correctionReasonField,
   correctionStepName,
@@ -57,7 +56,7 @@ export function fileCorrection(
     const draft = createChangeDraft(tidyText);
 
     const wanted = correction.cancel
-      ? await cancelStep(tx, mistaken)
+      ? await cancelStep(tx, mistaken, draft)
       : await correctStep(tx, mistaken, correction, draft);
     if (wanted !== undefined && !haveSameParcels(mistaken.record, wanted)) checkLandUndivided(mistaken);
 
@@ -99,21 +98,19 @@ async function findMistakenStep(
   return { rules, record, history, step };
 }
 
-/** @param wanted undefined if the whole record is canceled */
 async function draftCorrection(
   tx: WriteLock,
   { rules, record }: MistakenStep,
-  wanted: RecordState | undefined,
+  wanted: RecordState,
   { application, reason, cancel = false, documents = [] }: MistakeCorrection,
   draft: ChangeDraft,
 ): Promise<Step> {
   const at = { number: await tx.nextApplicationNumber(record.register), time: tx.now() };
-  const changes = wanted === undefined ? [] : listChanges(rules, record, wanted, at.number, draft);
+  const changes = listChanges(rules, record, wanted, at.number, draft);
   if (!cancel && changes.length + documents.length === 0)
     throw correctionError("unchanged", "The correction changes nothing.");
 
-  const newState = wanted === undefined ? canceledState : wanted.state;
-  const state = newState === record.state ? undefined : newState;
+  const state = wanted.state === record.state ? undefined : wanted.state;
   const step = {
     register: record.register,
     rules: rules.hash,

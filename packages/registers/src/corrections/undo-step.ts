@@ -1,20 +1,14 @@
 /** Works out what a record would be if one of its steps had never been registered. */
 
 import { previewOutcome } from "@attestry/core/internal/register";
-import { isNameField, type RecordState, type Rules } from "@attestry/core/register";
-import { findCancellations } from "../model/corrected-history.ts";
+import { isNameField, type RecordState } from "@attestry/core/register";
+import { findCancellations, type MistakenStep } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { replayUntil } from "../records/audience/records-before-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { laterEntryError } from "./correction-error.ts";
 
-/** One step of a record that the agency wants to correct or cancel. */
-export interface MistakenStep {
-  readonly rules: Rules;
-  readonly record: RecordState;
-  readonly history: readonly HistoryStep[];
-  readonly step: HistoryStep;
-}
+export type { MistakenStep };
 
 /** The steps after the mistake that still count. Those that were canceled, or that correct the mistake, do not. */
 export function listLaterSteps({ history, step: mistaken }: MistakenStep): HistoryStep[] {

@@ -11,6 +11,7 @@ import {
 import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
+import { withoutCanceledLinks } from "../records/describe-record.ts";
 import { readFieldValues } from "../records/field-values.ts";
 import { requireRecord, type WriteLock } from "../store/state/register-context.ts";
 import { checkRelated, readKnownLines } from "./check-related.ts";
@@ -77,8 +78,9 @@ export async function correctIndex(
       const entries = record.entries.filter(({ id }) => !endedEntryIds.includes(id));
       await checkRelated(tx, register, [...(await readKnownLines(tx, { ...record, entries })), ...indexLines], refers);
     }
+    const links = withoutCanceledLinks(record, await tx.reader.readSteps(register, number));
     const isLinked = (referencedNumber: string, kind?: string): boolean =>
-      record.links.some((link) => link.record === referencedNumber && (kind ?? link.kind) === link.kind);
+      links.some((link) => link.record === referencedNumber && (kind ?? link.kind) === link.kind);
     const unlinkedNumber = wrongReferenceNumbers.find((referencedNumber) => !isLinked(referencedNumber));
     if (unlinkedNumber !== undefined)
       throw counterRefusalError(`${number} does not refer to ${unlinkedNumber}.`, "not_referred");

@@ -20,6 +20,7 @@ import { formatLocalTime } from "@attestry/core/internal/time-zone";
 import { type Change, type Hash, partyField, type RecordState, type Step } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
+import { correctHistory, isRecordedInError } from "../model/corrected-history.ts";
 import { fieldsSetBy, readFieldValues } from "../records/field-values.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext, WriteLock } from "../store/state/register-context.ts";
@@ -117,12 +118,13 @@ export async function registerCounterStep(
     throw new AttestryError("MALFORMED_REQUEST", `The register's rules do not allow this. ${application.message}`);
 }
 
-/** The values before any correction. Shielding and erasure remove every version of a value, so these too. */
+/** The values before the counter changed any. Shielding and erasure remove every version of a value, so these too. */
 export async function readRecordedValues(
   context: ReadContext,
   record: RecordState,
 ): Promise<Record<string, string | undefined>> {
-  const [firstStep] = await context.reader.readSteps(record.register, record.number);
+  const history = await context.reader.readSteps(record.register, record.number);
+  const [firstStep] = isRecordedInError(history) ? history : correctHistory(history);
   if (firstStep === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
   return readFieldValues(context, record, fieldsSetBy([firstStep]));
 }

@@ -26,6 +26,7 @@ import { readTrustDraft } from "@attestry/notary/internal/access-store";
 import type { Notary } from "@attestry/notary/internal/notary";
 import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 import type { DocumentVault } from "../applications/application-documents.ts";
+import { isRecordedInError } from "../model/corrected-history.ts";
 import type { ReadScanHash } from "../model/register-kind.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { imageFacts, readVisibility } from "../records/audience/read-visibility.ts";
@@ -160,6 +161,8 @@ export function createCounter(
     const view = createRegisterView(context, register, viewer);
     const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
       const storedRecord = await view.requireVisibleRecord(number);
+      if (isRecordedInError(await context.reader.readSteps(register, number)))
+        throw new AttestryError("NOT_FOUND", `${number} was recorded in error, so it has no copy and no receipt.`);
       const checkCopy = async (): Promise<void> => {
         if (kind === "certified")
           await checkNotWithdrawn(context, storedRecord, viewer.roles.length > 0 && isGranted(view.grants, "field"));

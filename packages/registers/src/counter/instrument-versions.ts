@@ -5,6 +5,7 @@ import { parseBill } from "@attestry/core/internal/register";
 import { v } from "@attestry/core/internal/schema";
 import type { RecordState } from "@attestry/core/register";
 import { parseStoredJson, toIsoTime } from "@attestry/platform/internal/system";
+import { correctHistory } from "../model/corrected-history.ts";
 import { fieldsSetBy, readFieldValues } from "../records/field-values.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -17,17 +18,17 @@ export const parseKeptPages = (json: string, number: string): KeptPage[] =>
 export const allPagesOf = (pageCount: number): KeptPage[] =>
   Array.from({ length: pageCount }, (_, index) => ({ page: index + 1, turns: 0 }));
 
-/** The oldest first. They are for those who may see whole records. */
+/** The oldest first, without canceled ones. They are for those who may see whole records. */
 export async function readInstrumentVersions(context: ReadContext, record: RecordState): Promise<InstrumentVersion[]> {
   const versions: InstrumentVersion[] = [];
-  for (const [index, step] of (await context.reader.readSteps(record.register, record.number)).entries()) {
+  for (const step of correctHistory(await context.reader.readSteps(record.register, record.number))) {
     const fields = fieldsSetBy([step]);
     if (!fields.some(({ name }) => name === "counter-scan" || name === "counter-bill")) continue;
     const values = await readFieldValues(context, record, fields);
     const { clerk, note, "counter-scan": scan, "counter-pages": keptPages, "counter-bill": bill } = values;
     const pages = keptPages ? parseKeptPages(keptPages, record.number) : allPagesOf(Number(values["pages"] ?? 0));
     versions.push({
-      version: index + 1,
+      version: step.parsedStep.version + 1,
       name: step.parsedStep.name,
       registeredAt: toIsoTime(step.registeredStep.entered),
       ...(clerk !== undefined && { clerk }),

@@ -60,7 +60,7 @@ export async function checkReferences(
   for (const number of refers) {
     const record = await reader.readRecord(register, number);
     if (record?.state === "rejected")
-      throw counterRefusalError(`${number} was rejected, so nothing can refer to it.`, "rejected");
+      throw counterRefusalError(`${number} was rejected or recorded in error, so nothing can refer to it.`, "rejected");
     // A release may be recorded before the lost mortgage that it names is back.
     if (
       record === undefined &&

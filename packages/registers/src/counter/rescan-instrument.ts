@@ -25,7 +25,7 @@ import {
 import type { Scan } from "./scan-store.ts";
 
 /** Whether anything of the instrument was blacked out, withheld, shielded or erased. A new scan may show it again. */
-async function hasHiddenParts(context: ReadContext, record: RecordState): Promise<boolean> {
+export async function hasHiddenParts(context: ReadContext, record: RecordState): Promise<boolean> {
   const values = await readFieldValues(context, record);
   return (
     (Object.hasOwn(values, "counter-scan") && values["copy"] !== "whole") ||

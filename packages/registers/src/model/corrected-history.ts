@@ -1,12 +1,20 @@
 /** A record's history as it would be if the agency had not made the mistakes that it has corrected. */
 import { correctionReasonField } from "@attestry/core/internal/register";
-import type { Change } from "@attestry/core/register";
+import type { Change, RecordState, Rules } from "@attestry/core/register";
 import type { HistoryStep } from "./history-step.ts";
 
 /** A step that stands. Its change has the corrected fields, and its documents are the right ones. */
 export interface CorrectedStep extends HistoryStep {
   /** Oldest first. The right documents are stored with the application of the last one that has documents. */
   readonly corrections: readonly HistoryStep[];
+}
+
+/** One step of a record that the agency wants to correct or cancel. */
+export interface MistakenStep {
+  readonly rules: Rules;
+  readonly record: RecordState;
+  readonly history: readonly HistoryStep[];
+  readonly step: HistoryStep;
 }
 
 /** The cancellation of each canceled step, by the step's number. A cancellation can be canceled too. */

@@ -5,6 +5,7 @@
 import type {
   FoundRecord,
   LaterInstrument,
+  MistakeCorrection,
   PaperStep,
   ParcelIndex,
   RecordStanding,
@@ -13,6 +14,7 @@ import type {
 import type { StandingMarks } from "@attestry/core/internal/proofs";
 import type { Access, LocalizedText } from "@attestry/core/internal/register";
 import type { Grants, Hash, History, RecordState, Rules, Step } from "@attestry/core/register";
+import type { MistakenStep } from "./corrected-history.ts";
 import type { HistoryStep } from "./history-step.ts";
 import type { Shown, Viewer } from "./viewer.ts";
 
@@ -26,6 +28,18 @@ export interface RegisterKind<Context> {
   readPaperMarks(context: Context, record: RecordState): Promise<Pick<StandingMarks, "isInstrument" | "isLand">>;
   /** The reasons to refuse a step that a rule file cannot express. @param values the step's, unless they are stored */
   findRefusals(context: Context, rules: Rules, step: Step, values?: ReadonlyMap<Hash, string>): Promise<Refusal[]>;
+
+  // Corrections
+
+  /** Refuses right values that must be given in another way. */
+  readonly checkRightValues?: (context: Context, mistaken: MistakenStep, values: MistakeCorrection) => Promise<void>;
+  /** Refuses a cancellation, or gives the fields that must differ from those of the restored record. The last counts. */
+  readonly completeCancellation?: (
+    context: Context,
+    mistaken: MistakenStep,
+    restored: RecordState,
+    hashField: HashField,
+  ) => Promise<RecordState["fields"]>;
 
   // Documents
 
@@ -72,6 +86,9 @@ export interface RecordReading {
   readonly record: RecordState;
   readonly grants: Grants;
 }
+
+/** Adds a new value to the step that is being drafted. */
+export type HashField = (name: string, value: string) => RecordState["fields"][number];
 
 export type Standing = Omit<RecordStanding, "record">;
 

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { correctionReasonField, expiredState } from "@attestry/core/internal/register";
+import { canceledState, correctionNameOf, correctionReasonField, expiredState } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -19,7 +19,7 @@ import {
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { parseOutline } from "../fields/map-cells.ts";
 import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
-import { findCancellations } from "../model/corrected-history.ts";
+import { findCancellations, isRecordedInError } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -110,8 +110,16 @@ function describeCancellation(cancellation: HistoryStep | undefined, grants: Gra
     : {};
 }
 
+/** Whether the record was opened in error, and the grants show that. @throws UNAVAILABLE_MISMATCH */
+export async function showsCancellation(context: ReadContext, record: RecordState, grants: Grants): Promise<boolean> {
+  const name = correctionNameOf(canceledState);
+  const { rules } = context.ruleBook.current(record.register);
+  if (record.version === 1 || rules.steps[name]?.to !== record.state || !isGranted(grants, "step", name)) return false;
+  return isRecordedInError(await context.reader.readSteps(record.register, record.number));
+}
+
 /** No step can take a link out of a record, so those of canceled steps are left out here. */
-function withoutCanceledLinks({ links }: RecordState, history: readonly HistoryStep[]): RecordState["links"] {
+export function withoutCanceledLinks({ links }: RecordState, history: readonly HistoryStep[]): RecordState["links"] {
   const cancellations = findCancellations(history);
   const canceled = history.flatMap(({ number, parsedStep }) => (cancellations.has(number) ? parsedStep.change : []));
 

@@ -1,5 +1,6 @@
 /** Reads the values of a record's fields, as they are now or as earlier steps left them. */
 
+import { counterDataFields, removedValue } from "@attestry/core/internal/register";
 import { type RecordState, valuesIn } from "@attestry/core/register";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -16,7 +17,10 @@ export function setsField(step: HistoryStep, field: string): boolean {
   return fieldsSetBy([step]).some(({ name }) => name === field);
 }
 
-/** By the fields' names. An erased value is undefined. @throws UNAVAILABLE_MISMATCH */
+/**
+ * By the fields' names. An erased value is undefined. Data of the counter that a cancellation has taken out is left out.
+ * @throws UNAVAILABLE_MISMATCH
+ */
 export async function readFieldValues(
   context: ReadContext,
   record: RecordState,
@@ -24,7 +28,10 @@ export async function readFieldValues(
 ): Promise<Record<string, string | undefined>> {
   const digests = fields.map(({ digest }) => digest);
   const findOpening = await (await context.loadSecrets()).decryptAll(digests, undefined, [record]);
-  return Object.fromEntries(fields.map(({ name, digest }) => [name, findOpening(digest)?.value]));
+  const values = fields.map(({ name, digest }) => [name, findOpening(digest)?.value] as const);
+  return Object.fromEntries(
+    values.filter(([name, value]) => value !== removedValue || !counterDataFields.includes(name)),
+  );
 }
 
 /** As `readFieldValues`, for those of the named fields that the record has. */

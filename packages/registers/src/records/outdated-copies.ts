@@ -1,10 +1,10 @@
-/** A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy. */
-import { parseStepMeaning, voidLinkKind } from "@attestry/core/internal/register";
+/** A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy, as does canceling the recording. */
+import { cancelsRecord, parseStepMeaning, voidLinkKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
 import { findAllEntries } from "@attestry/notary/internal/log";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { NewStep } from "../store/state/draft-changes.ts";
-import { type LoggedPaper, replaced } from "../store/state/paper-endings.ts";
+import { type LoggedPaper, publicEndingOf } from "../store/state/paper-endings.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import { isOrderPublic, readVoidingOrder } from "./voiding-order.ts";
 
@@ -23,15 +23,16 @@ export async function findOutdatedCopies(
   const { register, number, links } = recordAfter;
   const { setsScan, isRewrite } = parseStepMeaning(application.step);
   const isRescan = application.step.version > 0 && setsScan && !isRewrite;
+  const isCanceled = cancelsRecord(application.step.name) && tx.kindOf(register).fileType === "scan";
   if (
-    !(isRescan || links.some(({ kind }) => kind === voidLinkKind)) ||
+    !(isRescan || isCanceled || links.some(({ kind }) => kind === voidLinkKind)) ||
     !tx.ruleBook.history(register).some(({ rules }) => isPublicRegister(rules))
   )
     return undefined;
   const recordBefore = await tx.reader.readRecord(register, number);
   const orderBefore = recordBefore && (await readVoidingOrder(tx, recordBefore));
   const order = await readVoidingOrder(tx, recordAfter, application);
-  if (orderBefore === order && !isRescan) return undefined;
+  if (orderBefore === order && !isRescan && !isCanceled) return undefined;
   await tx.issuer.notaryState.log.refresh(); // another notary may have just made a copy
   const subject = recordSubject(register, number);
   const outdatedCopies: LoggedPaper[] = [];
@@ -49,6 +50,10 @@ export async function findOutdatedCopies(
       beforeIndex = entries[batchSize - 1]?.index;
     } while (beforeIndex !== undefined);
   }
-  const isVoid = isOrderPublic(tx.ruleBook.current(register).rules) && order !== undefined;
-  return { copies: outdatedCopies, ending: isVoid ? { reason: "void", order } : replaced };
+  const { rules } = tx.ruleBook.current(register);
+  const isVoid = isOrderPublic(rules) && order !== undefined && !isCanceled;
+  return {
+    copies: outdatedCopies,
+    ending: isVoid ? { reason: "void", order } : publicEndingOf(rules, recordAfter.state),
+  };
 }

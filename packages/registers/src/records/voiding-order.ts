@@ -59,7 +59,7 @@ export async function findVoidingStep(
 ): Promise<HistoryStep | undefined> {
   const order = await readVoidingOrder(context, record);
   if (order === undefined) return undefined;
-  return history.find(({ parsedStep }) =>
+  return history.findLast(({ parsedStep }) =>
     parsedStep.change.some(
       (change) => change.verb === "link" && change.kind === voidLinkKind && change.record === order,
     ),

@@ -5,7 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
-import { feeCorrectionStepName, parseBill, parseStepName } from "@attestry/core/internal/register";
+import { parseBill, parseStepName } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { type Grants, isGranted, type Part, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
@@ -14,7 +14,7 @@ import type { Shown } from "../model/viewer.ts";
 import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
-import { readValueSetBy } from "../records/field-values.ts";
+import { readValueSetBy, setsField } from "../records/field-values.ts";
 import { listLostNumbers } from "../records/lost-numbers.ts";
 import { kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
@@ -53,15 +53,15 @@ function withoutImports({ searchIndex }: ReadContext, range: KeyRange): KeyRange
   return ranges;
 }
 
-/** The bill of a step that charges fees. A correction also has what was charged before it. */
+/** The bill of a step that charges fees. A correction or a cancellation also has what was charged before it. */
 async function readCharges(
   context: ReadContext,
   record: RecordState,
   stepsSoFar: readonly HistoryStep[],
   grants: Grants,
 ): Promise<Pick<DayBookLine, "bill" | "previousBill" | "previousFee">> {
-  const name = stepsSoFar.at(-1)?.parsedStep.name;
-  if (name !== "record" && name !== feeCorrectionStepName) return {};
+  const step = stepsSoFar.at(-1);
+  if (step === undefined || step.isImported || step.origin === "feed" || !setsField(step, "counter-bill")) return {};
   const read = (field: string, steps: readonly HistoryStep[]) =>
     isGranted(grants, "field", field) ? readValueSetBy(context, record, steps, field) : undefined;
   const toBill = (json: string) => parseBill(json) as NonNullable<DayBookLine["bill"]>;

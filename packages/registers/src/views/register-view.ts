@@ -39,7 +39,7 @@ import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from ".
 import type { RecordVisibility } from "../records/audience/visibility.ts";
 import { grantsAllValues } from "../records/audience/visibility.ts";
 import { isUnderReview } from "../records/audience/withdrawals.ts";
-import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";
+import { decryptOutline, describeRecord, describeState, showsCancellation } from "../records/describe-record.ts";
 import { readPaperStatus } from "../records/lasting-papers.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { describeDecidedBy } from "../records/ledger-status.ts";
@@ -305,7 +305,9 @@ export function createRegisterView(context: ReadContext, register: string, viewe
         number: record.number,
         state,
         parcels,
-        ...(voidedBy !== undefined && { voidedBy }),
+        ...((await showsCancellation(context, record, recordGrants))
+          ? { isCanceled: true }
+          : voidedBy !== undefined && { voidedBy }),
         ...(await markReview(record, recordGrants)),
       };
       if (hidesNames && secrecy === "none") {

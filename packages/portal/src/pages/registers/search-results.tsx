@@ -1,7 +1,7 @@
 /** The records and pending applications that a search finds. */
 
 import type { FoundRecord } from "@attestry/core/client";
-import { hasCounter } from "@attestry/core/internal/register";
+import { canceledState, correctionNameOf, hasCounter } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
@@ -107,6 +107,11 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
       <h3>
         <a href={recordHref(register, number)}>{number}</a>
       </h3>
+      {record.isCanceled && (
+        <p>
+          <strong>{formatTerm(terms.steps, correctionNameOf(canceledState))}</strong>
+        </p>
+      )}
       {record.voidedBy !== undefined && (
         <p>
           <strong>{filter.voidedBy(record.voidedBy)}</strong>
@@ -146,7 +151,7 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
         {[
           formatFieldValue(terms, kind),
           formatFieldValue(terms, day),
-          !record.isUnderReview && formatTerm(terms.states, state),
+          !record.isUnderReview && !record.isCanceled && formatTerm(terms.states, state),
         ]
           .filter(Boolean)
           .join(" · ")}

@@ -5,6 +5,7 @@ export const words = {
   indexedAs: (parcel: string): string => `Indexed under ${parcel}`,
   released: "Released by",
   void: "Void by the court order",
+  canceled: "Recorded in error",
   review: "Under review",
   readLater: "Read the later documents",
   unknown: "This page could not check whether it is still in force.",

@@ -77,6 +77,7 @@ export const words = {
   reason: "Reason",
   reasonHint: "The reason is public, to explain the unused number. Do not name anyone.",
   submitRejection: "Reject",
+  wasCanceled: "Recorded in error. The agency has canceled this entry, and nothing is recorded under this number.",
   wasRejected: "The document with this number was rejected. Nothing is recorded under it.",
   papers: {
     "certified-copy": "Save a certified copy",
@@ -121,6 +122,7 @@ export const words = {
     checkSame: "Check all with the same name",
     uncheckAll: "Uncheck all",
     removed: "Removed",
+    canceled: "Recorded in error. What you select would be erased, for staff too.",
     rejected: "Rejected. Its whole reason would be erased, for staff too.",
     checkFirst: "Nothing is saved yet. Check the list of other documents, and save again.",
     willShield: (count: number): string =>
@@ -149,6 +151,7 @@ export const words = {
     title: "Numbers and fees",
     numbers: "Numbers given",
     recorded: "Recorded",
+    canceled: (number: string): string => `${number} was recorded in error`,
     rejected: (number: string): string => `${number} was rejected`,
     total: "Total of fees",
     hiddenFees: (count: number): string => `Fees that are not shown to you, and not counted: ${count}`,
@@ -171,7 +174,7 @@ export const words = {
     not_indexed: "A number that it refers to is not in the index. Correct it, or confirm that it is in an older book.",
     unrelated:
       "Nothing is saved yet: a document that it refers to has no party or parcel in common with it. Correct the number, or confirm it below.",
-    rejected: "It cannot refer to a rejected document, or to itself.",
+    rejected: "It cannot refer to a rejected or canceled document, or to itself.",
     protected_name:
       "Nothing is saved yet: this is similar to a name that another document protects. If it is the same person, shield it. If not, confirm below that it may be public.",
     other_details:

@@ -8,6 +8,7 @@ export const words: typeof en = {
   indexedAs: (parcel) => `En el índice como ${parcel}`,
   released: "Cancelado por",
   void: "Nulo por la orden judicial",
+  canceled: "Inscrito por error",
   review: "En revisión",
   readLater: "Lea los documentos posteriores",
   unknown: "No se pudo comprobar si sigue vigente.",

@@ -71,6 +71,7 @@ export const words: typeof en = {
   reason: "Motivo",
   reasonHint: "Explica a todos el número no usado, así que no nombre a nadie.",
   submitRejection: "Rechazar",
+  wasCanceled: "Inscrito por error. La agencia anuló este asiento, y no hay nada inscrito con este número.",
   wasRejected: "El documento con este número fue rechazado. No hay nada inscrito con él.",
   papers: {
     "certified-copy": "Guardar una copia certificada",
@@ -116,6 +117,7 @@ export const words: typeof en = {
     checkSame: "Marcar todos los del mismo nombre",
     uncheckAll: "Desmarcar todos",
     removed: "Retirado",
+    canceled: "Inscrito por error. Se borraría lo que seleccione, también para el personal.",
     rejected: "Rechazado. Se borraría todo el motivo, también para el personal.",
     checkFirst: "Aún no se guardó nada. Revise la lista de otros documentos y guarde de nuevo.",
     willShield: (count: number): string =>
@@ -145,6 +147,7 @@ export const words: typeof en = {
     title: "Números y cuotas",
     numbers: "Números asignados",
     recorded: "Inscritos",
+    canceled: (number: string): string => `${number} se inscribió por error`,
     rejected: (number: string): string => `${number} fue rechazado`,
     total: "Total de cuotas",
     hiddenFees: (count: number): string => `Cuotas que no se le muestran y no se cuentan: ${count}`,
@@ -167,7 +170,7 @@ export const words: typeof en = {
     unrelated:
       "Todavía no se guardó nada: un documento citado no comparte ninguna parte ni parcela con este. Corrija el número, o confírmelo abajo.",
     not_indexed: "Un número citado no está en el índice. Revíselo, o marque que está en un libro anterior.",
-    rejected: "No puede referirse a un documento rechazado ni a sí mismo.",
+    rejected: "No puede referirse a un documento rechazado o inscrito por error, ni a sí mismo.",
     protected_name:
       "Aún no se guardó nada: esto se parece a un nombre que otro documento protege. Si es la misma persona, ocúltelo. Si no, marque abajo que puede ser público.",
     other_details:

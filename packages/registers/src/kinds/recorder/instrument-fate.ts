@@ -3,6 +3,7 @@
 import type { LaterInstrument, RecordStanding } from "@attestry/core/client";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadScanHash, RecordReading, Standing } from "../../model/register-kind.ts";
 import { readVisibility } from "../../records/audience/read-visibility.ts";
@@ -134,7 +135,7 @@ export async function describeInstrumentOutcome(
   const removal = history.findLast(({ parsedStep }) => view.rules.steps[parsedStep.name]?.to === record.state);
   if (removal && isRemoved(context, record)) return { ending: { step: removal, reason: "revoked" } };
 
-  const laterScans = history.slice(index + 1).filter(({ setsScan }) => setsScan);
+  const laterScans = correctHistory(history.slice(index + 1)).filter(({ setsScan }) => setsScan);
   const replacement = scanHash && findReplacement(laterScans, document);
   if (replacement) return { ending: { step: replacement, reason: "replaced" } };
 

@@ -24,7 +24,7 @@ export interface LaterInstruments {
   readonly instrument: IndexedInstrument;
   /** In the order of recording, as `decideEffect` takes them. */
   readonly later: readonly ReadInstrument[];
-  /** Their records, and those that no longer count: struck, removed, or referring in error. None of them is hidden. */
+  /** Their records, and those that no longer count: struck, removed, canceled, or referring in error. None of them is hidden. */
   readonly records: readonly RecordState[];
   /** Whether one that counts is left out, since the viewer may not know whom or what it concerns. */
   readonly hasHidden: boolean;
@@ -87,7 +87,7 @@ export async function findLaterInstruments(
     for (const other of await reader.readRecords(register, [...new Set(numbers)])) {
       const { grants: own, hidesNames } = await view.visibilityOf(other);
       const read = await readInstrument(context, other, own);
-      const isGone = isRemoved(context, other);
+      const isGone = isRemoved(context, other) || view.rules.revoked.includes(other.state);
       const isHidden = !isGone && (!isGranted(own, "links") || hidesNames);
       if (!isHidden) records.set(other.number, other);
       if (isGone || !read.refers.includes(target.number) || (await readVoidingOrder(context, other)) !== undefined)

@@ -14,6 +14,7 @@ import {
 } from "@attestry/core/internal/register";
 import { isGranted, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { isRecordedInError } from "../../model/corrected-history.ts";
 import type { Shown } from "../../model/viewer.ts";
 import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { isUnderReview } from "../../records/audience/withdrawals.ts";
@@ -66,9 +67,11 @@ async function describeInstrument(
   const mentions = await decryptMentions(context, record, [], grants, new Set([kindField, dayField]));
   const textOf = (field: string) => mentions.find(({ source, role }) => source === "field" && role === field)?.text;
   const [kind, day] = [textOf(kindField), textOf(dayField)?.slice(0, 10)];
-  const fate: InstrumentFate = isGranted(grants, "links")
-    ? await findInstrumentFate(context, view, record, history, grants)
-    : { doubt: "hidden" };
+  const isCanceled = isRecordedInError(history);
+  const fate: InstrumentFate =
+    isGranted(grants, "links") && !isCanceled
+      ? await findInstrumentFate(context, view, record, history, grants)
+      : { doubt: "hidden" };
   const { ending, doubt, withHiddenParcel = [] } = fate;
   const isListed = (number = ""): boolean => number === ending?.instrument || !withHiddenParcel.includes(number);
   const later = (fate.later ?? []).filter(({ number, through }) => isListed(number) && isListed(through));
@@ -86,7 +89,7 @@ async function describeInstrument(
     parcel: line,
     ...(kind && { kind, kindLabel: kindLabelOf(profile, kind) }),
     ...(day && { day }),
-    standing: ending?.reason ?? (isPlain ? "recorded" : "unknown"),
+    standing: isCanceled ? "canceled" : (ending?.reason ?? (isPlain ? "recorded" : "unknown")),
     ...((await isUnderReview(context, record)) && { isUnderReview: true }),
     ...(ending && { endedBy: ending.instrument }),
     ...(later.length > 0 && { laterInstruments: later.map(({ parties: _, ...other }) => other) }),

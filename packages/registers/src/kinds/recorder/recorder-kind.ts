@@ -12,6 +12,7 @@ import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
 import { createStepDescriber, showSteps } from "../../views/document-step.ts";
 import { createRegisterView } from "../../views/register-view.ts";
+import { checkInstrumentValues, completeInstrumentCancellation, findTakenScan } from "./correct-instrument.ts";
 import { describeInstrumentOutcome, describeInstrumentStanding } from "./instrument-fate.ts";
 import { listLaterInstruments, listPublicLaterInstruments } from "./later-instruments.ts";
 import { searchByLand } from "./search-by-land.ts";
@@ -20,7 +21,10 @@ import { withoutHiddenNames, withoutHiddenValues } from "./withhold-hidden.ts";
 export const recorderKind: RegisterKind<ReadContext> = {
   describeStanding: describeInstrumentStanding,
   readPaperMarks: async () => ({ isInstrument: true }),
-  findRefusals: async () => [],
+  findRefusals: findTakenScan,
+
+  checkRightValues: checkInstrumentValues,
+  completeCancellation: completeInstrumentCancellation,
 
   fileType: "scan",
   async describeDocument(context, lookup, candidates) {

@@ -104,7 +104,12 @@ export function decideVisibility(
     confirmsScan: isGranted(grants, "field") || (isGranted(grants, "field", "copy") && copy === "whole"),
     image: imageOf(access, isImageWithdrawn, viewer.roles.includes("officers") && isGranted(grants, "field")),
     isImageWithdrawn,
-    isScanPublic: hasPublicCopies(rules) && access === "public" && isWholeScan && !isWithdrawnFromPublic,
+    isScanPublic:
+      hasPublicCopies(rules) &&
+      !rules.revoked.includes(record.state) &&
+      access === "public" &&
+      isWholeScan &&
+      !isWithdrawnFromPublic,
   };
 }
 

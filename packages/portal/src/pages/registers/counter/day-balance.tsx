@@ -4,7 +4,13 @@ import type { DayBookLine } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { readDayBook } from "@attestry/core/internal/day-book";
 import { localeOf } from "@attestry/core/internal/format";
-import { type Bill, feeCorrectionStepName, findLostRange, localize } from "@attestry/core/internal/register";
+import {
+  type Bill,
+  cancelsRecord,
+  feeCorrectionStepName,
+  findLostRange,
+  localize,
+} from "@attestry/core/internal/register";
 import { type MoneyWithCurrency, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { type LabeledRow, LabeledRows } from "../../../parts/labeled-rows.tsx";
@@ -38,7 +44,7 @@ function toMoney(text: string | undefined): MoneyWithCurrency | undefined {
   return typeof money === "string" || money.currency === undefined ? undefined : { ...money, currency: money.currency };
 }
 
-/** A corrected bill counts against the day of the correction, since that is when the money changes hands. */
+/** A corrected or canceled bill counts against the day of the correction, since that is when the money changes hands. */
 function toReversal({ lines, total, currency }: Bill): Bill {
   return {
     currency,
@@ -69,7 +75,8 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
   );
   const lost = useLostNumbers(register) ?? [];
   const numberedLines = dayBook?.lines.filter(({ name }) => name === "record" || name === "reject") ?? [];
-  const corrections = dayBook?.lines.filter(({ name }) => name === feeCorrectionStepName) ?? [];
+  const corrections =
+    dayBook?.lines.filter(({ name, previousFee }) => name === feeCorrectionStepName || previousFee) ?? [];
   if (dayBook?.incomplete || numberedLines.length + corrections.length === 0)
     return <CounterError words={counterWords} error={problem} />;
   const { record: recorded = [], reject: rejected = [] } = Object.groupBy(numberedLines, ({ name }) => name);
@@ -106,7 +113,7 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
             value: findFieldValue(line, "reason") ?? counterWords.withheld,
           })),
           ...changes.map(({ line, before, after, difference }) => ({
-            label: counterWords.versions.corrected(line.record),
+            label: (cancelsRecord(line.name) ? words.canceled : counterWords.versions.corrected)(line.record),
             value: formatAmount(difference, language),
             note: counterWords.versions.change(formatAmount(before, language), formatAmount(after, language)),
           })),

@@ -16,6 +16,7 @@ import {
   parseWrongReferences,
   profileLabelOf,
   removedState,
+  removedValue,
   rescanStepName,
   voidLinkKind,
 } from "@attestry/core/internal/register";
@@ -55,6 +56,8 @@ export interface InstrumentProps {
   readonly children?: ComponentChildren;
 }
 
+const isRecordedInError = ({ steps }: RegisterRecord): boolean => steps[0]?.canceledBy !== undefined;
+
 export function Instrument({ words, record: initialRecord, session, children }: InstrumentProps): VNode {
   const { register, number } = initialRecord;
   const [record, setRecord] = useState(initialRecord);
@@ -62,18 +65,26 @@ export function Instrument({ words, record: initialRecord, session, children }: 
   const { value: context, problem } = useRemote(() => loadCounterContext(register, session), register);
   if (context === undefined)
     return problem ? <CounterError words={words} error={problem} /> : <p role="status">{words.loading}</p>;
-  const fieldValues = Object.fromEntries(record.fields.map(({ name, value }) => [name, value]));
+  // A dash in one of the counter's own fields is what a canceled entry has left.
+  const fields = record.fields.filter(({ name, value }) => value !== removedValue || isTypedField(name));
+  const fieldValues = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
   const isClerk = hasPermission(session, "register:decide");
-  const isRecorded = record.state !== "rejected";
+  const isCanceled = isRecordedInError(record);
+  const isRecorded = record.state !== "rejected" && !isCanceled;
+  const steps = record.steps.filter(({ canceledBy }) => canceledBy === undefined);
   // Only to a clerk does a missing value mean that it was erased.
   const access = isClerk
     ? accessOfRecord(context.profile, fieldValues)
     : accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
-  const voidedBy = findVoidingOrder(record.links ?? [], fieldValues["counter-wrong"]);
-  const isImageOpen = fieldValues["copy"] === "whole" || fieldValues["copy"] === "redacted";
+  const voidedBy = isCanceled ? undefined : findVoidingOrder(record.links ?? [], fieldValues["counter-wrong"]);
+  const isImageOpen = isRecorded && (fieldValues["copy"] === "whole" || fieldValues["copy"] === "redacted");
   // Staff get the stored value of `copy`, which their forms need.
   const mayPublicGetImage =
-    access === "public" && hasPublicCopies(context.rules) && !record.isUnderReview && record.state !== removedState;
+    isRecorded &&
+    access === "public" &&
+    hasPublicCopies(context.rules) &&
+    !record.isUnderReview &&
+    record.state !== removedState;
   const availablePapers: Record<Paper, unknown> = {
     "certified-copy":
       access === "public"
@@ -84,9 +95,9 @@ export function Instrument({ words, record: initialRecord, session, children }: 
     notice: isClerk && !isRecorded,
   };
   const papers = (Object.keys(availablePapers) as Paper[]).filter(
-    (kind) => availablePapers[kind] && (kind !== "certified-copy" || record.state !== removedState),
+    (kind) => !isCanceled && availablePapers[kind] && (kind !== "certified-copy" || record.state !== removedState),
   );
-  const scanId = isClerk ? fieldValues["counter-scan"] : undefined;
+  const scanId = isClerk && isRecorded ? fieldValues["counter-scan"] : undefined;
   const keptPages = recordedPagesOf(fieldValues);
   // A clerk sees all of a page, and everybody else what a certified copy would show.
   const pictureUrlOf = (page: number): string =>
@@ -95,8 +106,8 @@ export function Instrument({ words, record: initialRecord, session, children }: 
       : pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 });
   const bringsScan = (step: RegisterRecord["steps"][number]): boolean =>
     ["record", rescanStepName].includes(step.name) || parseStepMeaning(step).documents.length > 0;
-  const lastRescan = record.steps.findLast(({ name }) => name === rescanStepName);
-  const hasVersions = lastRescan !== undefined || record.steps.some(({ name }) => name === feeCorrectionStepName);
+  const lastRescan = steps.findLast(({ name }) => name === rescanStepName);
+  const hasVersions = lastRescan !== undefined || steps.some(({ name }) => name === feeCorrectionStepName);
   const amendProps = {
     words,
     context,
@@ -106,12 +117,12 @@ export function Instrument({ words, record: initialRecord, session, children }: 
   };
   return (
     <div class="counter">
-      {!isRecorded && <p class="stopped">{words.wasRejected}</p>}
+      {!isRecorded && <p class="stopped">{isCanceled ? words.wasCanceled : words.wasRejected}</p>}
       {voidedBy !== undefined && <VoidNotice words={words} register={register} order={voidedBy} />}
       {isRecorded && voidedBy === undefined && (
         <OnRecordNotice key={record.version} words={words} register={register} number={number} />
       )}
-      {lastRescan && record.steps.find(bringsScan) !== lastRescan && (
+      {lastRescan && steps.find(bringsScan) !== lastRescan && (
         <p>
           {words.versions.rescannedOn} <Time at={lastRescan.registeredAt} isDateOnly />.
         </p>
@@ -131,9 +142,7 @@ export function Instrument({ words, record: initialRecord, session, children }: 
         actions={
           <SharedPaperLanguage isOffered={papers.length > 0 || (isRecorded && Boolean(children))}>
             {isRecorded && access === "public" && !availablePapers["certified-copy"] && <p>{words.noCopy}</p>}
-            {isClerk && access === "public" && fieldValues["counter-scan"] && !isImageOpen && (
-              <p>{words.awaitsRelease}</p>
-            )}
+            {isClerk && access === "public" && scanId && !isImageOpen && <p>{words.awaitsRelease}</p>}
             <PaperButtons words={words} context={context} number={number} kinds={papers} />
             {isRecorded && <Fragment key={record.version}>{children}</Fragment>}
           </SharedPaperLanguage>
@@ -143,12 +152,12 @@ export function Instrument({ words, record: initialRecord, session, children }: 
           context={context}
           fieldValues={mayPublicGetImage ? fieldValues : { ...fieldValues, copy: "withheld" }}
         />
-        {isRecorded && <IndexLines words={words} context={context} record={record} />}
+        {(isRecorded || record.entries.length > 0) && <IndexLines words={words} context={context} record={record} />}
         <RelatedInstruments key={record.version} words={words} context={context} record={record} />
       </RecordBody>
       {isClerk && isRecorded && <CorrectionForm {...amendProps} />}
       {isClerk && isRecorded && <RescanForm {...amendProps} />}
-      {isClerk && <FeeCorrectionForm {...amendProps} />}
+      {isClerk && isRecorded && <FeeCorrectionForm {...amendProps} />}
       {/* The black areas of an earlier scan must not stay in the form. */}
       {isClerk && <ShieldForm key={`shield ${lastRescan?.version}`} {...amendProps} />}
       {isClerk && isRecorded && voidedBy === undefined && <VoidForm {...amendProps} />}
@@ -280,6 +289,8 @@ function RelatedInstruments({
         const wrongList = (isIncoming ? otherRecord : currentRecord)?.fields.find(
           ({ name }) => name === "counter-wrong",
         )?.value;
+        if (otherRecord && isRecordedInError(otherRecord))
+          return { label, value: <del>{link}</del>, note: words.balance.canceled(otherNumber) };
         if (parseWrongReferences(wrongList).includes(isIncoming ? number : otherNumber))
           return {
             label,

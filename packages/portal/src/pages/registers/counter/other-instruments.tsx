@@ -167,7 +167,7 @@ function OtherInstrument({
     kind && choiceLabel(profile, "kind", kind, language),
     recorded && formatIsoDate(recorded.slice(0, 10), language),
     state === removedState && words.others.removed,
-    state === "rejected" && words.others.rejected,
+    state === "rejected" && (kind === undefined ? words.others.rejected : words.others.canceled),
   ];
   return (
     <fieldset class="counter__ticks">
