@@ -23,6 +23,8 @@ import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
 import { openOrCreateSigner } from "../../../platform/src/keys/file-signer.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { officeAt, paper, secretArea, startInstruments } from "../../test-kit/counter.ts";
+import { countyAt, createPeople } from "../../test-kit/county.ts";
+import { hashOf } from "../../test-kit/register.ts";
 
 test("a recorded or copied paper", async (t) => {
   const server = await startVaultServer(t);
@@ -55,6 +57,31 @@ test("a recorded or copied paper", async (t) => {
     const response = await server.fetch("/v1/verify", { method: "POST", headers, body });
     return (await response.json()) as { verdict: string; summary: string; unchecked?: string[] };
   }
+
+  await t.test("is recorded in error, like its copies, once its recording is canceled", async () => {
+    const { officer, senior } = createPeople();
+    await countyAt(server).admin.proposeOfficials("instruments", { recorder: [officer.party, senior.party] });
+    const [first, second] = [await paper("Deed, scanned once"), await paper("Deed, scanned twice")];
+    const [, number] = [await record(first), await record(second)];
+    const copies = [
+      await office.clerk.paper(number, "stamped-copy"),
+      await office.clerk.paper(number, "certified-copy"),
+    ];
+
+    const application = (await office.staff.record("instruments", number)).steps[0]?.application ?? 0;
+    const filed = await office.staff.correctMistake("instruments", number, {
+      application,
+      reason: "Twice",
+      cancel: true,
+    });
+    for (const { sign } of [officer, senior])
+      await office.anybody.approve("instruments", filed.application, await sign(hashOf(filed)));
+
+    for (const file of [second, ...copies]) assert.match(JSON.stringify(await judge(file)), /recorded in error/);
+    assert.equal((await judge(first)).standing.state, "in_force");
+    await record(second);
+    assert.equal((await judge(second)).standing.state, "in_force");
+  });
 
   for (const order of ["before", "after"])
     await t.test(`stays verified if an issuer registers it ${order} its recording, and revokes that`, async () => {
