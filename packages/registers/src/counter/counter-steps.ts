@@ -20,9 +20,10 @@ import { formatLocalTime } from "@attestry/core/internal/time-zone";
 import { type Change, type Hash, partyField, type RecordState, type Step } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
-import { correctHistory, isRecordedInError } from "../model/corrected-history.ts";
+import { correctHistory } from "../model/corrected-history.ts";
 import { fieldsSetBy, readFieldValues } from "../records/field-values.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import type { ReadContext, WriteLock } from "../store/state/register-context.ts";
 import { logNumberReservation } from "./instrument-numbers.ts";
 
@@ -124,7 +125,7 @@ export async function readRecordedValues(
   record: RecordState,
 ): Promise<Record<string, string | undefined>> {
   const history = await context.reader.readSteps(record.register, record.number);
-  const [firstStep] = isRecordedInError(history) ? history : correctHistory(history);
+  const [firstStep] = findRecordCancellation(history) ? history : correctHistory(history);
   if (firstStep === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
   return readFieldValues(context, record, fieldsSetBy([firstStep]));
 }

@@ -26,13 +26,13 @@ import { readTrustDraft } from "@attestry/notary/internal/access-store";
 import type { Notary } from "@attestry/notary/internal/notary";
 import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
 import type { DocumentVault } from "../applications/application-documents.ts";
-import { isRecordedInError } from "../model/corrected-history.ts";
 import type { ReadScanHash } from "../model/register-kind.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { imageFacts, readVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../records/audience/withdrawals.ts";
 import { readFieldValues, readNamedValues } from "../records/field-values.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import { type ReadContext, type RegisterContext, requireRecord } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
@@ -161,7 +161,7 @@ export function createCounter(
     const view = createRegisterView(context, register, viewer);
     const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
       const storedRecord = await view.requireVisibleRecord(number);
-      if (isRecordedInError(await context.reader.readSteps(register, number)))
+      if (findRecordCancellation(await context.reader.readSteps(register, number)))
         throw new AttestryError("NOT_FOUND", `${number} was recorded in error, so it has no copy and no receipt.`);
       const checkCopy = async (): Promise<void> => {
         if (kind === "certified")

@@ -3,8 +3,8 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import { hashesIn } from "@attestry/core/register";
 import { parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
-import { isRecordedInError } from "../model/corrected-history.ts";
 import { readFieldValues } from "../records/field-values.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { CounterStep } from "./counter-steps.ts";
 import { findScanOwner, listReservedNumbers } from "./instrument-numbers.ts";
@@ -36,7 +36,7 @@ export async function findRepeatedNumber(
   }
 
   for (const number of numbers) {
-    const isCanceled = isRecordedInError(await context.reader.readSteps(register, number));
+    const isCanceled = findRecordCancellation(await context.reader.readSteps(register, number)) !== undefined;
     if (!isCanceled && (await hasSameDetails(context, register, number, step))) return number;
   }
   return undefined;

@@ -25,11 +25,6 @@ export function findCancellations(history: readonly HistoryStep[]): Map<number, 
   return cancellations;
 }
 
-/** Whether the step that opened the record is canceled. */
-export function isRecordedInError(history: readonly HistoryStep[]): boolean {
-  return history[0] !== undefined && findCancellations(history).has(history[0].number);
-}
-
 /** Leaves out the canceled steps and the corrections. The result is empty if the record's only step is canceled. */
 export function correctHistory(history: readonly HistoryStep[]): CorrectedStep[] {
   const cancellations = findCancellations(history);

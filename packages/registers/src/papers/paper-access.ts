@@ -3,7 +3,6 @@
 import type { RecordState } from "@attestry/core/register";
 import type { Paper, PaperClaim } from "@attestry/vault/internal/papers";
 import { documentsOf } from "../applications/application-documents.ts";
-import { isRecordedInError } from "../model/corrected-history.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { imageFacts, readVisibility, visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
@@ -11,6 +10,7 @@ import { anonymousViewer } from "../records/audience/viewer.ts";
 import { viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { grantsAllValues } from "../records/audience/visibility.ts";
 import { findRecordedScan, listScanSubjects } from "../records/record-scans.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { findRelation } from "../views/application-view.ts";
 import { readDocumentAccess } from "../views/approver-view.ts";
@@ -30,7 +30,8 @@ export async function listValidClaims(
     const record = await context.reader.readRecord(claim.register, claim.number);
     const subjects = record === undefined ? [] : await listScanSubjects(context, record);
     if (!subjects.includes(subject) && !subjects.includes(undefined)) continue;
-    const isCanceled = isRecordedInError(await context.reader.readSteps(claim.register, claim.number));
+    const isCanceled =
+      findRecordCancellation(await context.reader.readSteps(claim.register, claim.number)) !== undefined;
     (!isCanceled && (subjects.at(-1) ?? subject) === subject ? current : former).push(claim);
   }
   return current.length > 0 ? current : former;

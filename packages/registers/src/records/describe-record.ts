@@ -19,7 +19,7 @@ import {
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { parseOutline } from "../fields/map-cells.ts";
 import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
-import { findCancellations, isRecordedInError } from "../model/corrected-history.ts";
+import { findCancellations } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -29,6 +29,7 @@ import { describeDecidedBy, describeLedgerStatus } from "./ledger-status.ts";
 import { textField } from "./mentions.ts";
 import { hasExpired } from "./record-expiry.ts";
 import { describeChanges } from "./record-history.ts";
+import { findRecordCancellation } from "./withdrawn-documents.ts";
 
 /** Describes a record, without its pending applications. @throws FATAL_CORRUPT, UNAVAILABLE_* */
 export async function describeRecord(
@@ -115,7 +116,7 @@ export async function showsCancellation(context: ReadContext, record: RecordStat
   const name = correctionNameOf(canceledState);
   const { rules } = context.ruleBook.current(record.register);
   if (record.version === 1 || rules.steps[name]?.to !== record.state || !isGranted(grants, "step", name)) return false;
-  return isRecordedInError(await context.reader.readSteps(record.register, record.number));
+  return findRecordCancellation(await context.reader.readSteps(record.register, record.number)) !== undefined;
 }
 
 /** No step can take a link out of a record, so those of canceled steps are left out here. */

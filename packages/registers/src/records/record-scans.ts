@@ -4,16 +4,17 @@ import { namesFile } from "@attestry/core/internal/register";
 import type { Hash, RecordState } from "@attestry/core/register";
 import type { RecordName } from "@attestry/vault/internal/papers";
 import type { ObjectFacts } from "@attestry/vault/internal/tables";
-import { correctHistory, isRecordedInError } from "../model/corrected-history.ts";
+import { correctHistory } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { readValueSetBy, setsField } from "./field-values.ts";
 import { findReplacement } from "./find-replacement.ts";
 import { scanSubjectOf } from "./scan-hashes.ts";
+import { findRecordCancellation } from "./withdrawn-documents.ts";
 
 /** Whether the file is the record's scan today: no other scan has replaced it, and its step is not canceled. */
 export function isCurrentScan(history: readonly HistoryStep[], saltedHash: Hash): boolean {
-  const scanSteps = isRecordedInError(history) ? [] : correctHistory(history).filter(({ setsScan }) => setsScan);
+  const scanSteps = findRecordCancellation(history) ? [] : correctHistory(history).filter(({ setsScan }) => setsScan);
   return scanSteps.some((step) => namesFile(step, saltedHash)) && findReplacement(scanSteps, saltedHash) === undefined;
 }
 

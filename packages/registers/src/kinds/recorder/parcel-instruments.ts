@@ -14,13 +14,13 @@ import {
 } from "@attestry/core/internal/register";
 import { isGranted, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import { isRecordedInError } from "../../model/corrected-history.ts";
 import type { Shown } from "../../model/viewer.ts";
 import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { isUnderReview } from "../../records/audience/withdrawals.ts";
 import { listLostNumbers } from "../../records/lost-numbers.ts";
 import { dayField, kindField } from "../../records/mentions.ts";
 import { decryptMentions } from "../../records/record-history.ts";
+import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import { type ReadContext, recordNotFoundError } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
 import { createRegisterView, type RegisterView } from "../../views/register-view.ts";
@@ -67,7 +67,7 @@ async function describeInstrument(
   const mentions = await decryptMentions(context, record, [], grants, new Set([kindField, dayField]));
   const textOf = (field: string) => mentions.find(({ source, role }) => source === "field" && role === field)?.text;
   const [kind, day] = [textOf(kindField), textOf(dayField)?.slice(0, 10)];
-  const isCanceled = isRecordedInError(history);
+  const isCanceled = findRecordCancellation(history) !== undefined;
   const fate: InstrumentFate =
     isGranted(grants, "links") && !isCanceled
       ? await findInstrumentFate(context, view, record, history, grants)
