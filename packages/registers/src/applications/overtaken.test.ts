@@ -167,6 +167,12 @@ test("applications that overlap", async (t) => {
     assert.equal((await read("land", loan)).reason, "IMPOSSIBLE");
   });
 
+  await t.test("a lien cannot take a better rank under the cover of a name", async () => {
+    const cover = { verb: "set", field: "name", digest: "1".repeat(64), ranks: ["1.0"] } as const;
+    const filing = apply({ about: ["land", "1", "file-lien"], change: [...lien(stranger), cover] }, stranger);
+    await assert.rejects(filing, { code: "MALFORMED_STEP", message: /order of the charges/ });
+  });
+
   await server.close();
   assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
 });

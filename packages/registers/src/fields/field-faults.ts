@@ -76,6 +76,10 @@ export function findFieldFault(
   now: number,
   timeZone: string | undefined,
 ): string | undefined {
+  // The rules would check only that the step may set the field.
+  if (change.some((item) => item.verb === "set" && item.field !== undefined && item.ranks !== undefined))
+    return "one change sets both a field and the order of the charges; make two changes of it";
+
   for (const { of, name, digest } of valuesIn(change)) {
     const rule = of === "field" ? fields[name] : undefined;
     if (rule === undefined) continue;
