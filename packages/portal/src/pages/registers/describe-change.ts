@@ -9,7 +9,7 @@ import { formatIsoDate } from "../../parts/time.tsx";
 import type { RegisterWords } from "./display-context.ts";
 import { formatFieldValue, formatTerm } from "./terms.ts";
 
-type HistoryWords = Pick<RegisterWords, "terms" | "history">;
+type HistoryWords = Pick<RegisterWords, "terms">;
 
 /** A line for each of the step's changes that a reader of the history cares about. */
 export function describeStepChanges(
@@ -29,9 +29,9 @@ function promisesImage({ verb, role, text }: StepChange): boolean {
 }
 
 /** "Mortgage, $80,000.00, from Kent Bank to Third Bank" */
-export function describeChange({ terms, history }: HistoryWords, change: StepChange, language: string): string {
+export function describeChange({ terms }: HistoryWords, change: StepChange, language: string): string {
   const { verb, role, from, to, share, amount, currency, text, correctedAt } = change;
-  const labels = history.change;
+  const labels = terms.stepChange;
   if (verb === "set") return `${formatTerm(terms.fields, role)}: ${formatFieldValue(terms, text)}`;
   if (verb === "rekey") return labels.rekey(to ?? from);
   if (correctedAt !== undefined)

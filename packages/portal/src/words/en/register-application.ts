@@ -1,12 +1,10 @@
 /** English words of the pages on which a change is applied for and approved. */
-import { history } from "./register-history.ts";
 import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
   title: "Application",
   terms: terms as typeof terms,
-  history: history as typeof history,
   loading: "Loading…",
   missing: {
     NOT_FOUND:

@@ -1,16 +1,5 @@
-/** English words for a register's history: what a step changed, the filters of a search, and the day book. */
+/** English words for a register's history: the filters of a search, and the day book. */
 export const history = {
-  change: {
-    share: (share: string): string => (share === "1/1" ? "Full ownership" : `A share of ${share}`),
-    from: (name: string): string => `from ${name}`,
-    to: (name: string): string => `to ${name}`,
-    for: (name: string): string => `for ${name}`,
-    moved: "was transferred",
-    entered: "was recorded for its owner",
-    ended: "ended",
-    corrected: (time: string): string => `corrected on ${time}`,
-    rekey: (name: string | undefined): string => `${name ?? "A party"} got a passkey`,
-  },
   filter: {
     heading: "Narrow the search",
     role: "Role of the name",

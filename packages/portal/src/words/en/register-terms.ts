@@ -148,6 +148,18 @@ export const terms = {
     entitled: "Someone who is entitled to certificates",
   },
   fields: { parcels: "Parcels" } as Names,
+  /** What a registered step changed. */
+  stepChange: {
+    share: (share: string): string => (share === "1/1" ? "Full ownership" : `A share of ${share}`),
+    from: (name: string): string => `from ${name}`,
+    to: (name: string): string => `to ${name}`,
+    for: (name: string): string => `for ${name}`,
+    moved: "was transferred",
+    entered: "was recorded for its owner",
+    ended: "ended",
+    corrected: (time: string): string => `corrected on ${time}`,
+    rekey: (name: string | undefined): string => `${name ?? "A party"} got a passkey`,
+  },
   refusals: {
     RULES: "The register’s rules have changed since. Apply again.",
     STEP: "The register’s rules do not define this kind of change.",

@@ -1,13 +1,11 @@
 /** Spanish words of the pages on which a change is applied for and approved. */
 import type { words as en } from "../en/register-application.ts";
-import { history } from "./register-history.ts";
 import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
   title: "Solicitud",
   terms,
-  history,
   loading: "Cargando…",
   missing: {
     NOT_FOUND:

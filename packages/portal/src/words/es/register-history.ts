@@ -2,17 +2,6 @@
 import type { history as en } from "../en/register-history.ts";
 
 export const history: typeof en = {
-  change: {
-    share: (share) => (share === "1/1" ? "La totalidad" : `Una parte de ${share}`),
-    from: (name) => `de ${name}`,
-    to: (name) => `a ${name}`,
-    for: (name) => `a favor de ${name}`,
-    moved: "se transfirió",
-    entered: "se inscribió a nombre de su titular",
-    ended: "terminó",
-    corrected: (time) => `se corrigió el ${time}`,
-    rekey: (name) => `${name ?? "Una parte"} obtuvo una llave de acceso`,
-  },
   filter: {
     heading: "Acotar la búsqueda",
     role: "Calidad del nombre",

@@ -142,6 +142,17 @@ export const terms: typeof en = {
     entitled: "Alguien con derecho a certificados",
   },
   fields: { parcels: "Parcelas" },
+  stepChange: {
+    share: (share) => (share === "1/1" ? "La totalidad" : `Una parte de ${share}`),
+    from: (name) => `de ${name}`,
+    to: (name) => `a ${name}`,
+    for: (name) => `a favor de ${name}`,
+    moved: "se transfirió",
+    entered: "se inscribió a nombre de su titular",
+    ended: "terminó",
+    corrected: (time) => `se corrigió el ${time}`,
+    rekey: (name) => `${name ?? "Una parte"} obtuvo una llave de acceso`,
+  },
   refusals: {
     RULES: "Las reglas del registro han cambiado desde entonces. Haga la solicitud de nuevo.",
     STEP: "Las reglas del registro no conocen este tipo de cambio.",
