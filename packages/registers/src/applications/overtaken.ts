@@ -140,7 +140,8 @@ async function mayStayInQueue(
   if (signedRules?.ownRules === rules.ownRules && signedRules.terms !== rules.terms) return false;
 
   // After an expungement or an adoption, the application's values must not remain or reach the new parents.
-  const records = await context.reader.readRecords(register, recordsOf(step));
+  // A damaged record ends nothing: the question is asked again after the repair.
+  const records = await context.reader.readIntactRecords(register, recordsOf(step));
   return !records.some((record) => isExpunged(rules, record)) && !(await isMadeBeforeSeal(context, application));
 }
 

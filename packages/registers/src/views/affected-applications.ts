@@ -5,13 +5,23 @@ import { coversDecisions, type DecisionInput, decide, preview, recordsOf } from 
 import { createEvaluator } from "../applications/evaluator.ts";
 import { isDecided } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { findRelation, type ViewerRelation } from "./application-view.ts";
 
-/** Lists only the applications that the viewer may see. */
-export async function listAffectedApplications(
+type Affected = Pick<ApplicationState, "affects">;
+
+/**
+ * Lists only the applications that the viewer may see. A step on damaged data cannot be registered, so it affects
+ * nothing, and an error here would reveal a record that the viewer may not see.
+ */
+export function listAffectedApplications(context: ReadContext, relation: ViewerRelation): Promise<Affected> {
+  return findAffected(context, relation).catch(skipMismatch({}));
+}
+
+async function findAffected(
   context: ReadContext,
   { rules, application, viewer, grants, isWithheld }: ViewerRelation,
-): Promise<Pick<ApplicationState, "affects">> {
+): Promise<Affected> {
   const { register, number, step } = application;
   if (isDecided(application) || isWithheld === true || !coversDecisions(grants)) return {};
 
