@@ -71,8 +71,8 @@ test("slips in a court's register", async (t) => {
     await assert.rejects(court.take("PO-1", "reinstate", until("2027-01-01")));
     const { changes = [] } = (await anybody.rulesUpdate(register)) ?? {};
     assert.deepEqual(
-      changes.map(({ en }) => /reinstate|withdraw/.exec(en)?.[0]),
-      ["reinstate", "withdraw"],
+      changes.map(({ en }) => /reinstate|withdraw|correct/.exec(en)?.[0]),
+      ["reinstate", "withdraw", "correct"],
     );
     await admin.proposeRulesUpdate(register);
     for (const { id } of await anybody.proposals(register))
