@@ -33,6 +33,7 @@ import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { type ApprovalInput, allSignersOf } from "./approvals.ts";
+import { findRevivalRefusal } from "./canceled-records.ts";
 import { findCorrectionRefusal, findMissingCourt, lacksSecondOfficial } from "./correction-safeguards.ts";
 import { listOrdersOn } from "./orders-in-force.ts";
 
@@ -205,7 +206,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
 
   /** Adds what a correction needs besides its rule. */
   async function withSafeguards(input: DecisionInput, decision: Decision): Promise<Decision> {
-    const refusal = await findCorrectionRefusal(context, input);
+    const refusal = (await findRevivalRefusal(context, input)) ?? (await findCorrectionRefusal(context, input));
     if (refusal !== undefined || decision.decision === "refuse") return refusal ?? decision;
 
     const missingCourt = await findMissingCourt(context, input);

@@ -103,6 +103,17 @@ test("corrections", async (t) => {
     assert.deepEqual([state, links], ["registered", undefined]);
   });
 
+  await t.test("a birth that was recorded in error is restored only by canceling its cancellation", async () => {
+    const application = await firstEntryOf("births", "B2");
+    const canceled = await correct("births", "B2", { application, cancel: true }, officer, senior);
+    assert.equal(canceled.state, "registered", canceled.message);
+
+    const reinstating = apply({ about: ["births", "B2", "reinstate"] }, senior);
+    assert.match((await reinstating).message, /recorded in error/);
+    await correct("births", "B2", { application: canceled.application, cancel: true }, officer, senior);
+    assert.equal((await admin.record("births", "B2")).state, "registered");
+  });
+
   await t.test("a judge alone cannot correct an order", async () => {
     await admin.importRecords("court-orders", {
       records: [{ number: "7", holders: [], fields: { respondent: "Vraga" } }],
