@@ -12,6 +12,7 @@ import {
   isHidingStep,
   legalForceOf,
   orderSteps,
+  ordinaryStepsOf,
   parseStepName,
   removedState,
   stateOfWord,
@@ -81,7 +82,7 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
 
 /** The mapped states, and those that an import or an earlier mapping may have given a record. */
 function listFollowedStates({ states, steps }: Rules, mappedStates: readonly string[]): string[] {
-  const earlierStates = Object.entries(steps).flatMap(([name, { to }]) =>
+  const earlierStates = ordinaryStepsOf({ steps }).flatMap(([name, { to }]) =>
     parseStepName(name).origin === "application" ? [] : (to ?? []),
   );
   return states.filter((state) => state !== removedState && [...mappedStates, ...earlierStates].includes(state));
@@ -105,7 +106,7 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
   const defaultState = rules.steps[importStepName]?.to ?? "";
   const words = [...new Set([defaultState, ...listMappedStates(definition.mapping)])];
   const states = [...new Set(words.map((word) => stateOfWord(rules, word)))];
-  const ownSteps = Object.entries(rules.steps).flatMap(([name, step]) =>
+  const ownSteps = ordinaryStepsOf(rules).flatMap(([name, step]) =>
     parseStepName(name).origin === "feed" ? [] : step,
   );
   const kinds = listMappedKinds(rules, definition.mapping);
