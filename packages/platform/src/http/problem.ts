@@ -108,7 +108,7 @@ export function toRefusal(error: unknown): { readonly code: ErrorCode; readonly 
 
 function fromAttestryError(error: AttestryError): Problem {
   const isHidden = internalCodes.has(error.code) || error.code.startsWith("FATAL_");
-  const { retryAfter, answer: requiredStatus, reason, fault, names, numbers, day } = error.data;
+  const { retryAfter, answer: requiredStatus, reason, fault, names, numbers, day, details } = error.data;
   const status = typeof requiredStatus === "number" ? requiredStatus : undefined; // where a protocol requires a specific status
   const publicReason = typeof reason === "string" ? reason : undefined; // the part of the message that is public
   const problem = createProblem(error.code, isHidden ? publicReason : error.message, status);
@@ -124,6 +124,7 @@ function fromAttestryError(error: AttestryError): Problem {
         ...(Array.isArray(names) && { names }),
         ...(Array.isArray(numbers) && { numbers }),
         ...(typeof day === "string" && { day }),
+        ...(details !== undefined && { details }),
       },
     };
   return typeof retryAfter === "number" ? { ...problem, retryAfter } : problem;

@@ -20,7 +20,7 @@ export function correctionError(
   message: string,
   details: Readonly<Record<string, string | number>> = {},
 ): AttestryError {
-  return new AttestryError("MALFORMED_REQUEST", message, { data: { fault, ...details } });
+  return new AttestryError("MALFORMED_REQUEST", message, { data: { fault, details } });
 }
 
 export function laterEntryError(application: number, name: string): AttestryError {
