@@ -1,7 +1,7 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
 
 import type { ApplicationWarning } from "@attestry/core/client";
-import { deceasedKind, isSealed } from "@attestry/core/internal/register";
+import { deceasedKind, isSealed, parseStepMeaning } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
@@ -56,13 +56,17 @@ const finders: Readonly<Record<WarningCode, WarningFinder>> = {
 
 const warningCodes = Object.keys(finders) as WarningCode[];
 
+/** The others are about a dealing or a report, and a correction is neither. */
+const correctionWarningCodes: readonly WarningCode[] = ["REPEATED", "RUNS_OUT"];
+
 /** @param codes the kinds of warning that the reader may be shown */
 export async function findApplicationWarnings(
   input: WarningInput,
   codes: readonly WarningCode[],
 ): Promise<ApplicationWarning[]> {
+  const applicableCodes = parseStepMeaning(input.step).origin === "correction" ? correctionWarningCodes : warningCodes;
   const warnings: ApplicationWarning[] = [];
-  for (const code of warningCodes) if (codes.includes(code)) warnings.push(...(await finders[code](input)));
+  for (const code of applicableCodes) if (codes.includes(code)) warnings.push(...(await finders[code](input)));
   return warnings;
 }
 
@@ -121,8 +125,11 @@ async function findRepetitionWarnings({ context, number, step }: WarningInput): 
 }
 
 /** A step's effect, without the salted hashes, which differ each time. */
-function changeKeyOf({ record, name, change }: Step): string {
-  return JSON.stringify([record, name, change], (key, value: unknown) => (key === "digest" ? undefined : value));
+function changeKeyOf(step: Step): string {
+  const { record, name, change } = step;
+  return JSON.stringify([record, name, change, parseStepMeaning(step).mistake], (key, value: unknown) =>
+    key === "digest" ? undefined : value,
+  );
 }
 
 /**
