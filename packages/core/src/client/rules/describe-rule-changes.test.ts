@@ -105,6 +105,18 @@ test("a feed's steps are one change, but a step cannot hide under such a name", 
   assert.deepEqual(others, []);
 });
 
+test("the new correction steps are one change, which shows each set of approvers", () => {
+  const file = JSON.parse(births);
+  const steps = Object.entries(file.steps).filter(([name]) => !name.startsWith("correct-mistake"));
+  const old = edit(births, { steps: Object.fromEntries(steps) });
+  const [corrections, ...others] = describeRuleChanges(old, births);
+  assert.deepEqual([corrections?.subject, others], [ruleWords.phrases.corrections, []]);
+  assert.match(corrections?.lines.slice(1).join("\n") ?? "", /^[^\n]*officer[^\n]*senior$/);
+
+  const [weakened] = describeRuleChanges(old, edit(births, { "steps.correct-mistake to closed.needs": ["clerk"] }));
+  assert.match(weakened?.lines.at(-1) ?? "", /: clerk$/);
+});
+
 test("proofs only reads as less for the public, and its end as more", () => {
   const next = edit(land, { visibility: withProofsOnly(parseRules(land)).visibility });
   assert.match(show(land, next), /^Other rules:.*From now on: a check of a file that they already have\n/s);

@@ -1,10 +1,11 @@
 /** A change of rules as officers and a ledger's members read it: old and new values, the weightiest first. */
 
 import { needsOfficers } from "../../register/amendment.ts";
+import { isCorrectionName } from "../../register/correction-steps.ts";
 import { beginsLedgerExposure } from "../../register/ledger-exposure.ts";
 import { setAsideGrantOf } from "../../register/proofs-only.ts";
 import type { RegisterParty } from "../../register/record-state.ts";
-import type { Need, Rules } from "../../register/register-rules.ts";
+import type { Need, Rules, StepRule } from "../../register/register-rules.ts";
 import { parseRules } from "../../register/rule-file.ts";
 import { parseStepName } from "../../register/step-meaning.ts";
 import { type Grants, hasSealing, isPublicRegister } from "../../register/visibility.ts";
@@ -44,15 +45,19 @@ export function describeRuleChanges(
   wording: RuleWording = { words: ruleWords, nameOf: (_, name) => name },
 ): RuleChange[] {
   const comparison = { ...wording, before: parseRules(beforeText), after: parseRules(afterText) };
+  const { phrases } = wording.words;
   const edits = listRuleEdits(beforeText, afterText);
   const feedEdits = edits.filter((edit) => isFeedEdit(comparison, edit));
+  const newCorrections = edits.filter(addsCorrectionStep);
+  const groupedEdits = [...feedEdits, ...newCorrections];
   const changes = [
     ...describeConsequences(comparison),
-    ...edits.flatMap((edit) => (feedEdits.includes(edit) ? [] : describeEdit(comparison, edit))),
-    ...describeFeed(comparison, feedEdits),
+    ...edits.flatMap((edit) => (groupedEdits.includes(edit) ? [] : describeEdit(comparison, edit))),
+    ...describeGroup(comparison, feedEdits, phrases.feed, [phrases.feedActs]),
+    ...describeCorrections(comparison, newCorrections),
   ];
   // An approval that an existing step loses must not drown among new steps.
-  const isLoss = ({ lines }: RuleChange): boolean => lines[0]?.startsWith(wording.words.phrases.lostNeeds) === true;
+  const isLoss = ({ lines }: RuleChange): boolean => lines[0]?.startsWith(phrases.lostNeeds) === true;
   const rankOf = (change: RuleChange): number =>
     2 * ruleConcerns.indexOf(change.concern) - Number(isLoss(change) || change.official?.how === "joins");
   return changes.sort((a, b) => rankOf(a) - rankOf(b));
@@ -186,16 +191,34 @@ function isFeedEdit({ before, after }: Comparison, { path: [member, name = ""] }
   return member === "steps" && isRoutineFeedStep(name) && versions.every((step) => step?.needs.join() === "keeper");
 }
 
-/** A feed has many steps that are nearly alike, so what they share is said once. */
-function describeFeed(comparison: Comparison, edits: readonly RuleEdit[]): RuleChange[] {
+function addsCorrectionStep({ path: [member, name = "", property], before }: RuleEdit): boolean {
+  return member === "steps" && isCorrectionName(name) && property === undefined && before === undefined;
+}
+
+/** A name alone does not make a step safe, so each different set of approvers is shown outside the details. */
+function describeCorrections(comparison: Comparison, edits: readonly RuleEdit[]): RuleChange[] {
   const { phrases } = comparison.words;
+  const approvers = edits.flatMap((edit) => {
+    const { needs, ground, checks } = edit.after as StepRule;
+    return describeEdit(comparison, { ...edit, after: { needs, ground, checks, change: [] } }).map(({ lines }) =>
+      lines.join(". "),
+    );
+  });
+  return describeGroup(comparison, edits, phrases.corrections, [phrases.correctionsAct, ...new Set(approvers)]);
+}
+
+/** A feed and corrections have many steps that are nearly alike, so what they share is said once. */
+function describeGroup(
+  comparison: Comparison,
+  edits: readonly RuleEdit[],
+  heading: string,
+  summary: readonly string[],
+): RuleChange[] {
   const steps = edits.flatMap((edit) => describeEdit(comparison, edit));
   const sharedLines = steps[0]?.lines.filter((line) => steps.every(({ lines }) => lines.includes(line)));
   if (sharedLines === undefined) return [];
   const details = steps.map(({ subject, lines }) => [subject, ...itemsOnlyIn(lines, sharedLines)].join(". "));
-  return [
-    { concern: "consent", subject: phrases.feed, lines: [phrases.feedActs], details: [...details, ...sharedLines] },
-  ];
+  return [{ concern: "consent", subject: heading, lines: summary, details: [...details, ...sharedLines] }];
 }
 
 /** The changes as indented lines of English text, under a heading for each concern. */

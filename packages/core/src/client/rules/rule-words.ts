@@ -29,6 +29,8 @@ type Phrase =
   | "counterStops"
   | "sealingEnds"
   | "setAside"
+  | "corrections"
+  | "correctionsAct"
   | "feed"
   | "feedActs"
   | "feedSteps";
@@ -91,6 +93,9 @@ export const ruleWords: RuleWords = {
     counterStops: "The recording desk will no longer record, correct or shield.",
     sealingEnds: "A seal will no longer hide any record.",
     setAside: "Set aside, and not shown until the officers approve that:",
+    corrections: "Correcting the agency’s own mistakes",
+    correctionsAct:
+      "A registrar can ask to correct or cancel any entry, which can change or end somebody’s rights. The history keeps the original entry. Two different officials must approve.",
     feed: "Feed from the agency’s own system",
     feedActs: "The system alone enters and changes records with these change types. No owner or officer signs them.",
     feedSteps: "the feed’s change types",

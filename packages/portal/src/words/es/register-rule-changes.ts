@@ -41,6 +41,9 @@ export const ruleWords: RuleWords = {
     counterStops: "La ventanilla ya no podrá inscribir, corregir ni proteger nombres.",
     sealingEnds: "Ya no se ocultará ninguna inscripción reservada.",
     setAside: "Apartado, y no se muestra hasta que los funcionarios lo aprueben:",
+    corrections: "Corrección de errores de la agencia",
+    correctionsAct:
+      "Un registrador puede pedir que se corrija o anule cualquier anotación, lo que puede cambiar o extinguir derechos de alguien. El historial conserva la anotación original. Deben aprobarlo dos funcionarios distintos.",
     feed: "Datos del sistema propio de la agencia",
     feedActs:
       "Con estos trámites, el sistema crea y cambia inscripciones por sí solo. No los firma ningún titular ni funcionario.",
