@@ -10,6 +10,7 @@ import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { type ApplyOptions, runApply } from "../register/apply.ts";
 import { addAppoint } from "../register/appoint.ts";
 import { type ApproveCommandOptions, approveApplication } from "../register/approve.ts";
+import { addCorrect } from "../register/correct-command.ts";
 import { addDataCommands } from "../register/data-commands.ts";
 import { addDayBook } from "../register/day-book.ts";
 import { addDocuments, parseApplicationNumber } from "../register/documents-commands.ts";
@@ -82,6 +83,7 @@ export function configure(command: Command): void {
   addShow(command);
   addOwnRecordsCommands(command);
   addApplications(command);
+  addCorrect(command);
   addIdentify(command);
   addDocuments(command);
   addRefuse(command);

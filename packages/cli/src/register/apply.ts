@@ -2,7 +2,7 @@
 
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
-import { findEndingNotes, impliedEntryOf, removedValue } from "@attestry/core/internal/register";
+import { findEndingNotes, impliedEntryOf, ordinaryStepsOf, removedValue } from "@attestry/core/internal/register";
 import {
   describeRequestedEffect,
   describeStep,
@@ -136,7 +136,9 @@ export async function prepareApplication(
   if (rule === undefined)
     throw new AttestryError(
       "USAGE",
-      `The register has no change type "${name}". It has ${Object.keys(rules.steps).join(", ")}.`,
+      `The register has no change type "${name}". It has ${ordinaryStepsOf(rules)
+        .map(([step]) => step)
+        .join(", ")}.`,
     );
   const storedRecord = await findRecord(client, register, number);
   const record =

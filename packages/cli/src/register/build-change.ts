@@ -146,7 +146,7 @@ function withOnlyHolder(options: ChangeOptions, { change, replaces }: StepRule, 
   return isMove && holder !== undefined && secondHolder === undefined ? { from: holder.party, ...options } : options;
 }
 
-function readPair(option: string, form: string, text: string): readonly [string, string] {
+export function readPair(option: string, form: string, text: string): readonly [string, string] {
   const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
   if (name !== undefined && value !== undefined) return [name, value];
   throw new AttestryError("USAGE", `${option} takes ${form}, not "${text}".`);

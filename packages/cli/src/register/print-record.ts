@@ -6,10 +6,11 @@ import type {
   RecordStanding,
   RegisterEntry,
   RegisterRecord,
+  RegisterStep,
   StepChange,
 } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
-import { describeVoid, findVoidingOrder } from "@attestry/core/internal/register";
+import { describeVoid, findVoidingOrder, isCanceledRecord, listCorrections } from "@attestry/core/internal/register";
 import { describeStanding } from "@attestry/core/internal/report";
 import { standingOfVersion } from "@attestry/core/internal/standing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
@@ -27,7 +28,8 @@ export function printRecord(
   standing?: RecordStanding,
 ): void {
   const { register, number, version, state, holders, entries, parcels, fields, links = [], steps, decidedBy } = record;
-  const shownState = record.isUnderReview ? "under review" : state;
+  const recordedState = isCanceledRecord(steps) ? "recorded in error" : state;
+  const shownState = record.isUnderReview ? "under review" : recordedState;
   output.line(
     output.style("bold", sanitize(`${register} ${number}`)) + sanitize(`: ${shownState}, version ${version}`),
   );
@@ -73,6 +75,7 @@ export function printRecord(
     output.line(
       `  version ${String(stepVersion).padEnd(3)} ${sanitize(name)}, application ${application}, ${formatZonedTime(registeredAt)}, entry ${entryIndex} of the log`,
     );
+    for (const note of describeCorrections(steps, application)) output.line(`              ${note}`);
     for (const change of changes.filter((candidate) => isNotableChange(candidate, stepVersion, record)))
       output.line(`              ${sanitize(formatStepChange(change))}`);
     if (representation !== undefined) {
@@ -92,6 +95,16 @@ export function printRecord(
       `  pending     ${sanitize(`${name}, application ${application} of ${formatZonedTime(lodgedAt)}. ${message}`)}`,
     );
   output.line(`  Decided by ${sanitize(decidedBy)}.`);
+}
+
+/** Which entry this one corrects, and which later ones have corrected or canceled it. */
+function describeCorrections(steps: readonly RegisterStep[], entry: number): string[] {
+  const { corrects, canceledBy } = steps.find(({ application }) => application === entry) ?? {};
+  return [
+    ...(corrects ? [`${corrects.isCanceled ? "cancels" : "corrects"} application ${corrects.application}`] : []),
+    ...listCorrections(steps, entry).map((application) => `corrected by application ${application}`),
+    ...(canceledBy === undefined ? [] : [`canceled by application ${canceledBy}`]),
+  ];
 }
 
 /** `instrumentsChanged` concerns only its extracts. */

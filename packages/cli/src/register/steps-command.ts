@@ -1,6 +1,6 @@
 /** `attestry register steps`: shows what each step of a register may change, and who must approve it. */
 import { AttestryError } from "@attestry/core";
-import { opensOriginal, sealsOriginal } from "@attestry/core/internal/register";
+import { opensOriginal, ordinaryStepsOf, sealsOriginal } from "@attestry/core/internal/register";
 import { parseRules, type Rules, type StepRule } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -22,12 +22,13 @@ export function addSteps(command: Command): void {
   });
 }
 
-function showSteps({ steps }: Rules, name: string | undefined, output: Output): ExitCode {
-  const selectedSteps = Object.entries(steps).filter(([stepName]) => name === undefined || stepName === name);
+function showSteps(rules: Rules, name: string | undefined, output: Output): ExitCode {
+  const steps = ordinaryStepsOf(rules);
+  const selectedSteps = steps.filter(([stepName]) => name === undefined || stepName === name);
   if (selectedSteps.length === 0)
     throw new AttestryError(
       "USAGE",
-      `The register has no change type "${name}". It has ${Object.keys(steps).join(", ")}.`,
+      `The register has no change type "${name}". It has ${steps.map(([step]) => step).join(", ")}.`,
     );
   output.printJson({ steps: selectedSteps.map(([step, rule]) => ({ step, ...rule })) });
   for (const [step, rule] of selectedSteps) {

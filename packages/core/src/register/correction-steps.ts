@@ -34,6 +34,25 @@ export function isRecordedInError({
   return ended !== undefined && isCorrectionName(ended.name) && ended.isPartly !== true;
 }
 
+/** A step of a record's history, as the API describes it. */
+interface DescribedStep {
+  readonly name: string;
+  readonly application: number;
+  readonly corrects?: Mistake;
+  readonly canceledBy?: number;
+}
+
+/** The applications that gave an entry other values or documents, and still stand. */
+export function listCorrections(steps: readonly DescribedStep[], entry: number): number[] {
+  return steps.flatMap(({ application, corrects, canceledBy }) =>
+    corrects?.application === entry && !corrects.isCanceled && canceledBy === undefined ? application : [],
+  );
+}
+
+export function isCanceledRecord(steps: readonly DescribedStep[]): boolean {
+  return steps.some(({ name, canceledBy }) => cancelsRecord(name) && canceledBy === undefined);
+}
+
 /**
  * A rule has one resulting state, so each state has its own step.
  * @param isByName whether somebody who has no key, and so cannot consent, loses or gains by the correction

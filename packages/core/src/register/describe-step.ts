@@ -9,6 +9,7 @@ import { decimalPlacesOf } from "./money.ts";
 import { hashOfValue, isNameField, nameFieldOf } from "./party-names.ts";
 import type { Hash, Holding, Parcel, RegisterParty } from "./record-state.ts";
 import { type Change, type ChangeOf, changeHash, type Step } from "./register-step.ts";
+import { parseStepMeaning } from "./step-meaning.ts";
 
 export interface StepDescription {
   /** "transfer of land 4711" */
@@ -70,8 +71,12 @@ export function describeStep(step: Step, values: readonly SaltedValue[] = []): S
   const { number, time, ...restOfArrival } = at;
   assertAllShown({ ...rest, ...restOfArrival });
   const signed = readSignedValues(change, values);
+  const { mistake, documents } = parseStepMeaning({ name, instruments });
   const details = [
-    ...instruments.map((hash) => `document: SHA-256 ${hash}`),
+    ...(mistake
+      ? [`${mistake.isCanceled ? "cancels" : "corrects"}: the entry of application ${mistake.application}`]
+      : []),
+    ...(mistake ? documents : instruments).map((hash) => `document: SHA-256 ${hash}`),
     `applicant: ${describeParty(applicant, signed.nameOf(applicant))}`,
     `builds on: ${version === 0 ? "no earlier version" : `version ${version}`} of the record`,
     `rules: ${rules}`,

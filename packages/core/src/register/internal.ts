@@ -9,8 +9,10 @@ export {
   correctionReasonField,
   correctionStepName,
   encodeMistake,
+  isCanceledRecord,
   isCorrectionName,
   isRecordedInError,
+  listCorrections,
   type Mistake,
   ordinaryStepsOf,
 } from "./correction-steps.ts";

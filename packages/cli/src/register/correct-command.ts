@@ -1,0 +1,90 @@
+/** `attestry register correct`: files the correction or cancellation of an entry that the agency made by mistake. */
+
+import { AttestryError, encodeHex, sha256, tidyText } from "@attestry/core";
+import type { RegisterRecord } from "@attestry/core/client";
+import { type Command, Option } from "commander";
+import { type ExitCode, setAction } from "../command.ts";
+import { addExamplesHelp } from "../help.ts";
+import { checkText } from "../settings/cli-settings.ts";
+import type { Output } from "../terminal/output.ts";
+import { readPair } from "./build-change.ts";
+import { describeApplication } from "./describe-application.ts";
+import { parseApplicationNumber, readDocuments, storeDocuments } from "./documents-commands.ts";
+import { printApplication } from "./print-application.ts";
+import { addRecordCommand, createRoleClient, type RegisterOptions } from "./register-client.ts";
+
+interface CorrectOptions extends RegisterOptions {
+  readonly reason: string;
+  readonly cancel?: boolean;
+  readonly set?: readonly string[];
+  readonly name?: readonly string[];
+  readonly instrument?: readonly string[];
+}
+
+export function addCorrect(parent: Command): void {
+  const command = addRecordCommand(parent, "correct");
+  command.argument("<application>", "the entry that was wrong, by the application number that show prints");
+  command.description(
+    "Corrects or cancels an entry that the agency made by mistake. A registrar files the correction, and two officials approve it.",
+  );
+  command.requiredOption("--reason <text>", "what went wrong; it stays in the record's history");
+  command.addOption(
+    new Option("--cancel", "the entry should not have been made; for the first entry, cancels the record").conflicts([
+      "set",
+      "name",
+      "instrument",
+    ]),
+  );
+  command.option("--set <field=value...>", "a field's right value; an empty value removes the field");
+  command.option("--name <old=new...>", "the right spelling of the name of somebody on the record");
+  command.option("--instrument <file...>", "the right documents, which replace all of the entry's");
+  addExamplesHelp(command, {
+    "attestry register correct land 4711 17 --name 'Ana Vraga=Ana Varga' --reason 'mistyped from the deed'":
+      "corrects an owner's name",
+    "attestry register correct births 2026-14 52 --cancel --reason 'granted to the wrong person'": "cancels entry 52",
+  });
+  setAction<CorrectOptions>(command, ({ output }, options, register, number, application) =>
+    fileCorrection([register as string, number as string, parseApplicationNumber(application)], options, output),
+  );
+}
+
+async function fileCorrection(
+  [register, number, application]: readonly [string, string, number],
+  options: CorrectOptions,
+  output: Output,
+): Promise<ExitCode> {
+  const { reason, cancel, set = [], name = [], instrument = [] } = options;
+  checkText("--reason", reason);
+  const files = readDocuments(instrument);
+  const client = createRoleClient(options);
+
+  const record = await client.record(register, number);
+  const rightValues = {
+    fields: Object.fromEntries(set.map((text) => readPair("--set", "FIELD=VALUE", text))),
+    names: Object.fromEntries(name.map((text) => readNewName(record, text))),
+    documents: files.map(({ content }) => encodeHex(sha256(content))),
+  };
+  const filed = await client.correctMistake(register, number, {
+    application,
+    reason,
+    ...(cancel ? { cancel } : rightValues),
+  });
+
+  // Printed first, so that the user has the application's number if an upload fails.
+  const { description } = await describeApplication(client, register, filed.application);
+  const exitCode = printApplication(filed, output, description);
+  if (filed.state !== "refused") await storeDocuments(client, register, filed.application, files);
+  return exitCode;
+}
+
+/** @throws USAGE unless exactly one party has the old name */
+function readNewName({ number, holders, entries }: RegisterRecord, text: string): [party: string, name: string] {
+  const [oldName, newName] = readPair("--name", "OLD=NEW", text);
+  const matches = [...holders, ...entries].filter(({ name, party }) => [name, party].includes(tidyText(oldName)));
+  const [party, otherParty] = new Set(matches.map((match) => match.party));
+  if (party !== undefined && otherParty === undefined) return [party, newName];
+
+  const problem = party === undefined ? `nobody on ${number} is` : `several people on ${number} are`;
+  const message = `--name: ${problem} called "${oldName}". Give the name or the party's id as attestry register show --json has it.`;
+  throw new AttestryError("USAGE", message);
+}
