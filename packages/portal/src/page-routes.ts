@@ -26,6 +26,7 @@ const staffWords = {
   es: () => import("./words/es/staff.ts"),
 };
 const recordPath = /^\/registers\/(?<register>[^/]+)\/records\/(?<number>[^/]+)$/;
+const correctionPath = /^\/registers\/(?<register>[^/]+)\/records\/(?<number>[^/]+)\/correct$/;
 const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<number>[1-9]\d{0,15})$/;
 const copyPath = /^\/registers\/(?<register>[^/]+)\/copies\/(?<number>[^/]+)$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
@@ -98,6 +99,10 @@ const innerPages: readonly PageEntry[] = [
     () => import("./pages/registers/apply/index.tsx"),
     applicationWords,
   ),
+  definePage("registers", correctionPath, () => import("./pages/registers/correct/index.tsx"), {
+    en: () => import("./words/en/register-correction.ts"),
+    es: () => import("./words/es/register-correction.ts"),
+  }),
   definePage(
     "registers",
     /^\/registers\/(?<register>[^/]+)\/counter$/,

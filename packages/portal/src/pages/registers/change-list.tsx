@@ -3,7 +3,14 @@
 import type { StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { assertAllShown } from "@attestry/core/internal/signing";
-import { type Change, type Holding, isNameField, type RecordState } from "@attestry/core/register";
+import {
+  type Change,
+  type Holding,
+  isNameField,
+  nameFieldOf,
+  partiesOf,
+  type RecordState,
+} from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./display-context.ts";
@@ -16,6 +23,8 @@ export interface ChangeListProps extends DisplayContext {
   readonly changes: readonly Change[];
   /** The record before the step; undefined when the step opens the record. */
   readonly recordBefore: RecordState | undefined;
+  /** Knows the names and values of `recordBefore`. If given, they are shown beside the new ones. */
+  readonly formerPeople?: DisplayContext["people"] | undefined;
   /** Whether the step gives a holder a passkey, so that a moved share stays with the same person. */
   readonly replacesKey?: boolean | undefined;
   /** The step's changes in the record's history, once it is registered. The entries that it ended are only there. */
@@ -46,7 +55,15 @@ interface ChangeLineProps extends Omit<ChangeListProps, "changes" | "history"> {
   readonly historyChange: StepChange | undefined;
 }
 
-function ChangeLine({ terms, people, recordBefore, replacesKey, change, historyChange }: ChangeLineProps): VNode {
+function ChangeLine({
+  terms,
+  people,
+  recordBefore,
+  formerPeople,
+  replacesKey,
+  change,
+  historyChange,
+}: ChangeLineProps): VNode {
   const { language } = useShell();
   const labels = terms.change;
   const displayContext = { terms, people };
@@ -91,8 +108,15 @@ function ChangeLine({ terms, people, recordBefore, replacesKey, change, historyC
       {isNameField(name) ? labels.name : formatTerm(terms.fields, name)}:{" "}
       <strong>{formatFieldValue(terms, people.valueOf(digest)) ?? labels.hidden}</strong>
       {markUnchecked(digest)}
+      {formatFormerValue(name)}
     </div>
   );
+  const formatFormerValue = (field: string): string => {
+    const party = recordBefore && [...partiesOf(recordBefore)].find((candidate) => nameFieldOf(candidate) === field);
+    const digest = recordBefore?.fields.find(({ name }) => name === field)?.digest;
+    const value = party === undefined ? formerPeople?.valueOf(digest) : formerPeople?.nameOf(party);
+    return value === undefined ? "" : `, ${labels.insteadOf} ${formatFieldValue(terms, value)}`;
+  };
   const markUnchecked = (digest = ""): string =>
     people.valueOf(digest) === undefined || people.checkedValues.has(digest) ? "" : ` (${labels.unchecked})`;
   switch (change.verb) {

@@ -23,6 +23,21 @@ export function describeStepChanges(
     .map((change) => describeChange(words, change, language));
 }
 
+/** "Cancels the entry “Transfer” (application 17)" */
+export function describeMistake(
+  { terms }: HistoryWords,
+  { application, isCanceled }: NonNullable<RegisterStep["corrects"]>,
+  steps: readonly RegisterStep[],
+): string {
+  const { correction } = terms;
+  const name = steps.find((step) => step.application === application)?.name;
+  const entry =
+    name === undefined
+      ? correction.unknownEntry(application)
+      : correction.entry(formatTerm(terms.steps, name), application);
+  return `${isCanceled ? correction.cancels : correction.corrects} ${entry}.`;
+}
+
 /** More than a step decides whether the public gets an image, so only the record's own line says that it does. */
 function promisesImage({ verb, role, text }: StepChange): boolean {
   return verb === "set" && role === "copy" && (text === "whole" || text === "redacted");

@@ -1,5 +1,6 @@
 /** Who must do what next, for an application that waits. */
 import type { ApplicationNeed, ApplicationSummary } from "@attestry/core/client";
+import { isCorrectionName } from "@attestry/core/internal/register";
 import {
   findVacancies,
   isByName,
@@ -50,6 +51,8 @@ function describeNextAction(props: NextActionProps, language: string): string {
   if (ledgerWait !== undefined) return terms.next.members(ledgerWait.needed, ledgerWait.members.join(", "));
   if (reason === undefined) return terms.next.ledger;
   if (reason === "IMPOSSIBLE") return terms.waits.IMPOSSIBLE;
+  // Any other official will do, so the offices that are listed as missing would mislead.
+  if (reason === "SECOND_OFFICIAL" && isCorrectionName(name)) return terms.waits.SECOND_OFFICIAL;
   const needs = rules?.steps[name]?.needs ?? [];
   if (reason === "STRANGER" && needs.length > 0)
     return terms.next.firstApproval(needs.map((need) => formatOffices(terms, need, language)).join("; "));

@@ -14,10 +14,18 @@ export interface RecordComparisonProps extends DisplayContext {
   readonly before: readonly RecordState[];
   /** The same records afterwards, or their successors. */
   readonly after: readonly RecordState[];
+  /** For the earlier side, if the step corrects a name. */
+  readonly formerPeople?: DisplayContext["people"] | undefined;
 }
 
-export function RecordComparison({ before, after, ...displayContext }: RecordComparisonProps): VNode | null {
-  const labels = displayContext.terms.change;
+export function RecordComparison({
+  before,
+  after,
+  terms,
+  people,
+  formerPeople = people,
+}: RecordComparisonProps): VNode | null {
+  const labels = terms.change;
   const isSuccession =
     before.length > 0 && after.some(({ number }) => !before.some((earlier) => earlier.number === number));
   const allStates = [...before, ...after];
@@ -37,7 +45,8 @@ export function RecordComparison({ before, after, ...displayContext }: RecordCom
       {states.map((state) => (
         <ComparedState
           key={state.number}
-          {...displayContext}
+          terms={terms}
+          people={states === before ? formerPeople : people}
           state={state}
           comparedWith={combineRecords(otherSide)}
           badge={badge}

@@ -37,6 +37,11 @@ export function applyHref(
   return registerPath(register, `apply${query.size === 0 ? "" : `?${query}`}`);
 }
 
+/** @param entry the application of the entry that was wrong; without it, the page asks which one */
+export function correctionHref(register: string, number: string, entry?: number): string {
+  return `${recordHref(register, number)}/correct${entry === undefined ? "" : `?entry=${entry}`}`;
+}
+
 export function applicationHref(register: string, application: number): string {
   return registerPath(register, `applications/${application}`);
 }

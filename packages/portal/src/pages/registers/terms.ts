@@ -1,7 +1,12 @@
 /** Words for the names in rule files. They come from each register's profile; a name that it lacks is shown as it is. */
 
 import type { AttestryError } from "@attestry/core";
+import type { RegisterRecord } from "@attestry/core/client";
 import {
+  canceledState,
+  correctionNameOf,
+  correctionReasonField,
+  isCanceledRecord,
   type LocalizedText,
   localize,
   type Profile,
@@ -21,6 +26,7 @@ export type Terms = typeof terms;
 /** The display text for a name from a rule file, such as "lift-stay". */
 export function formatTerm(labels: Readonly<Record<string, string>>, name: string): string {
   if (Object.hasOwn(labels, name)) return labels[name] as string;
+  if (name === correctionReasonField) return profileLabelOf(undefined, "fields", name, currentLanguage());
   if (["feed", "correction"].includes(parseStepName(name).origin))
     return profileLabelOf(undefined, "steps", name, currentLanguage());
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
@@ -123,7 +129,16 @@ export function formatFieldValue({ choices }: Terms, value: string | undefined):
 /** The state that a page names. Nobody knows whether a record under review holds, so its own state is not named. */
 export function formatRecordState(
   terms: Pick<Terms, "states" | "underReview">,
-  { state, isUnderReview }: { readonly state: string; readonly isUnderReview?: boolean | undefined },
+  {
+    state,
+    isUnderReview,
+    steps = [],
+  }: {
+    readonly state: string;
+    readonly isUnderReview?: boolean | undefined;
+    readonly steps?: RegisterRecord["steps"];
+  },
 ): string {
+  if (isCanceledRecord(steps)) return formatTerm({}, correctionNameOf(canceledState));
   return isUnderReview ? terms.underReview : formatTerm(terms.states, state);
 }

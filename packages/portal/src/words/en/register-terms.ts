@@ -49,6 +49,7 @@ export const terms = {
     name: "Name in the register",
     hidden: "not shown to you",
     hiddenText: "with a name or text that is not shown to you",
+    insteadOf: "instead of",
     unchecked: "according to the agency",
     joint: (group: number): string => `jointly, in group ${group}`,
     carriedOver: "Mortgages and other rights that carry over",
@@ -149,6 +150,19 @@ export const terms = {
   },
   fields: { parcels: "Parcels" } as Names,
   /** What a registered step changed. */
+  correction: {
+    action: "Correct a mistake",
+    corrects: "Corrects the entry",
+    cancels: "Cancels the entry",
+    entry: (step: string, application: number): string => `“${step}” (application ${application})`,
+    unknownEntry: (application: number): string => `of application ${application}`,
+    correctedBy: (application: number): string => `Corrected by application ${application}`,
+    canceledBy: (application: number): string => `Canceled by application ${application}`,
+    heading: "The agency corrects its own mistake",
+    cancelsRecord: "The whole record then counts as recorded in error.",
+    replacesDocuments: "The documents below replace those of that entry.",
+    keepsOriginal: "The record’s history keeps the original entry.",
+  },
   stepChange: {
     share: (share: string): string => (share === "1/1" ? "Full ownership" : `A share of ${share}`),
     from: (name: string): string => `from ${name}`,

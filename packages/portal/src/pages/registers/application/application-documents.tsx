@@ -18,7 +18,7 @@ import { useRemote } from "../../../use-remote.ts";
 import type { ApplicationWords } from "../display-context.ts";
 import { isRecognized } from "../recognition.ts";
 import { registers, sendDocuments } from "../register-client.ts";
-import type { ApplicationData } from "./load-application.ts";
+import { type ApplicationData, documentsOf } from "./load-application.ts";
 import { usePendingFiles } from "./pending-files.ts";
 
 type Words = ApplicationWords["documents"];
@@ -48,7 +48,8 @@ export function ApplicationDocuments({
   onAdded,
 }: ApplicationDocumentsProps): VNode | null {
   const { application: applicationNumber, state } = applicationData.application;
-  const { register, instruments } = applicationData.step;
+  const { register } = applicationData.step;
+  const instruments = documentsOf(applicationData.step);
   const { busy, error, run } = useAction();
   const [uploadCount, setUploadCount] = useState(0);
   const [isAdding, setAdding] = useState(false);
@@ -76,9 +77,10 @@ export function ApplicationDocuments({
       onRead(new File([(await registers.readDocument(register, applicationNumber, sha256)) as BlobPart], name)),
     );
   const isListed = state === "waiting" || state === "registered";
+  const canUpload = isListed && session !== undefined;
   useEffect(() => {
-    if (isListed && pendingFiles.length > 0) void uploadFiles(pendingFiles);
-  }, [isListed]);
+    if (canUpload && pendingFiles.length > 0) void uploadFiles(pendingFiles);
+  }, [canUpload]);
   const isClosed = !isListed && state !== "received";
   useEffect(() => {
     if (isClosed) setPendingFiles([]);

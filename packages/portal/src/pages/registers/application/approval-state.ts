@@ -1,6 +1,7 @@
 /** Whose approval an application awaits, and what that means for whoever looks at it. */
 
 import { recordStateOf } from "@attestry/core/client";
+import { isCorrectionName } from "@attestry/core/internal/register";
 import {
   commitStep,
   type Missing,
@@ -44,8 +45,11 @@ export function approvalStateOf(applicationData: ApplicationData, people: People
   };
   const isStillPending = isPending(application);
   const stepPreview = isStillPending ? previewStep(applicationData) : undefined;
-  const requiredApprovals = stepPreview?.decision === "possible" ? stepPreview.missing : [];
   const missingApprovals = isStillPending ? findMissingApprovals(applicationData) : (application.missing ?? []);
+  const neededByRule = stepPreview?.decision === "possible" ? stepPreview.missing : [];
+  const requiredApprovals = isCorrectionName(step.name)
+    ? listCorrectionApprovals(applicationData, neededByRule)
+    : neededByRule;
   // While only strangers have signed, the notary does not list the missing approvals.
   const awaitsFirstApproval = application.signedByApplicant && application.reason === "STRANGER";
   const effectiveApplication = awaitsFirstApproval
@@ -96,6 +100,18 @@ export function approvalStateOf(applicationData: ApplicationData, people: People
     needsViewerApproval: canViewerApprove(missingApprovals),
     viewerStatus,
   };
+}
+
+/** The applicant of a correction is the notary, which is no person. It may ask for a court that the rule does not name. */
+function listCorrectionApprovals(
+  { application: { reason, missing = [] }, step }: ApplicationData,
+  neededByRule: readonly Missing[],
+): Missing[] {
+  if (reason === "SECOND_OFFICIAL") return []; // the rule is satisfied, and a list of its offices would deny that
+
+  const isCourt = ({ as }: Missing): boolean => as === "order";
+  const court = neededByRule.some(isCourt) ? [] : missing.filter(isCourt);
+  return [...neededByRule.filter(({ party }) => party !== step.applicant), ...court];
 }
 
 /** The approvals that an undecided application lacks. If the notary names none, they are computed here. */

@@ -5,7 +5,13 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
-import { expungementKind, isOwnRequestKind, opensOriginal } from "@attestry/core/internal/register";
+import {
+  correctionReasonField,
+  expungementKind,
+  isCorrectionName,
+  isOwnRequestKind,
+  opensOriginal,
+} from "@attestry/core/internal/register";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -38,12 +44,13 @@ import { ApplicationDocuments } from "./application-documents.tsx";
 import { ApplicationProgress } from "./application-progress.tsx";
 import { approvalStateOf } from "./approval-state.ts";
 import { ApproveSection } from "./approve-section.tsx";
+import { CorrectionSummary } from "./correction-summary.tsx";
 import { DeclineForm } from "./decline-form.tsx";
 import { DocumentPreview } from "./document-preview.tsx";
 import { InformationRequests, RequestForm } from "./information-requests.tsx";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { sharedHrefOf, useEncryptedFragment, useLinkValues } from "./link-values.ts";
-import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
+import { type ApplicationData, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
 import { AffectedApplications, ChangedSinceNotice } from "./overlap-notices.tsx";
 import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
@@ -197,6 +204,12 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const isRequest = record?.entries.some(
     ({ id, kind }) => id.startsWith(`${application.application}.`) && isOwnRequestKind(rules, kind),
   );
+  const isCorrection = isCorrectionName(step.name);
+  // A correction's summary has its reason.
+  const changes = step.change.filter(
+    (change) => !(isCorrection && change.verb === "set" && change.field === correctionReasonField),
+  );
+  const formerPeople = isCorrection && isPending ? peopleBefore(applicationData) : undefined;
   const isImpossible = application.reason === "IMPOSSIBLE";
   // While the ledger takes a step, its record may already be the resulting one.
   const effect =
@@ -228,6 +241,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       >
         <NextAction {...displayContext} application={effectiveApplication} rules={rules} applicant={step.applicant} />
       </ApplicationProgress>
+      <CorrectionSummary words={words} applicationData={applicationData} people={people} />
       <ChangedSinceNotice words={words} applicationData={applicationData} />
       {application.state === "registered" && record && (
         <>
@@ -265,17 +279,19 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       <h2>{words.changes}</h2>
       <ChangeList
         {...displayContext}
-        changes={step.change}
+        changes={changes}
+        formerPeople={formerPeople}
         recordBefore={recordBefore}
         replacesKey={rule?.replaces}
         history={record?.steps.find((recordStep) => recordStep.application === application.application)?.changes}
       />
-      {step.change.length === 0 && <p>{rule?.to === undefined ? words.noChange : words.onlyState}</p>}
+      {changes.length === 0 && <p>{rule?.to === undefined ? words.noChange : words.onlyState}</p>}
       {isPending && <WordingNote words={words} step={step} people={people} />}
       {stepPreview?.decision === "possible" && (
         <RecordComparison
           {...displayContext}
           before={recordBefore === undefined ? [] : [recordBefore, ...mergedRecords.map(recordStateOf)]}
+          formerPeople={formerPeople}
           after={resultingRecordsOf(stepPreview)}
         />
       )}

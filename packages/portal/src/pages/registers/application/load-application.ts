@@ -1,4 +1,5 @@
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
+import { parseStepMeaning } from "@attestry/core/internal/register";
 import { judgeLedgerEffect, type LedgerEffect, stepOf } from "@attestry/core/internal/signing";
 import type { Rules, Step } from "@attestry/core/register";
 import { readOwnPasskeys } from "../../../passkeys.ts";
@@ -38,6 +39,12 @@ export async function loadApplication(register: string, number: number): Promise
   return { application, step, rules, record, mergedRecords, ledgerEffect };
 }
 
+/** The hashes of the files that a step names. A correction's first instrument is no file. */
+export function documentsOf(step: Step): readonly string[] {
+  const { mistake, documents } = parseStepMeaning(step);
+  return mistake === undefined ? step.instruments : documents;
+}
+
 /** @param linkValues values, such as names, that are in the fragment of the page's URL */
 export function peopleOf(
   { application, step, rules, record, mergedRecords }: ApplicationData,
@@ -52,4 +59,9 @@ export function peopleOf(
     values: [...linkValues, ...(application.values ?? [])],
     ownParties: readOwnPasskeys().map(({ party }) => party),
   });
+}
+
+/** The names and values as the record has them, without those that the step would set. */
+export function peopleBefore(applicationData: ApplicationData): People {
+  return peopleOf({ ...applicationData, step: { ...applicationData.step, change: [] } });
 }

@@ -1,9 +1,10 @@
 /** Explains to an approver why some parties' names are not shown. */
+import { isCorrectionName } from "@attestry/core/internal/register";
 import { partiesIn, type RegisterParty } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { ApplicationWords } from "../display-context.ts";
 import type { People } from "../people.ts";
-import type { ApplicationData } from "./load-application.ts";
+import { type ApplicationData, documentsOf } from "./load-application.ts";
 
 export interface UnnamedNoticeProps {
   readonly words: ApplicationWords["unnamed"];
@@ -29,7 +30,7 @@ export function findVisibilityBlocker(
   const lacksValue = step.change.some(
     (change) => "digest" in change && change.digest && people.valueOf(change.digest) === undefined,
   );
-  if (isStranger) return unnamedParties.length > 0 || lacksValue || step.instruments.length > 0 ? "pass" : undefined;
+  if (isStranger) return unnamedParties.length > 0 || lacksValue || documentsOf(step).length > 0 ? "pass" : undefined;
   // Somebody whom the step brings into the record may have no name at all.
   const lacksName = [...(record?.holders ?? []), ...(record?.entries ?? [])].some(({ party = "" }) =>
     unnamedParties.includes(party),
@@ -51,6 +52,8 @@ export function UnnamedNotice({ words, applicationData, people }: UnnamedNoticeP
   // The rules may hide a birth's values from somebody who gets them all from its declaration.
   const lacksValue =
     record === undefined || record.fields.length === 0 || record.fields.some(({ value }) => value === undefined);
+  // A correction has no applicant whom the approver could ask.
+  if (nameAccess === "all" && isCorrectionName(step.name)) return null;
   if (nameAccess === "none" ? !lacksValue : !lacksName) return null;
   return <p class="unnamed">{words[nameAccess ?? "stranger"]}</p>;
 }

@@ -7,7 +7,7 @@ import type { VNode } from "preact";
 import { timeZone } from "../../../office.ts";
 import { Button } from "../../../parts/button.tsx";
 import { Checkbox } from "../../../parts/checkbox.tsx";
-import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { ChoiceField, TextField, type TextFieldProps } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../record-state.tsx";
 import { formatTerm, localizeText } from "../terms.ts";
@@ -54,7 +54,6 @@ export function ParticularsPart(props: FormPartProps): VNode {
   );
 }
 
-/** The input for one field, chosen by the field's type in the rule file. */
 function ParticularField({
   words,
   form,
@@ -73,52 +72,74 @@ function ParticularField({
   const problem =
     value.trim() === "" ? "empty" : rule && findFieldProblem(rule, value.trim(), Date.now() / 1000, timeZone);
   const error = problem && errors.has(`field ${field}`) ? apply.fieldErrors[problem] : undefined;
-  const commonProps = { id: `set-${field}`, label: formatTerm(terms.fields, field), value };
   const setValue = (input: string): void => updateDraft({ fieldValues: { ...draft.fieldValues, [field]: input } });
   const isRequired = existingField === undefined && rule !== undefined && rule.required.length > 0;
   const term = terms.profile?.fields[field];
   const valueNote =
     existingField?.value === undefined ? isRequired && apply.requiredNote : apply.currentValue(existingField.value);
   const hint = [localizeText(term?.hint), privacyNote, valueNote].filter(Boolean).join(" ");
-  if (rule?.type !== "choice") {
-    const isDay = rule === undefined ? field.startsWith("date") : rule.type === "date";
-    const isRemoved = value === removedValue;
-    const hasValue = existingField !== undefined && existingField.value !== removedValue;
-    const isLastDay = rules.kind === "court" && field === rules.expires;
-    const isServiceDay =
-      rules.kind === "court" && field === servedOnField && !form.rule.change.includes(`add ${serviceKind}`);
-    const isOptional = isLastDay || isServiceDay || removableFields.includes(field);
-    // A step that seals the original removes whatever is left empty.
-    const isRemovable = hasValue && isOptional && !rule?.required.length && !sealsOriginal(form.rule);
-    return (
-      <>
-        <TextField
-          {...commonProps}
-          value={isDay && isRemoved ? "" : value}
-          hint={hint}
-          error={error}
-          isDate={isDay}
-          isMultiline={term?.long === true}
-          onInput={setValue}
-        />
-        {isRemovable && (
-          <Checkbox isChecked={isRemoved} onChange={(isOn) => setValue(isOn ? removedValue : "")}>
-            {isLastDay ? apply.makePermanent : apply.removeValue(commonProps.label)}
-          </Checkbox>
-        )}
-      </>
-    );
-  }
-  const options = rule.of.map(
-    (choice) => [choice, localizeText(term?.choices[choice]) ?? formatTerm({}, choice)] as const,
-  );
+  const isRemoved = value === removedValue;
+  const hasValue = existingField !== undefined && existingField.value !== removedValue;
+  const isLastDay = rules.kind === "court" && field === rules.expires;
+  const isServiceDay =
+    rules.kind === "court" && field === servedOnField && !form.rule.change.includes(`add ${serviceKind}`);
+  const isOptional = rule?.type !== "choice" && (isLastDay || isServiceDay || removableFields.includes(field));
+  // A step that seals the original removes whatever is left empty.
+  const isRemovable = hasValue && isOptional && !rule?.required.length && !sealsOriginal(form.rule);
   return (
-    <ChoiceField
+    <>
+      <FieldInput
+        words={words}
+        rules={rules}
+        field={field}
+        value={value}
+        hint={hint}
+        error={error}
+        onInput={setValue}
+      />
+      {isRemovable && (
+        <Checkbox isChecked={isRemoved} onChange={(isOn) => setValue(isOn ? removedValue : "")}>
+          {isLastDay ? apply.makePermanent : apply.removeValue(formatTerm(terms.fields, field))}
+        </Checkbox>
+      )}
+    </>
+  );
+}
+
+interface FieldInputProps extends Pick<TextFieldProps, "value" | "hint" | "error" | "onInput"> {
+  readonly words: Pick<FormPartProps["words"], "apply" | "terms">;
+  readonly rules: FormPartProps["rules"];
+  readonly field: string;
+}
+
+/** The input for one field, chosen by the field's type in the rule file. */
+export function FieldInput({
+  words: { apply, terms },
+  rules,
+  field,
+  value,
+  onInput,
+  ...texts
+}: FieldInputProps): VNode {
+  const rule = rules.fields[field];
+  const term = terms.profile?.fields[field];
+  const commonProps = { ...texts, id: `set-${field}`, label: formatTerm(terms.fields, field), value };
+
+  if (rule?.type === "choice") {
+    const options = rule.of.map(
+      (choice) => [choice, localizeText(term?.choices[choice]) ?? formatTerm({}, choice)] as const,
+    );
+    return <ChoiceField {...commonProps} options={[["", apply.choosePlaceholder], ...options]} onChange={onInput} />;
+  }
+
+  const isDay = rule === undefined ? field.startsWith("date") : rule.type === "date";
+  return (
+    <TextField
       {...commonProps}
-      hint={hint}
-      error={error}
-      options={[["", apply.choosePlaceholder], ...options]}
-      onChange={setValue}
+      value={isDay && value === removedValue ? "" : value}
+      isDate={isDay}
+      isMultiline={term?.long === true}
+      onInput={onInput}
     />
   );
 }

@@ -187,7 +187,7 @@ function readEntry({ form, draft, rules, record, applicant, change, errors, addE
  * The end of the entered day in the agency's time zone. Without one, pages use the reader's zone and documents UTC, so
  * the earlier end makes both show the same day.
  */
-function toExpiryTime(day: string): number {
+export function toExpiryTime(day: string): number {
   return Math.min(endOfDay(day, timeZone), endOfDay(day, timeZone ?? "UTC"));
 }
 

@@ -167,7 +167,12 @@ function allowedTargetsOf(rule: StepRule, verb: string): string[] {
  * The fields that the form asks for, in the profile's order. Unless the profile lists them for the step, one that may set
  * any field also gets those that the record has, and those that the rule file names anywhere.
  */
-function particularsOf(step: string, rules: Rules, record: RegisterRecord | undefined, profile?: Profile): string[] {
+export function particularsOf(
+  step: string,
+  rules: Rules,
+  record: RegisterRecord | undefined,
+  profile?: Profile,
+): string[] {
   const rule = rules.steps[step] as StepRule;
   const profileFields = listProfileFields(rules, profile, step);
   if (profile?.steps[step]?.fields !== undefined) return profileFields;

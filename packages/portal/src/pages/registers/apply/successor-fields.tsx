@@ -37,7 +37,14 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
         value={successor.number}
         onInput={(number) => onChange({ number })}
       />
-      <ParcelFields {...props} showsErrors={showsErrors} />
+      <ParcelFields
+        words={words}
+        id={`part-${position}`}
+        heading={succession.successorHeading(position + 1)}
+        parcels={successor.parcels}
+        showsErrors={showsErrors}
+        onChange={onChange}
+      />
       <TextField
         id={`part-${position}-place`}
         label={formatTerm(terms.fields, "place")}
@@ -93,30 +100,35 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
   );
 }
 
-function ParcelFields({
-  words,
-  position,
-  successor,
-  onChange,
-  showsErrors,
-}: SuccessorFieldsProps & { readonly showsErrors: boolean }): VNode {
+interface ParcelFieldsProps {
+  readonly words: Pick<SuccessorFieldsProps["words"], "apply">;
+  /** The beginning of the inputs' ids. */
+  readonly id: string;
+  /** Tells a screen reader whose parcels these are. */
+  readonly heading: string;
+  readonly parcels: readonly ParcelInput[];
+  readonly showsErrors: boolean;
+  onChange(patch: { readonly parcels: readonly ParcelInput[] }): void;
+}
+
+export function ParcelFields({ words, id, heading, parcels, showsErrors, onChange }: ParcelFieldsProps): VNode {
   const { apply } = words;
   const { succession } = apply;
   const updateParcel = (row: number, patch: Partial<ParcelInput>): void =>
-    onChange({ parcels: successor.parcels.map((parcel, index) => (index === row ? { ...parcel, ...patch } : parcel)) });
+    onChange({ parcels: parcels.map((parcel, index) => (index === row ? { ...parcel, ...patch } : parcel)) });
   return (
     <>
-      {successor.parcels.map(({ number, area }, row) => (
+      {parcels.map(({ number, area }, row) => (
         <div key={`parcel-${row}`} class="parcel-fields">
           <TextField
-            id={`part-${position}-parcel-${row}`}
+            id={`${id}-parcel-${row}`}
             label={succession.parcel}
             hint={succession.parcelHint}
             value={number}
             onInput={(input) => updateParcel(row, { number: input })}
           />
           <TextField
-            id={`part-${position}-area-${row}`}
+            id={`${id}-area-${row}`}
             label={succession.area}
             hint=""
             error={showsErrors && readArea(area) === undefined ? succession.areaInvalid : undefined}
@@ -126,11 +138,8 @@ function ParcelFields({
         </div>
       ))}
       <p>
-        <Button
-          variant="unstyled"
-          onClick={() => onChange({ parcels: [...successor.parcels, { number: "", area: "" }] })}
-        >
-          {succession.anotherParcel} <span class="usa-sr-only">{succession.successorHeading(position + 1)}</span>
+        <Button variant="unstyled" onClick={() => onChange({ parcels: [...parcels, { number: "", area: "" }] })}>
+          {succession.anotherParcel} <span class="usa-sr-only">{heading}</span>
         </Button>
       </p>
     </>

@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { counterFields, hasCounter, isTypedField, listProfileFields } from "@attestry/core/internal/register";
+import {
+  counterFields,
+  hasCounter,
+  isTypedField,
+  listProfileFields,
+  ordinaryStepsOf,
+} from "@attestry/core/internal/register";
 import { parseRules, shippedRules } from "@attestry/core/register";
 import { addChoice, addField, checkDesign, createDesign, type Design, isCounterField, setRequired } from "./design.ts";
 
@@ -41,7 +47,7 @@ for (const name of readdirSync(folder))
     const added = addField(design, "Legal description", true);
     const { rules, profile } = checkDesign(design, [rulesOf(name)]);
     const fieldsOf = (steps: string[]): string[] => steps.flatMap((step) => listProfileFields(rules, profile, step));
-    const steps = Object.keys(rules.steps).filter((step) => step !== "take-over");
+    const steps = ordinaryStepsOf(rules).flatMap(([step]) => (step === "take-over" ? [] : step));
     const entered = fieldsOf(steps).filter((field) => !hasCounter(profile) || !counterFields.includes(field));
     const corrected = fieldsOf(steps.filter((step) => /^(correct|amend)/.test(step)));
     assert.ok(entered.includes(added));

@@ -5,6 +5,7 @@ import {
   counterFields,
   hasCounter,
   humanizeName,
+  isCorrectionName,
   listKinds,
   listProfileFields,
   type Profile,
@@ -146,8 +147,8 @@ export function addField({ rules, profile }: Design, label: string, isProposed =
     const stepFields = profile.steps[step]?.fields;
     const count = stepFields?.length ?? change.filter((allowed) => allowed.startsWith("set ")).length;
     const isUntyped = hasCounter(profile) && ["reject", "shield"].includes(step);
-    if (!isUntyped && (from.includes("none") || step.startsWith("correct") || count > 1))
-      askFor({ rules, profile }, step, field);
+    if (isUntyped || isCorrectionName(step)) continue;
+    if (from.includes("none") || step.startsWith("correct") || count > 1) askFor({ rules, profile }, step, field);
   }
   return field;
 }

@@ -3,7 +3,7 @@
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
 import { formatExactArea } from "@attestry/core/internal/format";
-import { expungementKind, isExpunged, removedState, sealKind } from "@attestry/core/internal/register";
+import { expungementKind, isExpunged, ordinaryStepsOf, removedState, sealKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
@@ -28,7 +28,7 @@ import { createPeople } from "../people.ts";
 import { recordTitleOf } from "../record-title.ts";
 import { RecoveryNotice } from "../recovery-notice.tsx";
 import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
-import { applyHref, getCopyHref, readRoute, searchHref } from "../register-hrefs.ts";
+import { applyHref, correctionHref, getCopyHref, readRoute, searchHref } from "../register-hrefs.ts";
 import { formatFieldValue, formatRecordState, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
 import { FeedOrigin, isFromFeed } from "./feed-origin.tsx";
 import { FollowRecord } from "./follow-record.tsx";
@@ -52,6 +52,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && hasPermission(session, "register:read");
+  const mayCorrect = session !== undefined && hasPermissionIn(session, register, "register:decide");
   const hasCounter = useHasCounter(register);
   const isRemoved = record?.state === removedState;
   const isNumberOnly = isRemoved && record.fields.length + record.holders.length === 0;
@@ -86,9 +87,16 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       {record && hasCounter && !isNumberOnly && (
         <CounterPart register={register} record={record}>
           {isStaff && !isRemoved && <IssueExtract words={words} record={record} session={session} />}
+          {mayCorrect && (
+            <p>
+              <a href={correctionHref(register, number)}>{words.terms.correction.action}</a>
+            </p>
+          )}
         </CounterPart>
       )}
-      {record && hasCounter && isFromFeed(record) && <RecordHistory words={words} record={record} />}
+      {record && hasCounter && (isFromFeed(record) || record.steps.some(({ corrects }) => corrects)) && (
+        <RecordHistory words={words} record={record} mayCorrect={mayCorrect} />
+      )}
       {record && hasCounter === false && !isNumberOnly && (
         <RecordDetails words={words} record={record} rules={rules} staffSession={isStaff ? session : undefined} />
       )}
@@ -169,13 +177,13 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
   const Extract = isOrder || (rules !== undefined && freezesLinks(rules)) ? OrderExtract : IssueExtract;
   const acceptsSteps =
     rules === undefined ||
-    (!isErased && Object.values(rules.steps).some(({ from }) => from.includes(record.expiredFrom ?? record.state)));
+    (!isErased && ordinaryStepsOf(rules).some(([, { from }]) => from.includes(record.expiredFrom ?? record.state)));
   const isPublic = rules !== undefined && isPublicRegister(rules);
   const isOwn = [...record.holders, ...record.entries].some(({ party = "" }) => people.isYou(party));
   // In a register that is not public, a list may be empty only because its items are hidden, so the page must not say
   // "none".
   const seesEverything = isPublic || isStaff;
-  const lastStep = steps.at(-1);
+  const isRegistrar = isStaff && hasPermissionIn(staffSession, register, "register:decide");
   return (
     <>
       {rules && !seesEverything && <p>{words.record.partial}</p>}
@@ -204,7 +212,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
             {isOrder &&
               !isRemoved &&
               !isErased &&
-              (staffSession && hasPermissionIn(staffSession, register, "register:decide") ? (
+              (isRegistrar ? (
                 <OrderCopyButtons record={record} rules={rules} session={staffSession} />
               ) : (
                 <OrderCopyHint />
@@ -244,7 +252,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
         <RecordApplications words={words} record={record} people={people} rules={rules} />
       )}
       <LinkedFrom words={words} record={record} />
-      {lastStep && <RecordHistory words={words} record={record} />}
+      {steps.length > 0 && <RecordHistory words={words} record={record} mayCorrect={isRegistrar && !isErased} />}
       {isPublic && <FollowRecord words={words} register={register} number={number} />}
     </>
   );

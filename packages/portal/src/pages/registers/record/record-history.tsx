@@ -1,33 +1,34 @@
 /** A record's history: each step, newest first, with its log entry and supporting documents. */
 
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { hasCounter, parseStepMeaning } from "@attestry/core/internal/register";
+import { hasCounter, listCorrections, parseStepMeaning } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { profileOf } from "../../../profiles.ts";
 import { useShell } from "../../../shell.ts";
-import { describeStepChanges } from "../describe-change.ts";
+import { describeMistake, describeStepChanges } from "../describe-change.ts";
 import type { RegisterWords } from "../display-context.ts";
-import { applicationHref } from "../register-hrefs.ts";
+import { applicationHref, correctionHref } from "../register-hrefs.ts";
 import { formatTerm } from "../terms.ts";
 import { shownNameOf } from "./feed-origin.tsx";
 import { RecordLinks } from "./record-links.tsx";
 
-export function RecordHistory({
-  words,
-  record,
-}: {
-  readonly words: RegisterWords;
+interface RecordHistoryProps {
+  readonly words: Pick<RegisterWords, "record" | "terms">;
   readonly record: RegisterRecord;
-}): VNode {
+  /** Offers "Correct a mistake" on each entry. */
+  readonly mayCorrect?: boolean;
+}
+
+export function RecordHistory({ words, record, mayCorrect = false }: RecordHistoryProps): VNode {
   const { record: labels } = words;
   return (
     <section aria-labelledby="history">
       <h2 id="history">{labels.history}</h2>
       <ol class="history" reversed>
         {record.steps.toReversed().map((step) => (
-          <HistoryStep key={step.version} words={words} record={record} step={step} />
+          <HistoryStep key={step.version} words={words} record={record} step={step} mayCorrect={mayCorrect} />
         ))}
       </ol>
       <p class="registers__small">
@@ -37,13 +38,11 @@ export function RecordHistory({
   );
 }
 
-interface HistoryStepProps {
-  readonly words: RegisterWords;
-  readonly record: RegisterRecord;
+interface HistoryStepProps extends RecordHistoryProps {
   readonly step: RegisterStep;
 }
 
-function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
+export function HistoryStep({ words, record, step, mayCorrect }: HistoryStepProps): VNode {
   const { register } = record;
   const { language } = useShell();
   const changes = describeStepChanges(words, record, step, language);
@@ -61,7 +60,7 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
   } = step;
   const { origin, documents: papers } = parseStepMeaning({ name, instruments });
   const isFed = origin === "feed";
-  const hashes = isFed ? papers : instruments;
+  const hashes = origin === "import" ? instruments : papers;
   const profile = profileOf(register);
   // At a counter, a feed's files are the record's image, and no application holds them.
   const hasStoredDocuments = papers.length > 0 && !(isFed && profile !== undefined && hasCounter(profile));
@@ -72,6 +71,7 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
       <p>
         <Time at={registeredAt} isDateOnly={!isFed} /> · {labels.version(version)}
       </p>
+      <CorrectionNotes words={words} record={record} step={step} />
       {changes.length > 0 && (
         <ul class="history__changes">
           {changes.map((change, index) => (
@@ -108,6 +108,12 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
           </>
         )}
         <a href={`/entry/${entryIndex}`}>{labels.entry(entryIndex)}</a>
+        {mayCorrect && !isFed && step.canceledBy === undefined && (
+          <>
+            {" · "}
+            <a href={correctionHref(register, record.number, application)}>{words.terms.correction.action}</a>
+          </>
+        )}
       </p>
       {hashes.length > 0 && (
         <details class="registers__small">
@@ -126,5 +132,24 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
         </details>
       )}
     </li>
+  );
+}
+
+/** Which entry this one corrects, and which later ones have corrected or canceled it. */
+function CorrectionNotes({ words, record: { steps }, step }: HistoryStepProps): VNode {
+  const { correction } = words.terms;
+  const marks =
+    step.canceledBy === undefined
+      ? listCorrections(steps, step.application).map(correction.correctedBy)
+      : [correction.canceledBy(step.canceledBy)];
+  return (
+    <>
+      {marks.map((mark) => (
+        <p key={mark}>
+          <span class="usa-tag">{mark}</span>
+        </p>
+      ))}
+      {step.corrects && <p>{describeMistake(words, step.corrects, steps)}</p>}
+    </>
   );
 }

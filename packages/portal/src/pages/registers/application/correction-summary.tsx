@@ -1,0 +1,55 @@
+/** For a correction's application: which entry it corrects or cancels, and why. Both are read from the signed step. */
+
+import { cancelsRecord, correctionReasonField, parseStepMeaning } from "@attestry/core/internal/register";
+import { valuesIn } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useShell } from "../../../shell.ts";
+import { describeChange, describeMistake } from "../describe-change.ts";
+import type { ApplicationWords } from "../display-context.ts";
+import type { People } from "../people.ts";
+import { formatTerm } from "../terms.ts";
+import type { ApplicationData } from "./load-application.ts";
+
+interface CorrectionSummaryProps {
+  readonly words: ApplicationWords;
+  readonly applicationData: ApplicationData;
+  readonly people: People;
+}
+
+export function CorrectionSummary({ words, applicationData, people }: CorrectionSummaryProps): VNode | null {
+  const { step, record } = applicationData;
+  const { language } = useShell();
+  const { mistake, documents } = parseStepMeaning(step);
+  if (mistake === undefined) return null;
+
+  const { correction } = words.terms;
+  const steps = record?.steps ?? [];
+  const canceledChanges = steps.find(
+    ({ application }) => mistake.isCanceled && application === mistake.application,
+  )?.changes;
+  const reason = valuesIn(step.change).find(({ name }) => name === correctionReasonField);
+  return (
+    <section aria-labelledby="correction">
+      <h2 id="correction">{correction.heading}</h2>
+      <p>
+        {describeMistake(words, mistake, steps)} {cancelsRecord(step.name) && correction.cancelsRecord}{" "}
+        {documents.length > 0 && correction.replacesDocuments} {correction.keepsOriginal}
+      </p>
+      {canceledChanges && (
+        <ul class="history__changes">
+          {canceledChanges.map((change, index) => (
+            <li key={index}>
+              <del>{describeChange(words, change, language)}</del>
+            </li>
+          ))}
+        </ul>
+      )}
+      <p>
+        {formatTerm(words.terms.fields, correctionReasonField)}:{" "}
+        <strong>
+          <bdi>{people.valueOf(reason?.digest) ?? words.terms.change.hidden}</bdi>
+        </strong>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,62 @@
+/** Spanish words of the page "Correct a mistake". */
+import type { words as en } from "../en/register-correction.ts";
+import { words as application } from "./register-application.ts";
+import { words as registers } from "./registers.ts";
+
+export const words: typeof en = {
+  terms: registers.terms,
+  record: registers.record,
+  apply: application.apply,
+  title: "Corregir un error",
+  intro: "Los registradores corrigen o anulan una anotación que la agencia hizo por error.",
+  loading: "Cargando…",
+  signIn: "Inicie sesión como registrador para corregir un error.",
+  forbidden: {
+    heading: "Solo los registradores pueden corregir un error",
+    text: "Pídaselo a un registrador de este registro.",
+  },
+  chooseEntry: "Elija la anotación equivocada.",
+  wrongEntry: "La anotación equivocada",
+  seeUpdate: "Ver la actualización de las reglas que se ofrece",
+  choice: "¿Cuál fue el error?",
+  giveValues: "Tiene datos o documentos equivocados",
+  cancel: "No debió hacerse",
+  cancelsEntry:
+    "La anotación se anulará, y la inscripción quedará como si no se hubiera hecho. El historial la conserva.",
+  cancelsRecord:
+    "Esta anotación abrió la inscripción, así que se anulará toda la inscripción. Dirá “Inscrito por error”.",
+  useCounter: "Para corregir el índice, el escaneo o el precio, use los formularios de la página del documento.",
+  rightValues: "Los datos correctos",
+  spellingHint: "Corrija solo cómo se escribe. Sigue siendo la misma persona.",
+  shareHint: "Como fracción, por ejemplo 1/2. Déjelo vacío si esta persona no es titular.",
+  joint: "Es titular en conjunto, con derecho de supervivencia",
+  lastDay: "Último día",
+  entryText: "Para qué es",
+  removeEntry: "Esto no debió agregarse",
+  rightDocuments: "Los documentos correctos",
+  drop: "Si se adjuntó un archivo equivocado, suelte aquí el correcto o",
+  dropHint: "Sustituyen a todos los documentos de la anotación.",
+  cannotStore: "Este archivo está vacío o supera los 20 MB. Quítelo y agregue otro.",
+  reason: "Motivo",
+  reasonHint: "Queda en el historial de la inscripción. No incluya datos personales.",
+  checkInputs: "Revise los campos marcados arriba.",
+  approvers: "Nada cambia hasta que lo aprueben dos funcionarios.",
+  submit: "Presentar la corrección",
+  submitCancellation: "Presentar la anulación",
+  sharesInvalid: "Las partes de los titulares deben sumar el total.",
+  faults: {
+    old_rules:
+      "Las reglas de este registro aún no permiten correcciones. Sus funcionarios deben aprobar primero las reglas actualizadas.",
+    reason: "Indique cuál fue el error.",
+    unchanged: "No ha cambiado nada. Corrija un dato, agregue el documento correcto o anule la anotación.",
+    canceled: "Esta anotación ya está anulada.",
+    fed: "Esta anotación vino del sistema propio de la agencia. Corríjala allí.",
+    sealed:
+      "Una corrección no puede cambiar lo que está sellado, protegido o es confidencial. Solicite el trámite que levanta la protección.",
+    later_entry: "Una anotación posterior depende de esta. Corrija o anule primero esa anotación:",
+    freeze: "Esta orden inmoviliza una inscripción de otro registro. Un juez debe dejarla sin efecto o restablecerla.",
+    successor: "Esta anotación abrió otra inscripción. Anule antes la primera anotación de esa inscripción:",
+    value:
+      "No se puede usar este dato. Complete todos los nombres y datos obligatorios, y cambie solo lo que inscribió esta anotación.",
+  },
+};
