@@ -41,7 +41,7 @@ export function testSharedRegisters(kind: string, createDatabase: () => Promise<
       anybody.approve("land", sales[0].application, await last(sales[0])),
       there.approve("land", sales[1].application, await last(sales[1])),
     ]);
-    await waitUntil(async () => (await there.application("land", sales[1].application)).state === "refused");
+    await waitUntil(async () => (await there.application("land", sales[1].application)).reason === "IMPOSSIBLE");
     assert.equal((await anybody.application("land", sales[0].application)).state, "registered");
     const { version, holders, steps } = await there.record("land", "4711");
     assert.deepEqual([version, holders[0]?.party, steps.length], [3, buyer.party, 3]);
