@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
 import { createChangeDraft } from "@attestry/core/internal/draft";
-import { opensOriginal, sealsOriginal } from "@attestry/core/internal/register";
+import { opensOriginal, ordinaryStepsOf, sealsOriginal } from "@attestry/core/internal/register";
 import { type Change, isRepresented, parseRules, type Rules } from "@attestry/core/register";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { countyAt, createPeople, opening, type Request } from "../../test-kit/county.ts";
@@ -20,7 +20,7 @@ const templates = [...loadTemplates().values()].map(({ rules }) => parseRules(ru
 
 /** The steps that need somebody who holds no office, or that rest on a ground which anybody can bring. */
 function listCitizenSteps({ steps, officials }: Rules): string[] {
-  return Object.entries(steps).flatMap(([name, rule]) => {
+  return ordinaryStepsOf({ steps }).flatMap(([name, rule]) => {
     const needsCitizen = rule.needs.flat().some((need) => need !== "order" && !(need in officials));
     const isForOffices = isRepresented(rule) || sealsOriginal(rule) || opensOriginal(rule);
     const hasGround = rule.ground !== undefined && !isForOffices && !rule.needs.flat().includes("keeper");

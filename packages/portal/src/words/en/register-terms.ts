@@ -149,7 +149,6 @@ export const terms = {
     entitled: "Someone who is entitled to certificates",
   },
   fields: { parcels: "Parcels" } as Names,
-  /** What a registered step changed. */
   correction: {
     action: "Correct a mistake",
     corrects: "Corrects the entry",
@@ -163,6 +162,7 @@ export const terms = {
     replacesDocuments: "The documents below replace those of that entry.",
     keepsOriginal: "The record’s history keeps the original entry.",
   },
+  /** What a registered step changed. */
   stepChange: {
     share: (share: string): string => (share === "1/1" ? "Full ownership" : `A share of ${share}`),
     from: (name: string): string => `from ${name}`,

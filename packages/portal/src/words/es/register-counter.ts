@@ -71,7 +71,7 @@ export const words: typeof en = {
   reason: "Motivo",
   reasonHint: "Explica a todos el número no usado, así que no nombre a nadie.",
   submitRejection: "Rechazar",
-  wasCanceled: "Inscrito por error. La agencia anuló este asiento, y no hay nada inscrito con este número.",
+  wasCanceled: "Inscrito por error. La agencia anuló esta anotación, y no hay nada inscrito con este número.",
   wasRejected: "El documento con este número fue rechazado. No hay nada inscrito con él.",
   papers: {
     "certified-copy": "Guardar una copia certificada",
