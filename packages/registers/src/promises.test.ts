@@ -7,6 +7,7 @@ import { isFullDepth, skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import { applicationEvents } from "../test-kit/promises/application-events.ts";
 import { checkPromises } from "../test-kit/promises/checks.ts";
 import { births, deaths, licenses, marriages } from "../test-kit/promises/civil-templates.ts";
+import { correctionEvent } from "../test-kit/promises/correction-events.ts";
 import { addTransferTax, counterEvents, counterSteps, instruments } from "../test-kit/promises/counter-template.ts";
 import { courtOrders } from "../test-kit/promises/court-template.ts";
 import { extractEvent } from "../test-kit/promises/extract-events.ts";
@@ -51,7 +52,7 @@ async function prepareOffice(t: TestContext, run: Run): Promise<Office> {
 }
 
 async function tellStories(t: TestContext, run: Run): Promise<void> {
-  const { template, stories, events = [...applicationEvents, extractEvent] } = run;
+  const { template, stories, events = [...applicationEvents, extractEvent, correctionEvent] } = run;
   let office = await prepareOffice(t, run);
   let storyCount = 0;
 

@@ -208,8 +208,22 @@ const apply = defineEvent(
   },
 );
 
+/** Takes any ordinary step on the record, with all the approvals that can be had. */
+export async function takeAnyStep(world: World, record: TrueRecord, choice: number, lines: string[]): Promise<void> {
+  const person = choose(world.template.parties, choice) as Signer;
+  const forms = listForms(world, record, person, choice, false).filter(({ request }) => request.fits?.(record) ?? true);
+  const form = choose(forms, choice);
+  if (form === undefined) return;
+
+  const applicant = form.request.by ?? findUsualApplicant(world, form.rule, false);
+  const application = await unlessRefused(lodge(world, form, applicant, false));
+  if (typeof application !== "object") return;
+  lines.push(`${applicant.name} applies for ${nameOf(application)}`);
+  await collectApprovals(world, application, 10, lines);
+}
+
 /** Joins the lines of an event that has several parts. If a part fails, the error tells the parts before it. */
-async function tell(firstLine: string, act: (lines: string[]) => Promise<void>): Promise<string> {
+export async function tell(firstLine: string, act: (lines: string[]) => Promise<void>): Promise<string> {
   const lines = [firstLine];
   await act(lines).catch((cause: Error) => {
     throw new Error(`${cause.message}\n\nThe last event:\n  ${lines.join("\n    ")}`, { cause });

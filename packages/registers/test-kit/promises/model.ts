@@ -52,6 +52,8 @@ export interface TrueRecord {
   parcels: readonly string[];
   /** The names of its registered steps. Their count is the record's version. */
   readonly history: string[];
+  /** Its last step, if that was an application, and what the record was before. */
+  last?: { readonly application: Application; readonly before: TrueRecord } | undefined;
 }
 
 /** What an applicant asks for. */
@@ -224,6 +226,11 @@ function overtake(model: Model, application: Application): void {
   application.deadline = application.periodStart + period;
 }
 
+/** The other applications on the record need their approvals again. */
+export function overtakeAllOn(model: Model, record: TrueRecord): void {
+  for (const other of model.pending) if (recordsOf(model, other).includes(record)) overtake(model, other);
+}
+
 /** Carries out a registered application. */
 export function register(model: Model, application: Application): void {
   const { name, rule, request } = application;
@@ -235,6 +242,7 @@ export function register(model: Model, application: Application): void {
   };
   const record = model.records.get(application.record) ?? addRecord(model, opening);
   const entriesBefore = recordsOf(model, application).flatMap(({ entries }) => entries);
+  const before = { ...record };
 
   changeOwners(record, application);
   changeEntries(model, record, application);
@@ -242,6 +250,7 @@ export function register(model: Model, application: Application): void {
   for (const changed of recordsOf(model, application)) {
     changed.state = rule.to ?? changed.state;
     changed.history.push(name);
+    changed.last = changed === record ? { application, before } : undefined;
   }
   for (const successor of request.successors ?? []) {
     const entries = successor.entries.flatMap(({ id }) => entriesBefore.filter((entry) => entry.id === id));
