@@ -1837,6 +1837,8 @@ export interface PaperStep {
   readonly isUnderReview?: boolean;
   /** The document is not the order itself, but stays, ends, seals or serves it */
   readonly isAncillary?: boolean;
+  /** The document was an order's, until a correction withdrew it */
+  readonly wasOrder?: boolean;
   /** The order is not in force yet */
   readonly isPending?: boolean;
   /** The register cannot tell whether its effect has ended */

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodeHex, sha256 } from "@attestry/core";
+import { encodeHex, sealPdf, sha256 } from "@attestry/core";
 import {
   createRegisterClient,
   createRegisterDataClient,
@@ -78,7 +78,8 @@ test("documents after a correction", async (t) => {
       assert.equal(await standingOf(document), "revoked in error", step);
     }
 
-    const { pdf } = await admin.extract(orders, "PO-2");
+    const { pdf, proof } = await admin.extract(orders, "PO-2");
+    assert.doesNotMatch(Buffer.from(proof).toString("latin1"), /slip of the pen/);
     assert.match(textOf(pdf), /Recorded in error, and canceled in version 3/);
     assert.doesNotMatch(textOf(pdf), /—|slip of the pen/);
   });
@@ -129,6 +130,29 @@ test("documents after a correction", async (t) => {
     await court.take("PO-5", "enter", { change: [{ verb: "open", holders: [] }], set: caption, document: wrong });
     assert.deepEqual(await standingsOf(wrong, wrongCopy), ["in_force", ...withdrawn.slice(1)]);
     assert.equal((await judgeAsOfficer(server, wrong)).behindSteps?.length, 1);
+  });
+
+  await t.test("a copy of a wrong file stays withdrawn although another register has that file", async () => {
+    const [deed, right] = [await court.enter("PO-6"), await paper("The order, and not a deed")];
+    const wrongCopy = await court.issueCopy("PO-6");
+    await correct(orders, "PO-6", "enter", { documents: [hashOfFile(right)] });
+    const change: Change[] = [{ verb: "add", kind: "mortgage", party: lender.party, amount: 5, currency: "USD" }];
+    await take({ about: ["land", "1", "charge"], change, instrument: hashOfFile(deed) }, owner, officer);
+
+    assert.deepEqual(await standingsOf(deed, wrongCopy), ["in_force", "replaced in error", "replaced in error"]);
+  });
+
+  await t.test("a canceled order's document is withdrawn although it has a seal of its own", async () => {
+    const pages = await paper("A notarized order");
+    const claims = { subject: "order", digest: sha256(pages), issuedAt: Math.floor(Date.now() / 1000) };
+    const { outcomes } = await server.notary.register([await server.issuer.statement(claims)], { isSignedHere: true });
+    assert.ok(outcomes[0] !== undefined && "index" in outcomes[0]);
+    const document = sealPdf(pages, await server.notary.proofFile(outcomes[0].index));
+    await court.take("PO-7", "enter", { change: [{ verb: "open", holders: [] }], set: caption, document });
+    assert.equal(await standingOf(document), "in_force");
+
+    await cancel(orders, "PO-7", "enter");
+    assert.equal(await standingOf(document), "revoked in error");
   });
 
   await t.test("a mortgage's deed follows its entry through a canceled discharge", async () => {

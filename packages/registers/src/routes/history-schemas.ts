@@ -361,6 +361,7 @@ export const paperResponse = Type.Object({
       ),
       isUnderReview: underReviewSchema,
       isAncillary: optionalFlag("The document is not the order itself, but stays, ends, seals or serves it"),
+      wasOrder: optionalFlag("The document was an order's, until a correction withdrew it"),
       isPending: optionalFlag("The order is not in force yet"),
       incomplete: optionalFlag("The register cannot tell whether its effect has ended"),
     }),

@@ -81,13 +81,13 @@ async function provesAbsence({ issuer, searchIndex }: ReadContext, registers: re
   return !isDamaged && searchIndex.checkComplete().catch(skipMismatch(false));
 }
 
-/** A file that is on record where it belongs says nothing of a mistake. The code of a certified copy asks about its own order. */
-function withoutMistakes(answers: readonly DocumentAnswer[]): DocumentAnswer[] {
+/** Drops the mistaken steps if the file is on record where it belongs. That does not make a mistaken certified copy valid. */
+function withoutMistakes(answers: readonly DocumentAnswer[]): readonly DocumentAnswer[] {
+  const copies = answers.filter(({ shown }) => shown.caption !== undefined);
+  if (copies.length > 0 && copies.every(({ shown }) => isRecordedInError(shown))) return copies;
+
   const standing = answers.filter(({ shown }) => !isRecordedInError(shown));
-  const isOfCopy = ({ shown }: DocumentAnswer): boolean => shown.caption !== undefined;
-  const standsElsewhere = (answer: DocumentAnswer): boolean =>
-    standing.some((other) => isOfCopy(other) || !isOfCopy(answer));
-  return answers.filter((answer) => standing.includes(answer) || !standsElsewhere(answer));
+  return standing.length > 0 ? standing : answers;
 }
 
 /**

@@ -141,7 +141,9 @@ async function findScanStanding(
 ): Promise<RecordAnswer | undefined> {
   if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
   const { steps, incomplete, behind } = await connection.findPaper(digest);
-  const recordings = steps.filter(({ name, salt, order }) => name === "record" || (salt ?? order) !== undefined);
+  const recordings = steps.filter(
+    ({ name, salt, order, wasOrder }) => name === "record" || (salt ?? order ?? wasOrder) !== undefined,
+  );
   if (recordings.length > 0) return recordStandingOfSteps(recordings);
   // Any damage makes an empty answer incomplete. An audit's report gives no right, and is needed most after damage.
   if (issuedBy?.role === "notary" && statement?.subject === auditReportSubject) return undefined;

@@ -54,8 +54,8 @@ export async function showOrderPaper(
     // A wrong file may be of another case, so its holder learns nothing of this order. Without a caption, a copy's code
     // would count as unknown.
     const withdrawal = findWithdrawal(steps, step, hash);
-    if (withdrawal !== undefined)
-      return { ...summary, ...(hasCopy && { caption: [] }), ended: describeWithdrawal(context, withdrawal) };
+    const mistake = withdrawal && { ended: describeWithdrawal(context, withdrawal), wasOrder: true };
+    if (mistake !== undefined) return { ...summary, ...mistake, ...(hasCopy && { caption: [] }) };
 
     const history = correctHistory(steps);
     const paper = { record, history, index: history.findIndex(({ number }) => number === supportedStepOf(step)) };
