@@ -1,4 +1,7 @@
-/** A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy, as does canceling the recording. */
+/**
+ * A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy, and so
+ * does canceling the recording.
+ */
 import { cancelsRecord, parseStepMeaning, voidLinkKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
 import { findAllEntries } from "@attestry/notary/internal/log";

@@ -17,7 +17,7 @@ import {
   withTreeEvidence,
 } from "@attestry/core";
 import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
-import { expiredState, legalForceOf } from "@attestry/core/internal/register";
+import { correctionReasonField, expiredState, legalForceOf } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import {
   encodeHistory,
@@ -340,12 +340,14 @@ async function gatherEarlierKeys(
   return (await Promise.all(keys)).flat();
 }
 
-/** The values behind the steps' hashes, except those that were erased or never supplied. */
+/** The values behind the steps' hashes, except a correction's reason and those that were erased or never supplied. */
 async function readOpenings(secrets: Secrets, steps: readonly Step[]): Promise<History["values"]> {
   const hashes = hashesIn(steps.flatMap(({ change }) => change));
   const findOpening = await secrets.decryptAll(hashes);
   return [...hashes].flatMap((hash) => {
     const opening = findOpening(hash);
-    return opening === undefined || opening.salt.length === 0 ? [] : [opening];
+    return opening === undefined || opening.salt.length === 0 || opening.field === correctionReasonField
+      ? []
+      : [opening];
   });
 }
