@@ -3,8 +3,8 @@
 import { deceasedKind, legalForceOf } from "@attestry/core/internal/register";
 import { type Change, type RecordState, type Rules, recordsOf, type Step, valuesIn } from "@attestry/core/register";
 import { areAlike, type ComparedValue, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
-import { correctHistory } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
+import { traceRestoredEntries } from "../records/restored-entries.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -80,16 +80,14 @@ async function findMarks(context: ReadContext, register: string, target: string)
     steps.flatMap(({ parsedStep }) => recordsOf(parsedStep)),
   );
   const marks = await Array.fromAsync(births, async (birth) => {
-    const mark = birth.entries.find(({ kind }) => kind === deceasedKind);
-    // A mark that a correction has restored has a new id, so the history says which step made it.
-    const step = mark && correctHistory(await reader.readSteps(register, birth.number)).findLast(addsMark);
-    return mark && step && linksTo(step.parsedStep, target) ? { birth, id: mark.id, entry: step.entry } : [];
+    const firstIds = traceRestoredEntries(await reader.readSteps(register, birth.number));
+    return birth.entries.flatMap(({ kind, id }) => {
+      const step = steps.find(({ number }) => (firstIds.get(id) ?? id).startsWith(`${number}.`));
+      return kind === deceasedKind && step ? { birth, id, entry: step.entry } : [];
+    });
   });
   return marks.flat();
 }
-
-const addsMark = ({ parsedStep }: HistoryStep): boolean =>
-  parsedStep.change.some((item) => item.verb === "add" && item.kind === deceasedKind);
 
 const setsIdentity = ({ parsedStep }: HistoryStep): boolean =>
   valuesIn(parsedStep.change).some(({ name }) => isPersonalField(name));

@@ -40,6 +40,20 @@ async function openOffice(t: TestContext, data?: string) {
   };
 }
 
+test("a revoked death takes back its own mark, although the birth has a later one", async (t) => {
+  const office = await openOffice(t);
+  await office.admin.importRecords("births", { records: [oldRecord("B1", identityOf("Ana Diaz"))] });
+  await office.registerDeath("D1", identityOf("Ana Diaz"));
+  await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
+  const change = [{ verb: "add", kind: "deceased" } as const];
+  await office.take({ about: ["births", "B1", "mark-deceased"], change }, clerk, officer);
+  const [, laterMark] = (await office.admin.record("births", "B1")).entries;
+
+  await office.take({ about: ["deaths", "D1", "revoke"] }, clerk, officer);
+  await office.approve("births", await office.awaitProposals("unmark-deceased B1"), officer);
+  assert.deepEqual((await office.admin.record("births", "B1")).entries, [laterMark]);
+});
+
 test("deaths propose marks, which a registrar confirms or dismisses", async (t) => {
   let office = await openOffice(t);
   const names = {

@@ -6,12 +6,12 @@ import { type CorrectedStep, correctHistory } from "../../model/corrected-histor
 import type { HistoryStep } from "../../model/history-step.ts";
 import { findReplacement } from "../../records/find-replacement.ts";
 import { changesOn } from "../../records/mentions.ts";
+import { traceRestoredEntries } from "../../records/restored-entries.ts";
 import { endedIdsOf } from "../../records/step-changes.ts";
 import { supportedStepOf } from "../../records/withdrawn-documents.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import type { StepInRecord, StepOutcome } from "../../views/document-step.ts";
 import type { RegisterView } from "../../views/register-view.ts";
-import { traceRestoredEntries } from "./restored-entries.ts";
 
 interface StepEnding {
   readonly step: HistoryStep;

@@ -1,8 +1,8 @@
 /** A correction restores or changes an entry by adding it again, under a new id. This traces such entries back. */
 
 import type { Change } from "@attestry/core/register";
-import type { HistoryStep } from "../../model/history-step.ts";
-import { endedIdsOf } from "../../records/step-changes.ts";
+import type { HistoryStep } from "../model/history-step.ts";
+import { endedIdsOf } from "./step-changes.ts";
 
 /** By the id of each entry that a correction has added again, the id that the entry had at first. */
 export function traceRestoredEntries(history: readonly HistoryStep[]): Map<string, string> {
