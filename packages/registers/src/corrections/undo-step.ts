@@ -10,10 +10,16 @@ import { laterEntryError } from "./correction-error.ts";
 
 export type { MistakenStep };
 
-/** The steps after the mistake that still count. Those that were canceled, or that correct the mistake, do not. */
-export function listLaterSteps({ history, step: mistaken }: MistakenStep): HistoryStep[] {
-  const cancellations = findCancellations(history);
-  const laterSteps = history.slice(history.indexOf(mistaken) + 1);
+/**
+ * The steps after the mistake that still count. Those that were canceled, or that correct the mistake, do not.
+ * @param start the position in the history from which to list, if that is before the mistake
+ */
+export function listLaterSteps(
+  { history, step: mistaken }: MistakenStep,
+  start: number = history.indexOf(mistaken),
+): HistoryStep[] {
+  const cancellations = findCancellations(history.filter((step) => step !== mistaken));
+  const laterSteps = history.slice(start);
   const isUndone = (number: number): boolean =>
     number === mistaken.number || (cancellations.has(number) && laterSteps.some((step) => step.number === number));
 
@@ -45,11 +51,12 @@ export function checkLandUndivided(mistaken: MistakenStep): void {
  * @throws MALFORMED_REQUEST if one of them is impossible without the mistake
  */
 export async function replayWithout(context: ReadContext, mistaken: MistakenStep): Promise<RecordState> {
-  const { record, step } = mistaken;
-  let replayed = await replayUntil(context, record, (_, nextStepNumber) => nextStepNumber === step.number);
+  const { record, history } = mistaken;
+  const start = findReplayStart(mistaken);
+  let replayed = await replayUntil(context, record, (_, nextStepNumber) => nextStepNumber === history[start]?.number);
   if (replayed === undefined) throw new TypeError("the step opens its record, so there is no earlier version");
 
-  for (const { number, parsedStep, registeredStep } of listLaterSteps(mistaken)) {
+  for (const { number, parsedStep, registeredStep } of listLaterSteps(mistaken, start)) {
     const rules = context.ruleBook.rulesOf(record.register, parsedStep.rules);
     const { from = [], to } = rules.steps[parsedStep.name] ?? {};
     // Issuing a certificate, for example, has changed nothing.
@@ -67,4 +74,18 @@ export async function replayWithout(context: ReadContext, mistaken: MistakenStep
     ({ name }) => isNameField(name) && !replayed.fields.some((field) => field.name === name),
   );
   return { ...replayed, fields: [...replayed.fields, ...namesToKeep] };
+}
+
+/**
+ * The mistake's position, or that of an older step which was canceled after it. That cancellation could not take out what
+ * the mistake had overwritten, so the replay must leave the older step out.
+ */
+function findReplayStart({ history, step }: MistakenStep): number {
+  let start = history.indexOf(step);
+  for (let position = history.length - 1; position > start; position--) {
+    const { mistake } = history[position] ?? {};
+    const canceled = history.findIndex(({ number }) => mistake?.isCanceled && number === mistake.application);
+    if (canceled > 0) start = Math.min(start, canceled);
+  }
+  return start;
 }
