@@ -95,7 +95,7 @@ export function listEntryChanges(
   ];
 }
 
-function findMatch(candidates: readonly RecordEntry[], entry: RecordEntry): RecordEntry | undefined {
+export function findMatch(candidates: readonly RecordEntry[], entry: RecordEntry): RecordEntry | undefined {
   const termsOf = ({ kind, party, amount, currency, until, digest }: RecordEntry): string =>
     [kind, party, amount, currency, until, digest].join();
   const matches = candidates.filter((candidate) => termsOf(candidate) === termsOf(entry));

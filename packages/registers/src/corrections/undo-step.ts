@@ -1,12 +1,13 @@
 /** Works out what a record would be if one of its steps had never been registered. */
 
 import { previewOutcome } from "@attestry/core/internal/register";
-import { isNameField, type RecordState } from "@attestry/core/register";
+import { type Change, isNameField, type RecordState, type Step } from "@attestry/core/register";
 import { findCancellations, type MistakenStep } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { replayUntil } from "../records/audience/records-before-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { laterEntryError } from "./correction-error.ts";
+import { findMatch } from "./record-difference.ts";
 
 export type { MistakenStep };
 
@@ -63,7 +64,7 @@ export async function replayWithout(context: ReadContext, mistaken: MistakenStep
     if (parsedStep.change.length === 0 && to === undefined) continue;
 
     const outcome: ReturnType<typeof previewOutcome> = from.includes(replayed.state)
-      ? previewOutcome(rules, parsedStep, [replayed], registeredStep.entered)
+      ? previewOutcome(rules, withReplayedIds(parsedStep, replayed, history), [replayed], registeredStep.entered)
       : undefined;
     if (outcome === undefined) throw laterEntryError(number, parsedStep.name);
     replayed = outcome.record;
@@ -74,6 +75,22 @@ export async function replayWithout(context: ReadContext, mistaken: MistakenStep
     ({ name }) => isNameField(name) && !replayed.fields.some((field) => field.name === name),
   );
   return { ...replayed, fields: [...replayed.fields, ...namesToKeep] };
+}
+
+/** An entry that a cancellation has restored has a new id. The replay has never ended it, so there it has its old one. */
+function withReplayedIds(step: Step, { entries }: RecordState, history: readonly HistoryStep[]): Step {
+  function replayedIdOf(id: string): string {
+    const [number, position = 0] = id.split(".").map(Number);
+    const cancellation = history.find((candidate) => candidate.number === number && candidate.mistake?.isCanceled);
+    const added = cancellation?.parsedStep.change[position];
+    return (added?.verb === "add" && findMatch(entries, { ...added, id })?.id) || id;
+  }
+
+  const change = step.change.map((item): Change => {
+    if (item.verb === "end") return { ...item, entry: replayedIdOf(item.entry) };
+    return item.verb === "set" && item.ranks ? { ...item, ranks: item.ranks.map(replayedIdOf) } : item;
+  });
+  return { ...step, change };
 }
 
 /**
