@@ -2,7 +2,13 @@
 
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { canceledState, isHidingStep, isSealed, sealKind, sealsOriginal } from "@attestry/core/internal/register";
-import { frozenBy, type RecordState, recordsOf } from "@attestry/core/register";
+import {
+  frozenBy,
+  type RecordEntry,
+  type RecordState,
+  recordsOf,
+  withoutExpiredEntries,
+} from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctionError } from "./correction-error.ts";
 import { checkNobodyRelied, type MistakenStep, replayWithout } from "./undo-step.ts";
@@ -37,9 +43,11 @@ async function restoreRecord(context: ReadContext, mistaken: MistakenStep): Prom
   if (restored === undefined) return undefined;
 
   checkRevealsNothing(mistaken, restored);
-  // An entry in its applicant's own name, such as a request, cannot be added by the agency.
-  const entries = restored.entries.filter(
-    ({ id, kind }) => rules.entries[kind]?.own !== true || record.entries.some((entry) => entry.id === id),
+  // The agency cannot add an entry in its applicant's own name, such as a request. A reservation would start anew.
+  const isRestorable = ({ kind }: RecordEntry): boolean =>
+    rules.entries[kind]?.own !== true && rules.entries[kind]?.reserves === undefined;
+  const entries = withoutExpiredEntries(restored, context.now()).entries.filter(
+    (entry) => isRestorable(entry) || record.entries.some(({ id }) => id === entry.id),
   );
   return { ...restored, entries, fields: withCurrentSecrecy(mistaken, restored.fields) };
 }
