@@ -1,7 +1,14 @@
 /** What a correction needs besides the approvals of its rule, because a rule file cannot say it. */
 
 import { parseStepMeaning } from "@attestry/core/internal/register";
-import { type Decision, type DecisionInput, isByName, type Missing, parseErasure } from "@attestry/core/register";
+import {
+  type Decision,
+  type DecisionInput,
+  isByName,
+  type Missing,
+  parseErasure,
+} from "@attestry/core/register";
+import { findRivalTitle } from "../corrections/rival-titles.ts";
 import { isOfficial } from "../records/audience/viewer-grants.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -53,8 +60,7 @@ export async function findCorrectionRefusal(
 
   const newState = rules.steps[step.name]?.to ?? record.state;
   if (rules.held.includes(record.state) || !rules.held.includes(newState)) return undefined;
-  const parcels = record.parcels.map(({ number }) => number);
-  const titles = await reader.readRecords(step.register, await reader.listTitles(step.register, parcels));
-  const rival = titles.find(({ state }) => rules.held.includes(state));
-  return rival && { decision: "refuse", reason: "PARCEL", message: `The land is in the open title ${rival.number}.` };
+  const rival = await findRivalTitle(reader, record);
+  if (rival === undefined) return undefined;
+  return { decision: "refuse", reason: "PARCEL", message: `The land is in the title ${rival}, or in its successors.` };
 }

@@ -2,15 +2,10 @@
 
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { canceledState, isHidingStep, isSealed, sealKind, sealsOriginal } from "@attestry/core/internal/register";
-import {
-  frozenBy,
-  type RecordEntry,
-  type RecordState,
-  recordsOf,
-  withoutExpiredEntries,
-} from "@attestry/core/register";
+import { frozenBy, type RecordEntry, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctionError } from "./correction-error.ts";
+import { findSuccessor } from "./rival-titles.ts";
 import { checkNobodyRelied, type MistakenStep, replayWithout } from "./undo-step.ts";
 
 /** If the step opened the record, the state is `canceledState`. @param draft gets new values @throws MALFORMED_REQUEST */
@@ -53,19 +48,11 @@ async function restoreRecord(context: ReadContext, mistaken: MistakenStep): Prom
 }
 
 /** The land of a divided or merged title is in its successors, until those are canceled. */
-async function checkSuccessorsCanceled(
-  { reader }: ReadContext,
-  { rules, record, history, step }: MistakenStep,
-): Promise<void> {
-  if (step === history[0]) return;
-
-  const related = await reader.readRecords(record.register, recordsOf(step.parsedStep));
-  const successor = related.find(
-    ({ state, links }) => rules.held.includes(state) && links.some((link) => link.record === record.number),
-  );
-  if (successor === undefined) return;
-  const message = `This entry opened ${successor.number}. Cancel the first entry of that record first.`;
-  throw correctionError("successor", message, { number: successor.number });
+async function checkSuccessorsCanceled({ reader }: ReadContext, { record, step }: MistakenStep): Promise<void> {
+  const number = await findSuccessor(reader, record, [step]);
+  if (number === undefined) return;
+  const message = `This entry opened ${number}. Cancel the first entry of that record first.`;
+  throw correctionError("successor", message, { number });
 }
 
 /** Only the court's own steps freeze and release a title, so no cancellation may change whether the order does that. */
