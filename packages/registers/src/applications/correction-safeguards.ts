@@ -7,9 +7,12 @@ import {
   isByName,
   type Missing,
   parseErasure,
+  partyOf,
+  type Rules,
 } from "@attestry/core/register";
 import { findRivalTitle } from "../corrections/rival-titles.ts";
-import { isOfficial } from "../records/audience/viewer-grants.ts";
+import type { HistoryStep } from "../model/history-step.ts";
+import { holdsOffice, isOfficial } from "../records/audience/viewer-grants.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** Two different officials must approve, even if one person holds both offices. */
@@ -19,25 +22,30 @@ export function lacksSecondOfficial({ rules, step, approvals }: DecisionInput): 
 }
 
 /**
- * A court must approve the correction of a step that needed a court's order. It must also approve if a key would get a
+ * A court must approve the correction of a step that a court has ordered or approved. It must also approve if a key would get a
  * share from a holder who has no key, and so cannot consent.
  */
 export async function findMissingCourt(context: ReadContext, input: DecisionInput): Promise<Missing[]> {
   const { rules, record, step, approvals } = input;
   const { mistake } = parseStepMeaning(step);
   if (mistake === undefined || record === undefined) return [];
-  if (approvals.some((party) => rules.officials["court"]?.includes(party))) return [];
+  if (holdsOffice(rules, { parties: approvals }, "court")) return [];
 
   const history = await context.reader.readSteps(step.register, step.record);
-  const mistaken = history.find(({ number }) => number === mistake.application)?.parsedStep;
-  const needs = mistaken && context.ruleBook.rulesOf(step.register, mistaken.rules).steps[mistaken.name]?.needs;
-  const wasOrdered = needs?.some((need) => need.join() === "order") === true;
+  const mistaken = history.find(({ number }) => number === mistake.application);
+  const wasOrdered = mistaken !== undefined && isCourtStep(context, mistaken);
 
   const givesShareToKey = step.change.some(
     (item) => item.verb === "move" && isByName(item.from.party) && !isByName(item.to.party),
   );
 
   return wasOrdered || givesShareToKey ? [{ as: "order" }] : [];
+}
+
+function isCourtStep({ ruleBook }: ReadContext, { parsedStep, registeredStep }: HistoryStep): boolean {
+  const signers = registeredStep.approvals.map(({ key }) => partyOf(key));
+  const wasJudge = ({ rules }: { readonly rules: Rules }): boolean => holdsOffice(rules, { parties: signers }, "court");
+  return registeredStep.orders.length > 0 || ruleBook.history(parsedStep.register).some(wasJudge);
 }
 
 /**
