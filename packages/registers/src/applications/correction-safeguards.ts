@@ -21,25 +21,35 @@ export function lacksSecondOfficial({ rules, step, approvals }: DecisionInput): 
   return parseStepMeaning(step).origin === "correction" && new Set(deciders).size < 2;
 }
 
+/** @param listed the approvals that the step's rule still needs, which are left out */
+export async function findMissingConsent(context: ReadContext, input: DecisionInput, listed: readonly Missing[]): Promise<Missing[]> {
+  const { rules, step, approvals } = input;
+  if (parseStepMeaning(step).origin !== "correction" || holdsOffice(rules, { parties: approvals }, "court")) return [];
+
+  // The rule sees no loss if a share only enters or leaves a joint holding, but that decides who inherits it.
+  const givers = new Set(step.change.flatMap((item) => (item.verb === "move" ? item.from.party : [])));
+  const missing: Missing[] = [
+    ...[...givers].flatMap((party) => (isByName(party) || approvals.includes(party) ? [] : { as: "losers", party })),
+    ...((await needsCourt(context, input)) ? [{ as: "order" }] : []),
+  ];
+  return missing.filter(({ as, party }) => !listed.some((other) => other.as === as && other.party === party));
+}
+
 /**
  * A court must approve the correction of a step that a court has ordered or approved. It must also approve if a key would get a
  * share from a holder who has no key, and so cannot consent.
  */
-export async function findMissingCourt(context: ReadContext, input: DecisionInput): Promise<Missing[]> {
-  const { rules, record, step, approvals } = input;
+async function needsCourt(context: ReadContext, { step }: DecisionInput): Promise<boolean> {
   const { mistake } = parseStepMeaning(step);
-  if (mistake === undefined || record === undefined) return [];
-  if (holdsOffice(rules, { parties: approvals }, "court")) return [];
-
   const history = await context.reader.readSteps(step.register, step.record);
-  const mistaken = history.find(({ number }) => number === mistake.application);
+  const mistaken = history.find(({ number }) => number === mistake?.application);
   const wasOrdered = mistaken !== undefined && isCourtStep(context, mistaken);
 
   const givesShareToKey = step.change.some(
     (item) => item.verb === "move" && isByName(item.from.party) && !isByName(item.to.party),
   );
 
-  return wasOrdered || givesShareToKey ? [{ as: "order" }] : [];
+  return wasOrdered || givesShareToKey;
 }
 
 function isCourtStep({ ruleBook }: ReadContext, { parsedStep, registeredStep }: HistoryStep): boolean {

@@ -34,7 +34,7 @@ import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { type ApprovalInput, allSignersOf } from "./approvals.ts";
 import { findRevivalRefusal } from "./canceled-records.ts";
-import { findCorrectionRefusal, findMissingCourt, lacksSecondOfficial } from "./correction-safeguards.ts";
+import { findCorrectionRefusal, findMissingConsent, lacksSecondOfficial } from "./correction-safeguards.ts";
 import { listOrdersOn } from "./orders-in-force.ts";
 
 /**
@@ -209,13 +209,9 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     const refusal = (await findRevivalRefusal(context, input)) ?? (await findCorrectionRefusal(context, input));
     if (refusal !== undefined || decision.decision === "refuse") return refusal ?? decision;
 
-    const missingCourt = await findMissingCourt(context, input);
-    if (decision.decision === "wait") {
-      const isListed = decision.missing.some(({ as }) => as === "order");
-      return isListed ? decision : { ...decision, missing: [...decision.missing, ...missingCourt] };
-    }
-    if (missingCourt.length > 0)
-      return createWaitDecision(input, "APPROVALS", missingCourt, "Still to approve: a court.");
+    const missing = await findMissingConsent(context, input, decision.decision === "wait" ? decision.missing : []);
+    if (decision.decision === "wait") return { ...decision, missing: [...decision.missing, ...missing] };
+    if (missing.length > 0) return createWaitDecision(input, "APPROVALS", missing);
     return lacksSecondOfficial(input) ? decideWaitForSecondOfficial(input) : decision;
   }
 
