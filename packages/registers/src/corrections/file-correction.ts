@@ -90,7 +90,9 @@ async function findMistakenStep(
   if (step === undefined)
     throw correctionError("value", `Application ${application} is not in the history of ${number}.`);
 
-  if (position < (findSeals(tx, record, history).at(-1) ?? 0))
+  // The documents of the sealing step are sealed too, and a correction's documents would not be.
+  const lastSeal = findSeals(tx, record, history).at(-1) ?? -1;
+  if (position < lastSeal || (position === lastSeal && rightValues.documents?.length))
     throw correctionError("sealed", "This entry belongs to the sealed original of the record.");
   if (findCancellations(history).has(application)) throw correctionError("canceled", "This entry is already canceled.");
   if (step.origin === "feed")
