@@ -10,9 +10,9 @@ import {
   partyOf,
   type Rules,
 } from "@attestry/core/register";
-import { findRivalTitle } from "../corrections/rival-titles.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { holdsOffice, isOfficial } from "../records/audience/viewer-grants.ts";
+import { findRivalTitle } from "../records/rival-titles.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** Two different officials must approve, even if one person holds both offices. */
@@ -22,7 +22,11 @@ export function lacksSecondOfficial({ rules, step, approvals }: DecisionInput): 
 }
 
 /** @param listed the approvals that the step's rule still needs, which are left out */
-export async function findMissingConsent(context: ReadContext, input: DecisionInput, listed: readonly Missing[]): Promise<Missing[]> {
+export async function findMissingConsent(
+  context: ReadContext,
+  input: DecisionInput,
+  listed: readonly Missing[],
+): Promise<Missing[]> {
   const { rules, step, approvals } = input;
   if (parseStepMeaning(step).origin !== "correction" || holdsOffice(rules, { parties: approvals }, "court")) return [];
 
@@ -36,8 +40,8 @@ export async function findMissingConsent(context: ReadContext, input: DecisionIn
 }
 
 /**
- * A court must approve the correction of a step that a court has ordered or approved. It must also approve if a key would get a
- * share from a holder who has no key, and so cannot consent.
+ * A court must approve the correction of a step that a court has ordered or approved. It must also approve if a key
+ * would get a share from a holder who has no key, and so cannot consent.
  */
 async function needsCourt(context: ReadContext, { step }: DecisionInput): Promise<boolean> {
   const { mistake } = parseStepMeaning(step);
