@@ -34,7 +34,8 @@ test("documents after a correction", async (t) => {
     const mistaken = (await admin.record(register, number)).steps.findLast(({ name }) => name === step);
     const correction = { application: mistaken?.application ?? 0, reason: "A slip of the pen.", ...values };
     const { application } = await admin.correctMistake(register, number, correction);
-    for (const person of register === orders ? [judge, clerk] : [officer, senior, owner])
+    const thirdSigner = register === "births" ? judge : owner;
+    for (const person of register === orders ? [judge, clerk] : [officer, senior, thirdSigner])
       if ((await admin.application(register, application)).state !== "registered")
         await office.approve(register, application, person);
     assert.equal((await admin.application(register, application)).state, "registered");
