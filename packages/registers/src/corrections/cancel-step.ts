@@ -3,10 +3,11 @@
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { canceledState, isHidingStep, isSealed, sealKind, sealsOriginal } from "@attestry/core/internal/register";
 import { frozenBy, type RecordEntry, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
+import type { MistakenStep } from "../model/corrected-history.ts";
 import { findSuccessor } from "../records/rival-titles.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctionError } from "./correction-error.ts";
-import { checkNobodyRelied, type MistakenStep, replayWithout } from "./undo-step.ts";
+import { checkNobodyRelied, replayWithout } from "./undo-step.ts";
 
 /** If the step opened the record, the state is `canceledState`. @param draft gets new values @throws MALFORMED_REQUEST */
 export async function cancelStep(

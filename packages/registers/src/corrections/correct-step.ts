@@ -18,11 +18,12 @@ import {
   type RecordEntry,
   type RecordState,
 } from "@attestry/core/register";
+import type { MistakenStep } from "../model/corrected-history.ts";
 import { readFieldValues, setsField } from "../records/field-values.ts";
 import { textField } from "../records/mentions.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctionError, laterEntryError } from "./correction-error.ts";
-import { checkNobodyRelied, listLaterSteps, type MistakenStep } from "./undo-step.ts";
+import { checkNobodyRelied, listLaterSteps } from "./undo-step.ts";
 
 /** @param draft gets the new values @throws MALFORMED_REQUEST */
 export async function correctStep(

@@ -92,16 +92,19 @@ test("corrections", async (t) => {
     );
   });
 
-  await t.test("a birth that a court closed by mistake is reopened with a judge's approval", async () => {
-    const change: Change[] = [{ verb: "close" }, { verb: "link", kind: "replaced", record: "B1" }];
-    const { application } = await apply({ about: ["births", "B2", "replace"], change }, judge, officer, senior);
-    const waiting = await correct("births", "B2", { application, cancel: true }, officer, senior);
-    assert.deepEqual(waiting.missing, [{ as: "order" }]);
+  await t.test(
+    "a birth that a court closed by mistake, without hiding the link, is reopened with a judge's approval",
+    async () => {
+      const change: Change[] = [{ verb: "close" }, { verb: "link", kind: "replaced", record: "B1" }];
+      const { application } = await apply({ about: ["births", "B2", "replace"], change }, judge, officer, senior);
+      const waiting = await correct("births", "B2", { application, cancel: true }, officer, senior);
+      assert.deepEqual(waiting.missing, [{ as: "order" }]);
 
-    await anybody.approve("births", waiting.application, await judge.sign(hashOf(waiting)));
-    const { state, links } = await admin.record("births", "B2");
-    assert.deepEqual([state, links], ["registered", undefined]);
-  });
+      await anybody.approve("births", waiting.application, await judge.sign(hashOf(waiting)));
+      const { state, links } = await admin.record("births", "B2");
+      assert.deepEqual([state, links], ["registered", undefined]);
+    },
+  );
 
   await t.test("a birth that was recorded in error is restored only by canceling its cancellation", async () => {
     const application = await firstEntryOf("births", "B2");

@@ -29,7 +29,7 @@ import {
 } from "@attestry/core/register";
 import type { ApplicationOutcome } from "../applications/advance-application.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
-import { findCancellations } from "../model/corrected-history.ts";
+import { findCancellations, type MistakenStep } from "../model/corrected-history.ts";
 import { findSeals } from "../records/audience/sealed-original.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import {
@@ -42,7 +42,7 @@ import { cancelStep } from "./cancel-step.ts";
 import { correctStep } from "./correct-step.ts";
 import { correctionError } from "./correction-error.ts";
 import { listEntryChanges, listMoves } from "./record-difference.ts";
-import { checkLandUndivided, type MistakenStep } from "./undo-step.ts";
+import { checkLandUndivided } from "./undo-step.ts";
 
 /** @throws NOT_FOUND, MALFORMED_REQUEST with a `fault` */
 export function fileCorrection(
@@ -58,7 +58,7 @@ export function fileCorrection(
     const wanted = correction.cancel
       ? await cancelStep(tx, mistaken, draft)
       : await correctStep(tx, mistaken, correction, draft);
-    if (wanted !== undefined && !haveSameParcels(mistaken.record, wanted)) checkLandUndivided(mistaken);
+    if (!haveSameParcels(mistaken.record, wanted)) checkLandUndivided(mistaken);
 
     const step = await draftCorrection(tx, mistaken, wanted, correction, draft);
     await checkNoLedgerMismatch(context, step);

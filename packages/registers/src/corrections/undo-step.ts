@@ -9,8 +9,6 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { laterEntryError } from "./correction-error.ts";
 import { findMatch } from "./record-difference.ts";
 
-export type { MistakenStep };
-
 /**
  * The steps after the mistake that still count. Those that were canceled, or that correct the mistake, do not.
  * @param start the position in the history from which to list, if that is before the mistake
