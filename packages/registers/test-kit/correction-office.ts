@@ -108,7 +108,7 @@ async function appointWithoutNotices({ admin }: County, register: string): Promi
   );
 }
 
-export function correctionOfficeAt(server: TestServer): CorrectionOffice {
+function correctionOfficeAt(server: TestServer): CorrectionOffice {
   const county = countyAt(server);
   const { admin, anybody } = county;
   let recordCount = 0;

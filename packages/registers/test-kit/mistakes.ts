@@ -19,12 +19,12 @@ export const add = (kind: string, holder?: Person): Change => ({
   ...(["mortgage", "lien"].includes(kind) && { amount: 5000, currency: "USD" }),
 });
 
-export const addByName =
+const addByName =
   (kind: string, name: string): ChangePart =>
   (_, draft) =>
     ({ ...add(kind), party: draft.hashValue(partyField, name) }) as Change;
 
-export const end =
+const end =
   (kind: string): ChangePart =>
   ({ entries }) => ({ verb: "end", entry: entries.find((entry) => entry.kind === kind)?.id ?? assert.fail(kind) });
 
@@ -79,7 +79,7 @@ export const discharge: Action = { step: "discharge", change: [end("mortgage")] 
 export const freeze: Action = { step: "freeze", change: [add("freeze")] };
 export const split: Action = { step: "split", change: [divideInto("a", "b")] };
 /** Needs a neighboring title with the suffix "n". */
-export const merge: Action = { step: "merge", change: [{ verb: "close", record: "#n", version: 1 }, divideInto("a")] };
+const merge: Action = { step: "merge", change: [{ verb: "close", record: "#n", version: 1 }, divideInto("a")] };
 export const identify = (by: Person): Action => ({ step: "identify", by, change: [moveTo(by)] });
 const notice: Action = { step: "notify", by: stranger, change: [add("notice", stranger)] };
 const lien: Action = { step: "file-lien", by: lender, change: [add("lien", lender)] };
@@ -199,7 +199,7 @@ const caption = {
 };
 export const order: Action = { step: "enter", change: [opening], set: caption };
 export const sealing: Action = { step: "seal-record", change: [add("seal")] };
-export const unsealing: Action = { step: "unseal-record", change: [end("seal")] };
+const unsealing: Action = { step: "unseal-record", change: [end("seal")] };
 const vacating: Action = { step: "set-aside" };
 const draftOrder: Action = { ...order, step: "make" };
 const service: Action = { step: "serve", change: [add("service")], set: { "served-on": daysAgo(3) } };

@@ -258,7 +258,7 @@ async function withdraw({ office }: World, application: Application, person: Sig
   return `${person.name} withdraws ${nameOf(application)}`;
 }
 
-export async function passWeeks(world: World, weeks: number): Promise<string> {
+async function passWeeks(world: World, weeks: number): Promise<string> {
   await world.office.passWeeks(weeks);
   world.day += 5 * weeks;
   for (const record of world.records.values())

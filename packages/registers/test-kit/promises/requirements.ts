@@ -133,7 +133,7 @@ export function findMissing(model: Model, application: Application): Need[] {
 }
 
 /** The earlier applications on its records that could still be registered. */
-export const listEarlier = (model: Model, application: Application): Application[] =>
+const listEarlier = (model: Model, application: Application): Application[] =>
   [...model.pending].filter(
     (other) => other.number < application.number && shareRecord(other, application) && makesSense(model, other),
   );
