@@ -131,14 +131,14 @@ test("a share is sold once all parties that the rules require have signed; the e
 
   const sale = ["--from", "A. Moreau", "--to", buyer, "--name", "B. Diaz", "--share", "1/2"];
   const sold = await apply("transfer", owner, ...sale);
-  // A second sale of the same version: one succeeds, and the other is refused with a reason.
+  // A second sale of the same version: one succeeds, and the other needs its approvals again.
   const second = await apply("transfer", owner, ...sale);
   assert.deepEqual([second.state, second.reason], ["waiting", "EARLIER"]);
   assert.equal((await approve(sold.application, buyer)).reason, "APPROVALS");
   assert.equal((await approve(sold.application, officer)).state, "registered");
   const late = await approve(second.application, buyer);
-  assert.equal(late.error.code, "CONFLICT_EXISTS");
-  assert.match(late.error.message, /refused: .*version 3.*make it again/);
+  assert.deepEqual([late.state, late.reapproval.signedVersion], ["waiting", 2]);
+  assert.ok(late.missing.some(({ as }: Json) => as === "losers"));
 
   const { version, holders } = await register(home, "show", "land", "8301");
   assert.deepEqual(
