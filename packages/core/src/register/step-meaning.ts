@@ -23,7 +23,7 @@ export interface StepOrigin {
 
 export interface StepMeaning extends StepOrigin {
   /** Set for a correction. */
-  readonly mistake: Mistake | undefined;
+  readonly mistake?: Mistake | undefined;
   /** The hash of the imported table, or of the feed's row. */
   readonly sources: readonly Hash[];
   /** The hashes of the step's documents. A scan's hash is salted. */
@@ -64,7 +64,7 @@ export function parseStepMeaning({ name, instruments, change = [] }: NamedStep):
 
   return {
     ...stepOrigin,
-    mistake: isCorrection ? parseMistake(instruments[0]) : undefined,
+    ...(isCorrection && { mistake: parseMistake(instruments[0]) }),
     sources: isCorrection ? [] : instruments.slice(0, firstDocument),
     documents: instruments.slice(firstDocument, isRewrite ? -1 : undefined),
     isRewrite,
