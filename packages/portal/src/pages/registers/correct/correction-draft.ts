@@ -17,7 +17,9 @@ export interface HolderDraft {
   readonly name: string;
   /** Empty for somebody who is no holder after all. */
   readonly share: string;
-  readonly joint: number | undefined;
+  readonly isJoint: boolean;
+  /** The joint holding that they are in, or would join. */
+  readonly joint: number;
 }
 
 /** A value is undefined if the record's entry does not have it. */
@@ -54,7 +56,14 @@ export function createCorrectionDraft(
   });
 
   const decidesHolders = step.version === 1 || step.changes?.some(({ share }) => share !== undefined);
-  const holders = record.holders.map(({ party, name = "", share, joint }) => ({ party, name, share, joint }));
+  const firstJoint = record.holders.find(({ joint }) => joint !== undefined)?.joint ?? 1;
+  const holders = record.holders.map(({ party, name = "", share, joint }) => ({
+    party,
+    name,
+    share,
+    isJoint: joint !== undefined,
+    joint: joint ?? firstJoint,
+  }));
 
   // An entry that was corrected before has the id of that correction.
   const ownSteps = record.steps.filter((one) => one === step || one.corrects?.application === step.application);
@@ -97,10 +106,10 @@ export function readCorrectionDraft(
 
   const fields = Object.entries(draft.fields).filter(([field, value]) => value !== initial.fields[field]);
   const names = [...listNewNames(initial.holders, draft.holders), ...listNewNames(initial.entries, draft.entries)];
-  const hasNewHolders = draft.holders.some(
-    ({ share, joint }, index) =>
-      share !== (initial.holders[index]?.share ?? "") || joint !== initial.holders[index]?.joint,
-  );
+  const hasNewHolders = draft.holders.some(({ name, share, isJoint }, index) => {
+    const before = initial.holders[index];
+    return before === undefined ? (name + share).trim() !== "" : share !== before.share || isJoint !== before.isJoint;
+  });
   const hasNewParcels = JSON.stringify(draft.parcels) !== JSON.stringify(initial.parcels);
   if (draft.parcels.some(({ area }) => readArea(area) === undefined)) invalidIds.add("parcels");
   const entries = draft.entries.map((entry, index) => [entry.id, readEntry(initial.entries[index], entry, invalidIds)]);
@@ -124,13 +133,13 @@ function listNewNames(before: NamedParties, after: NamedParties): [party: string
 }
 
 function readHolders(holders: readonly HolderDraft[], invalidIds: Set<string>): NonNullable<RightValues["holders"]> {
-  return holders.flatMap(({ party, name, share: typedShare, joint }, index) => {
+  return holders.flatMap(({ party, name, share: typedShare, isJoint, joint }, index) => {
     const share = readShare(typedShare);
     const isLeftOut = typedShare.trim() === "" && (party !== undefined || name.trim() === "");
     if (share === undefined && !isLeftOut) invalidIds.add(`share-${index}`);
     if (share === undefined) return [];
 
-    return { ...(party === undefined ? { name } : { party }), share, ...(joint !== undefined && { joint }) };
+    return { ...(party === undefined ? { name } : { party }), share, ...(isJoint && { joint }) };
   });
 }
 

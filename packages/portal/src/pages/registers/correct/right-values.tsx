@@ -22,7 +22,10 @@ interface RightValuesProps {
 export function RightValues({ words, rules, draft, invalidIds, onChange }: RightValuesProps): VNode {
   const { fields, holders, parcels, entries } = draft;
   const addHolder = (): void =>
-    onChange({ ...draft, holders: [...holders, { name: "", share: "", joint: undefined }] });
+    onChange({
+      ...draft,
+      holders: [...holders, { name: "", share: "", isJoint: false, joint: holders[0]?.joint ?? 1 }],
+    });
   return (
     <>
       {holders.map((holder, index) => (
@@ -100,11 +103,7 @@ function HolderFields({ words, index, holder, invalidIds, onChange }: HolderFiel
         value={holder.share}
         onInput={(share) => onChange({ share })}
       />
-      <Checkbox
-        label={words.joint}
-        isChecked={holder.joint !== undefined}
-        onChange={(isJoint) => onChange({ joint: isJoint ? 1 : undefined })}
-      />
+      <Checkbox label={words.joint} isChecked={holder.isJoint} onChange={(isJoint) => onChange({ isJoint })} />
     </fieldset>
   );
 }

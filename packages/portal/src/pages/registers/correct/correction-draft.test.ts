@@ -1,0 +1,33 @@
+// What the form "Correct a mistake" requests for a title's owners.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
+import { landRules, parseRules } from "@attestry/core/register";
+import { createCorrectionDraft, readCorrectionDraft } from "./correction-draft.ts";
+
+const step = { name: "take-over", version: 1, application: 1 } as RegisterStep;
+const holders = [
+  { party: "ana", share: "1/3", joint: 7 },
+  { party: "bo", share: "1/3", joint: 7 },
+  { party: "cy", share: "1/3" },
+];
+const record = { holders, fields: [], entries: [], parcels: [], steps: [step] } as unknown as RegisterRecord;
+const initial = createCorrectionDraft(parseRules(landRules), record, step, undefined);
+
+test("an owner who is marked as joint joins the title's joint holding", () => {
+  const draft = { ...initial, holders: initial.holders.map((holder) => ({ ...holder, isJoint: true })) };
+  assert.deepEqual(
+    readCorrectionDraft(initial, draft).values.holders?.map(({ joint }) => joint),
+    [7, 7, 7],
+  );
+});
+
+test("an added owner needs a share, and an empty row changes nothing", () => {
+  const readWith = (name: string) =>
+    readCorrectionDraft(initial, {
+      ...initial,
+      holders: [...initial.holders, { name, share: "", isJoint: false, joint: 7 }],
+    });
+  assert.deepEqual([...readWith("Di Varga").invalidIds], ["share-3"]);
+  assert.equal(readWith("").values.holders, undefined);
+});
