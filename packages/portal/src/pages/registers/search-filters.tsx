@@ -1,4 +1,5 @@
 /** The filters of a search: the role of a name, the kind of step or record, and the days. */
+import { ordinaryStepsOf } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -40,7 +41,7 @@ export function SearchFilters({ words: { terms, history }, rules, filter, onChan
   ];
   const kinds =
     rules?.fields["kind"]?.of?.map((kind) => [kind, formatFieldValue(terms, kind) ?? kind] as const) ??
-    Object.keys(rules?.steps ?? {}).map((step) => [step, formatTerm(terms.steps, step)] as const);
+    ordinaryStepsOf(rules ?? { steps: {} }).map(([step]) => [step, formatTerm(terms.steps, step)] as const);
   return (
     <details class="registers__filters" open={isOpen}>
       <summary>{labels.heading}</summary>
