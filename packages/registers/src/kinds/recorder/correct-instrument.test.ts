@@ -168,6 +168,7 @@ test("mistakes at the counter", async (t) => {
       [{ names: { ["1".repeat(64)]: "OAK, BOB" } }, /Correct the index/],
       [{ documents: ["1".repeat(64)] }, /Scan it again/],
       [{ fields: { fee: "1.00 USD" } }, /Correct the price/],
+      [{ fields: { fee: "1.00 USD" }, names: {}, documents: [] }, /Correct the price/],
       [{ fields: { copy: "whole" } }, /Shield a person/],
       [{ fields: { recorded: "2020-01-01" } }, /Cancel the entry/],
     ];

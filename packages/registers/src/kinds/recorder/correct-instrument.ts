@@ -47,8 +47,10 @@ export async function checkInstrumentValues(
   { record, step }: MistakenStep,
   { fields = {}, names, holders, entries, documents }: MistakeCorrection,
 ): Promise<void> {
-  if (names ?? holders ?? entries) throw correctionError("counter", `This is a line of the index. ${indexForm}`);
-  if (documents) throw correctionError("counter", `An instrument has a scan, and no other documents. ${scanForm}`);
+  if (holders || Object.keys({ ...names, ...entries }).length > 0)
+    throw correctionError("counter", `This is a line of the index. ${indexForm}`);
+  if (documents?.length)
+    throw correctionError("counter", `An instrument has a scan, and no other documents. ${scanForm}`);
 
   // The day of an imported instrument came from a table, and not from the counter's clock.
   const field = Object.keys(fields).find((name) => !isTypedField(name) && !(name === "recorded" && step.isImported));
