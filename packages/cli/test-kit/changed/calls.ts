@@ -60,7 +60,7 @@ export const signingNoAnswer: readonly string[] = [
   ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
   ...below("notices", "test"),
   ...below("proof", "check export"),
-  ...below("register", "appoint ask disclose erase find follow import mine show steps templates work"),
+  ...below("register", "appoint ask correct disclose erase find follow import mine show steps templates work"),
   ...below("renew", "files key"),
   ...below("service", "install start status stop uninstall"),
   ...below("staff", "appoint dismiss invite list remove reset roles"),

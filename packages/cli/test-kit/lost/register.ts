@@ -133,6 +133,15 @@ export const registerScenarios: Readonly<Record<string, Scenario>> = {
     };
   },
 
+  async "register correct"(office, id) {
+    await imported(office, id);
+    const [{ application }] = (await titleOf(office, id)).steps;
+    return {
+      args: `land ${id} ${application} --set place=Elm --instrument ${office.write(id)} --reason mistyped`,
+      isDone: (filed) => hasDocument(office, filed.application),
+    };
+  },
+
   async "register identify"(office, id) {
     await imported(office, id);
     const isLodged = async (number: string): Promise<boolean> =>
