@@ -32,7 +32,14 @@ export {
   type MappingQuestion as Question,
 } from "./register/mapping-question.ts";
 export type { DecimalMark } from "./register/parse-number.ts";
-export { chooseMapping, fetchPlanOptions, type ImportWarning, planImport, readFiles } from "./register/plan-import.ts";
+export {
+  chooseMapping,
+  fetchPlanOptions,
+  type ImportWarning,
+  planImport,
+  planOptionsOf,
+  readFiles,
+} from "./register/plan-import.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export {
   acceptedRecordsOf,
