@@ -73,8 +73,9 @@ function appearanceOf(
   color: "green" | "yellow" | "red";
   symbol: string;
 } {
-  if (standing.state === "in_force") return { color: "green", symbol: "✓" };
-  if (standing.state === "disputed") return { color: "yellow", symbol: "!" };
+  if (standing.state === "in_force" && standing.order?.correctedOn === undefined)
+    return { color: "green", symbol: "✓" };
+  if (standing.state === "in_force" || standing.state === "disputed") return { color: "yellow", symbol: "!" };
   if (standing.state === "unknown" && verdict === "verified")
     return { color: "yellow", symbol: mustBeInForce || standing.cause in caveatLabels ? "?" : "✓" };
   return verdict === "incomplete" ? { color: "yellow", symbol: "?" } : { color: "red", symbol: "✗" };

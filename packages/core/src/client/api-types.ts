@@ -1720,7 +1720,7 @@ export interface OrderStatus {
   readonly extendedOn?: string;
   /** The day of the last other change after this paper */
   readonly amendedOn?: string;
-  /** The day of the last correction of what a certified copy of this paper prints */
+  /** The day of the last correction that this certified copy lacks */
   readonly correctedOn?: string;
   /** The day on which the court brought the order back, after it had ended */
   readonly reinstatedOn?: string;

@@ -8,12 +8,13 @@ import type { Step } from "./register-step.ts";
 /** The field with the day on which the order was served. */
 export const servedOnField = "served-on";
 
-/** The steps that end an order, and the one that brings it back. */
+/** The steps that end an order, bring it back, or correct a clerical error in it. */
 export const orderSteps = {
   vacate: "set-aside",
   satisfy: "satisfy",
   expire: "expire",
   reinstate: "reinstate",
+  correctSlip: "correct-slip",
 } as const;
 
 /** The fields that identify an order, as its certified copy prints them. */

@@ -85,6 +85,7 @@ function describeIssuer(words: Words, { registeredBy, record, registerTitle }: B
 function describeForce({ standing: words }: Words, subject: BoxSubject, report: Report): BoxPart[] {
   const { standing, behindSteps } = subject;
   if (standing.state !== "in_force") return [];
+  if (standing.order?.correctedOn !== undefined) return [words.corrected];
   if (standing.order?.amendedOn !== undefined || behindSteps?.some(({ ended }) => ended)) return [words.amended];
   const asOf = report.currentAsOf ?? subject.mirrorAsOf;
   if (asOf !== undefined) return [`${words.currentAsOf} `, { at: asOf }, "."];

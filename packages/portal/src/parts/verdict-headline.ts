@@ -101,6 +101,7 @@ const appearanceByOutcome: Readonly<Record<JudgeOutcome, Appearance>> = {
 export function appearanceOf({ outcome, standing }: Judged): Appearance {
   switch (standing.state) {
     case "in_force":
+      if (standing.order?.correctedOn !== undefined) return caution;
       return outcome === "registered" ? { tone: "open", icon: "info" } : { tone: "good", icon: "check" };
     case "ended":
       return standing.reason === "replaced" && !standing.isMistake ? { tone: "caution", icon: "replaced" } : bad;

@@ -51,7 +51,7 @@ test("documents after a correction", async (t) => {
     Promise.all([original, copy, codeAddressOf(copy)].map(standingOf));
 
   await t.test("an order with a misspelled name stays in force and served, and shows the right name", async () => {
-    await court.enter("PO-1", { respondent: "Dale Vraga" });
+    const original = await court.enter("PO-1", { respondent: "Dale Vraga" });
     const code = codeAddressOf(await court.issueCopy("PO-1"));
     await court.take("PO-1", "serve", { change: [{ verb: "add", kind: "service" }] }, clerk);
     await correct(orders, "PO-1", "enter", { fields: { respondent: "Dale Varga" } });
@@ -60,8 +60,39 @@ test("documents after a correction", async (t) => {
     const order = { service: "served", servedOn: today, correctedOn: today };
     assert.deepEqual(standing, { state: "in_force", order });
     assert.equal(behindSteps?.[0]?.caption?.find(({ name }) => name === "respondent")?.value, "Dale Varga");
-    assert.match(textOf(await court.issueCopy("PO-1")), /Dale Varga/);
+
+    const newCopy = await court.issueCopy("PO-1");
+    assert.match(textOf(newCopy), /Dale Varga/);
+    for (const exhibit of [original, newCopy, codeAddressOf(newCopy)])
+      assert.deepEqual((await judgeAsOfficer(server, exhibit)).standing.order, { service: "served", servedOn: today });
+
+    await correct(orders, "PO-1", "enter", { fields: { petitioner: "Marisol Quimby" } });
+    assert.deepEqual((await judgeAsOfficer(server, newCopy)).standing, { state: "in_force", order });
   });
+
+  await t.test(
+    "a judge's correction of the caption reaches earlier copies, but names nobody who was added",
+    async () => {
+      await court.enter("PO-8", { respondent: "Dale Vraga" });
+      const code = codeAddressOf(await court.issueCopy("PO-8"));
+      await court.take("PO-8", "serve", { change: [{ verb: "add", kind: "service" }] }, clerk);
+      const readNames = async () => {
+        const [step] = (await judgeAsOfficer(server, code)).behindSteps ?? [];
+        return step?.caption
+          ?.filter(({ name }) => ["petitioner", "respondent"].includes(name))
+          .map(({ value }) => value);
+      };
+
+      await court.take("PO-8", "correct-slip", { set: { respondent: "Dale Varga" } });
+      const order = { service: "served", servedOn: today, correctedOn: today };
+      assert.deepEqual((await judgeAsOfficer(server, code)).standing, { state: "in_force", order });
+      assert.deepEqual(await readNames(), [caption.petitioner, "Dale Varga"]);
+
+      await court.take("PO-8", "vary", { set: { petitioner: "Marisol Quenby and Lia Qenby" } });
+      await court.take("PO-8", "correct-slip", { set: { petitioner: "Marisol Quenby and Lia Quenby" } });
+      assert.deepEqual(await readNames(), [caption.petitioner, "Dale Varga"]);
+    },
+  );
 
   await t.test("a canceled service, extension, stay or vacatur leaves no trace", async () => {
     const original = await court.enter("PO-2", { "last-day": "2090-01-01" });

@@ -293,7 +293,7 @@ const orderStatusSchema = defineResource(
     lastDay: optionalDay("The order's last day in force, as the court last set it"),
     extendedOn: optionalDay("The day of the last extension after this paper"),
     amendedOn: optionalDay("The day of the last other change after this paper"),
-    correctedOn: optionalDay("The day of the last correction of what a certified copy of this paper prints"),
+    correctedOn: optionalDay("The day of the last correction that this certified copy lacks"),
     reinstatedOn: optionalDay("The day on which the court brought the order back, after it had ended"),
     endedOn: optionalDay("The day on which the order was stayed, vacated or closed"),
   },

@@ -72,7 +72,7 @@ function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn,
       : [`The court amended it on ${amendedOn}, so its terms may differ from this document.`]),
     ...(correctedOn === undefined
       ? []
-      : [`The court corrected its details on ${correctedOn}, so an earlier copy may show wrong ones.`]),
+      : [`The court corrected its details on ${correctedOn}, after it issued this copy. Ask for a new copy.`]),
     services[service],
   ];
 }

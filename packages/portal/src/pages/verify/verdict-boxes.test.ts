@@ -89,7 +89,15 @@ const backdatings: Case[] = [
 const { outcomes, checks, standing: standingWords } = en.verdicts;
 const onRecord: Case = { standing: { state: "in_force", isOnRecord: true } };
 const amended: Case = { standing: { state: "in_force", order: { amendedOn: "2026-01-02" } } };
-const holding: Case[] = [{}, onRecord, amended, { standing: { state: "in_force", order: {} } }, { mirrorAsOf: 1 }];
+const corrected: Case = { standing: { state: "in_force", order: { correctedOn: "2026-01-02" } } };
+const holding: Case[] = [
+  {},
+  onRecord,
+  amended,
+  corrected,
+  { standing: { state: "in_force", order: {} } },
+  { mirrorAsOf: 1 },
+];
 const endings: Case[] = [
   ...Object.keys(standingWords.ended).map((reason) => ({ standing: { state: "ended", reason } })),
   { standing: { state: "ended", reason: "revoked" }, behindSteps: [{ ended: { name: "feed-removal" } }] },

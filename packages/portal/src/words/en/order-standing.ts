@@ -30,7 +30,8 @@ export const words = {
   reinstated: (day: string): string => `Reinstated on ${day}, after it had ended.`,
   extended: (day: string): string => `Extended on ${day}. This document may show an earlier last day.`,
   amended: (day: string): string => `Amended on ${day}. The terms may differ from this document: ask the court.`,
-  corrected: (day: string): string => `Details corrected on ${day}. An earlier copy may show a wrong name or date.`,
+  corrected: (day: string): string =>
+    `The court corrected a name, a date or another detail on ${day}, after it issued this copy. Ask for a new copy.`,
   ancillary: "This document is not the order itself, but a related one, such as a stay. The answer is about the order.",
   compare: "Compare with the document",
   host: (host: string): string => `Check that ${host} is the court’s website.`,

@@ -118,6 +118,7 @@ export const verdicts = {
     notWithdrawn: "It has not been revoked.",
     orderInForce: "The order is in force.",
     amended: "Its effect has changed: see below.",
+    corrected: "The order is in force, but this copy has a mistake.",
     currentAsOf: "Current as of",
     since: "Not in force since",
     withdrawnSince: "Revoked or replaced on",

@@ -33,7 +33,8 @@ export const words: typeof en = {
   reinstated: (day) => `Restablecida el ${day}, después de haber terminado.`,
   extended: (day) => `Prorrogada el ${day}. Este documento puede mostrar un último día anterior.`,
   amended: (day) => `Modificada el ${day}. Los términos pueden diferir de este documento: consulte al tribunal.`,
-  corrected: (day) => `Datos corregidos el ${day}. Una copia anterior puede mostrar un nombre o una fecha incorrectos.`,
+  corrected: (day) =>
+    `El tribunal corrigió un nombre, una fecha u otro dato el ${day}, después de expedir esta copia. Pida una copia nueva.`,
   ancillary:
     "Este documento no es la orden misma, sino que se refiere a ella, como una suspensión. La respuesta trata de la orden.",
   compare: "Compare con el documento",

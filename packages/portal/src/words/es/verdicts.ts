@@ -113,6 +113,7 @@ export const verdicts: typeof en = {
     notWithdrawn: "No se ha revocado.",
     orderInForce: "La orden está vigente.",
     amended: "Su efecto cambió: vea abajo.",
+    corrected: "La orden está vigente, pero esta copia tiene un error.",
     currentAsOf: "Vigente al",
     since: "No está vigente desde el",
     withdrawnSince: "Revocado o sustituido el",

@@ -1,6 +1,7 @@
 /** A court's register of orders. It is a general register, except that an order answers to whoever has its document. */
 
 import { isGranted } from "@attestry/core/register";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { RegisterKind } from "../../model/register-kind.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { createStepDescriber, showSteps } from "../../views/document-step.ts";
@@ -21,13 +22,13 @@ export const courtKind: RegisterKind<ReadContext> = {
 
     // The code of a certified copy asks about its own order only.
     const copiedOrders = key === undefined ? [] : await findOrdersOfKey(context, rules, orderSteps, hash, key);
-    const hasCopy = copiedOrders.length > 0;
-    const askedSteps = hasCopy ? steps.filter(({ parsedStep }) => copiedOrders.includes(parsedStep.record)) : steps;
+    const copyOf = ({ parsedStep }: HistoryStep) => copiedOrders.find(({ number }) => number === parsedStep.record);
+    const askedSteps = copiedOrders.length > 0 ? steps.filter(copyOf) : steps;
 
     const showOtherStep = createStepDescriber(lookup, describeStepEnding);
     const answers = await showSteps(context, lookup, askedSteps, (stepContext, view, step) =>
       orderSteps.includes(step)
-        ? showOrderPaper(stepContext, view, step, hash, hasCopy)
+        ? showOrderPaper(stepContext, view, step, hash, copyOf(step))
         : showOtherStep(stepContext, view, step),
     );
     return { answers: withoutOtherOrders(answers), orderSteps };

@@ -24,6 +24,7 @@ import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../../records/audience/withdrawals.ts";
 import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import { type RegisterContext, requireRecord } from "../../store/state/register-context.ts";
+import { listPrintedCorrections } from "./copy-corrections.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
 import { computeOrderKey } from "./order-holder.ts";
 import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "./order-status.ts";
@@ -61,9 +62,11 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   if (visibilityWithoutValues(context, anonymousViewer, record).secrecy === "expunged")
     throw new AttestryError("POLICY_ERASED", `${number} is expunged.`);
   await checkNotWithdrawn(context, record, true); // only those who see whole records get here
-  const { paper, hash, content } = await readOrderDocument(deps, record, request);
+  const steps = await context.reader.readSteps(register, number);
+  const correctedAt = listPrintedCorrections(rules, steps).at(-1)?.entry;
+  const { paper, hash, content } = await readOrderDocument(deps, record, steps, request);
   const scan = await pdfWorker.run("read", content);
-  const code = { hash, key: await computeOrderKey(context, register, hash, number) };
+  const code = { hash, key: await computeOrderKey(context, register, hash, { number, correctedAt }) };
   const facts = {
     profile: await context.profiles.readParsed(register),
     number,
@@ -102,9 +105,9 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
 async function readOrderDocument(
   { context: { reader, ruleBook }, vault }: OrderCopyDeps,
   record: RecordState,
+  steps: readonly HistoryStep[],
   { register, number, document, clerk }: OrderCopyRequest,
 ): Promise<{ readonly paper: OrderPaper; readonly hash: Hash; readonly content: Uint8Array }> {
-  const steps = await reader.readSteps(register, number);
   const history = correctHistory(steps);
   const hasDocument = ({ documents }: HistoryStep): boolean => documents.includes(document ?? "");
   if (findRecordCancellation(steps) !== undefined || (steps.some(hasDocument) && !history.some(hasDocument)))

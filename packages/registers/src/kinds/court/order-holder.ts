@@ -7,26 +7,37 @@ import { findNewestEntry } from "@attestry/notary/internal/log";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { documentKey, exactRange } from "../../store/index/index-keys.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
+import { skipMismatch } from "../../store/state/skip-mismatch.ts";
+import { listPrintedCorrections } from "./copy-corrections.ts";
 import { isAncillary } from "./order-status.ts";
+
+/** The order that a certified copy is of. */
+export interface CopiedOrder {
+  /** One document may be filed in several orders. */
+  readonly number: string;
+  /** The log entry of the last correction that the copy shows. */
+  readonly correctedAt?: number | undefined;
+}
 
 /**
  * The key in a certified copy's code. Its secret is never replaced, so a printed code outlasts the notary's keys.
- * @param number the order's, since one document may be filed in several. The codes of version 0.5.0 have none
+ * @param order the codes of version 0.5.0 have none
  */
 export async function computeOrderKey(
   context: ReadContext,
   register: string,
   hash: Hash,
-  number: string | undefined,
+  order: CopiedOrder | undefined,
 ): Promise<string> {
   const secret = await context.readBlindingSecret();
   if (secret === undefined) throw new AttestryError("FATAL_CORRUPT", "The registers have steps, but no secret.");
-  const text = ["order copy", register, hash, ...(number === undefined ? [] : [number])].join(" ");
-  return createHmac("sha256", secret).update(text).digest("hex").slice(0, 32);
+  const text = ["order copy", register, hash, ...(order === undefined ? [] : [order.number])].join(" ");
+  const correction = order?.correctedAt === undefined ? "" : `\n${order.correctedAt}`;
+  return createHmac("sha256", secret).update(`${text}${correction}`).digest("hex").slice(0, 32);
 }
 
 /**
- * The numbers of the orders whose certified copy may have this key. Only a key of version 0.5.0 can fit several.
+ * The orders whose certified copy may have this key. Only a key of version 0.5.0 can fit several.
  * @param steps those of one register that have the document
  */
 export async function findOrdersOfKey(
@@ -35,18 +46,25 @@ export async function findOrdersOfKey(
   steps: readonly HistoryStep[],
   hash: Hash,
   key: string,
-): Promise<string[]> {
+): Promise<CopiedOrder[]> {
   const given = encodeUtf8(key);
-  async function isKeyOf(number: string | undefined): Promise<boolean> {
-    const expected = encodeUtf8(await computeOrderKey(context, rules.register, hash, number));
+  async function isKeyOf(order: CopiedOrder | undefined): Promise<boolean> {
+    const expected = encodeUtf8(await computeOrderKey(context, rules.register, hash, order));
     return given.length === expected.length && timingSafeEqual(given, expected);
   }
   const numbersOf = (some: readonly HistoryStep[]) => [...new Set(some.map(({ parsedStep }) => parsedStep.record))];
-  for (const number of numbersOf(steps)) if (await isKeyOf(number)) return [number];
+
+  for (const number of numbersOf(steps)) {
+    // An error would tell somebody without the key that a hidden order exists.
+    const history = await context.reader.readSteps(rules.register, number).catch(skipMismatch([]));
+    for (const correctedAt of [undefined, ...listPrintedCorrections(rules, history).map(({ entry }) => entry)])
+      if (await isKeyOf({ number, correctedAt })) return [{ number, correctedAt }];
+  }
+
   if (steps.length === 0 || !(await isKeyOf(undefined))) return [];
   // As for the judge's file, an order that was also attached to a step of another order keeps its own standing.
   const ownSteps = steps.filter((step) => !isAncillary(rules, step));
-  return numbersOf(ownSteps.length > 0 ? ownSteps : steps);
+  return numbersOf(ownSteps.length > 0 ? ownSteps : steps).map((number) => ({ number }));
 }
 
 /** Whether anybody can read the document's hash in the log or in a public register, without having the document. */

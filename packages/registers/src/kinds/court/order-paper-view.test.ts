@@ -13,12 +13,15 @@ import { withoutOtherOrders } from "./order-paper-view.ts";
 test("a code of version 0.5.0 fits each order of its document, but none that the document only vacates", async () => {
   const [secret, hash] = [new Uint8Array(32), "a".repeat(64)];
   const key = createHmac("sha256", secret).update(`order copy court-orders ${hash}`).digest("hex").slice(0, 32);
-  const context = { readBlindingSecret: async () => secret } as unknown as ReadContext;
+  const context = {
+    readBlindingSecret: async () => secret,
+    reader: { readSteps: async () => [] },
+  } as unknown as ReadContext;
   const stepOf = (record: string, name: string) => ({ parsedStep: { record, name } }) as HistoryStep;
   const steps = [stepOf("A", "set-aside"), stepOf("B", "enter"), stepOf("C", "enter")];
   const rules = parseRules(courtOrderRules);
-  assert.deepEqual(await findOrdersOfKey(context, rules, steps, hash, key), ["B", "C"]);
-  assert.deepEqual(await findOrdersOfKey(context, rules, steps.slice(0, 1), hash, key), ["A"]);
+  assert.deepEqual(await findOrdersOfKey(context, rules, steps, hash, key), [{ number: "B" }, { number: "C" }]);
+  assert.deepEqual(await findOrdersOfKey(context, rules, steps.slice(0, 1), hash, key), [{ number: "A" }]);
   assert.deepEqual(await findOrdersOfKey(context, rules, steps, hash, "0".repeat(32)), []);
 });
 

@@ -20,17 +20,19 @@ import { findWithdrawal, supportedStepOf } from "../../records/withdrawn-documen
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { describeWithdrawal, summarizeStep } from "../../views/document-step.ts";
 import type { RegisterView } from "../../views/register-view.ts";
-import { isHashPublished } from "./order-holder.ts";
+import { listPrintedCorrections } from "./copy-corrections.ts";
+import { type CopiedOrder, isHashPublished } from "./order-holder.ts";
 import { isAncillary, type OrderOutcome, readCaption, readOrderOutcome } from "./order-status.ts";
 
-/** @param hasCopy whether the caller has the code of this order's certified copy. Only then does the answer have names. */
+/** @param copy is given if the caller has the code of this order's certified copy. Only then does the answer have names. */
 export async function showOrderPaper(
   context: ReadContext,
   view: RegisterView,
   candidate: HistoryStep,
   hash: Hash,
-  hasCopy: boolean,
+  copy: CopiedOrder | undefined,
 ): Promise<Shown<PaperStep> | undefined> {
+  const hasCopy = copy !== undefined;
   const { rules } = view;
   const { register } = rules;
   const record = await context.reader.readRecord(register, candidate.parsedStep.record);
@@ -64,9 +66,13 @@ export async function showOrderPaper(
     const review = (await isUnderReview(context, record)) && reviewStanding;
     const ended = review ? undefined : describeEnding(context, outcome);
     const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
+    // Only a certified copy prints the register's values. A clerical correction concerns the documents before it.
+    const correction = listPrintedCorrections(rules, steps).findLast(
+      ({ entry }) => hasCopy && entry > Math.max(copy.correctedAt ?? 0, step.entry),
+    );
     return {
       ...summary,
-      order: outcome.status,
+      order: { ...outcome.status, ...(correction && { correctedOn: summarizeStep(context, correction).day }) },
       ...(isAncillary(rules, history[paper.index] as HistoryStep) && { isAncillary: true }),
       ...(hasCopy && { caption: await readCaption(context, paper) }),
       ...(ended && { ended }),

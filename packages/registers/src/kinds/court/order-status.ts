@@ -23,6 +23,7 @@ import type { HistoryStep } from "../../model/history-step.ts";
 import { readValueSetBy, setsField } from "../../records/field-values.ts";
 import { lastDayOf } from "../../records/record-expiry.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
+import { isCaptionSlip } from "./copy-corrections.ts";
 import { describeService, type ServiceEvent } from "./order-service.ts";
 
 /** One of an order's documents, by the step that it supports. */
@@ -71,7 +72,7 @@ export async function readOrderOutcome(
   const changesTerms = (step: HistoryStep): boolean => {
     const rule = ruleOf(step);
     if (rule === undefined || step === history[0] || !allows(rule, "set", rules.expires)) return false;
-    if (step.isRewrite) return false;
+    if (step.isRewrite || isCaptionSlip(step)) return false;
     if (isReinstatement(step)) return step.parsedStep.change.some(setsLastDay);
     if (step.parsedStep.change.length > 0) return termsOf(step).length > 0;
     // The first file that an export brings for an imported order is the order itself.
@@ -107,18 +108,12 @@ export async function readOrderOutcome(
     serviceEvents.push({ kind, day, value });
   }
   const { service, servedOn } = describeService(serviceEvents);
-  const printedFields = [...captionFields, rules.expires ?? ""];
-  const printedCorrections = history
-    .slice(0, index + 1)
-    .flatMap(({ corrections }) => corrections)
-    .filter((correction) => printedFields.some((field) => setsField(correction, field)));
   const days = {
     lastDay: lastDay || undefined,
     endedOn: hasExpired || force === "full" || force === "pending" ? undefined : dayOf(stateStep),
     extendedOn: dayOf(laterChanges.findLast(extendsOnly)),
     amendedOn: dayOf(laterChanges.findLast((step) => !extendsOnly(step))),
     reinstatedOn: dayOf(reinstatement),
-    correctedOn: printedCorrections.map(dayOf).sort().at(-1),
     servedOn,
   };
   return {
@@ -134,17 +129,20 @@ export async function readOrderOutcome(
 }
 
 /**
- * The caption as it was with this document. A later amendment may name further people, whom the holder of an earlier
- * paper must not learn of.
+ * The caption as it was with this document, with its clerical corrections. A later amendment may name further people,
+ * whom the holder of an earlier paper must not learn of.
  */
 export async function readCaption(
   context: ReadContext,
   { record, history, index }: OrderPaper,
 ): Promise<{ name: string; value: string }[]> {
-  const steps = history.slice(0, index + 1);
-  const values = await Array.fromAsync(captionFields, async (name) =>
-    unlessRemoved(await readValueSetBy(context, record, steps, name)),
-  );
+  const values = await Array.fromAsync(captionFields, async (name) => {
+    const amendment = history.findIndex(
+      (step, position) => position > index && setsField(step, name) && !isCaptionSlip(step),
+    );
+    const steps = amendment < 0 ? history : history.slice(0, amendment);
+    return unlessRemoved(await readValueSetBy(context, record, steps, name));
+  });
   return captionFields.flatMap((name, position) =>
     values[position] === undefined ? [] : { name, value: values[position] },
   );
