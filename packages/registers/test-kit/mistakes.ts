@@ -184,7 +184,6 @@ const births: Story[] = [
   [birth, adoption],
   [birth, adoption, { step: "open-original", by: people.judge }],
   [birth, death],
-  [birth, death, { step: "unmark-deceased", change: [end("deceased")] }],
 ];
 
 const caption = {
@@ -213,7 +212,6 @@ const courtOrders: Story[] = [
   [draftOrder],
   [draftOrder, { step: "seal", set: { text: "Stay away" } }],
   [order, service],
-  [order, service, { step: "withdraw-service", change: [end("service")], set: { "served-on": removedValue } }],
   [order, { step: "extend", set: { "last-day": daysAgo(-200) } }],
   [order, { step: "vary", change: [add("party", stranger)], set: { text: "No contact" } }],
   [order, { step: "correct-slip", set: { respondent: "Dale Varga" } }],

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { countyAt, createPeople, opening, populate } from "../../../registers/test-kit/county.ts";
 import { caption, openCourt, register } from "../../../registers/test-kit/court.ts";
+import { hashOf } from "../../../registers/test-kit/register.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 import { installVerifier } from "../../test-kit/released-verifier.ts";
@@ -32,8 +33,14 @@ test("released verifiers call no paper of a court's order invalid", { skip: rele
   await admin.importRecords(register, { records: [{ number: "OLD-1", state: "stayed", holders: [], fields: set }] });
   await court.enter("PO-2", set);
   await court.take("PO-2", "serve", { change: [{ verb: "add", kind: "service" }] }, court.clerk);
-  const service = (await admin.record(register, "PO-2")).entries[0]?.id ?? "";
-  await court.take("PO-2", "withdraw-service", { change: [{ verb: "end", entry: service }] });
+  const service = (await admin.record(register, "PO-2")).steps.at(-1)?.application ?? 0;
+  const filed = await admin.correctMistake(register, "PO-2", {
+    application: service,
+    cancel: true,
+    reason: "Not served",
+  });
+  for (const { sign } of [court.judge, court.clerk])
+    await county.anybody.approve(register, filed.application, await sign(hashOf(filed)));
   await court.take("PO-2", "set-aside");
   const reinstatement = await court.take("PO-2", "reinstate", { change: [freeze], set: { "last-day": "—" } });
   const papers = {

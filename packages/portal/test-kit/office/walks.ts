@@ -83,7 +83,6 @@ const births: Walk = {
     { step: "correct", on: "1", by: ["deputy", "officer"], set: { note: "Married in 2020" } },
     { step: "correct-identity", on: "1", by: ["mother", "senior"], set: { sex: "female" } },
     { step: "mark-deceased", on: "1", by: ["clerk", "officer"], add: ["deceased"] },
-    { step: "unmark-deceased", on: "1", by: ["clerk", "officer"], end: "deceased" },
     { step: "revoke", on: "1", by: ["clerk", ...both], set: { note: "Registered twice" } },
     { step: "replace", on: "2", by: ["judge", ...both], successor: "3" },
     { step: "notify", on: "3", by: ["hospital"], set: born("Ana Diaz") },
@@ -112,7 +111,6 @@ const courtOrders: Walk = {
 #8,Paid,ended,`,
   moves: [
     { step: "serve", on: "1", by: ["server"] },
-    { step: "withdraw-service", on: "1", by: ["judge"] },
     { step: "correct-slip", on: "1", by: ["judge"], set: { text: "Pay now" } },
     { step: "stay", on: "1", by: ["judge"] },
     { step: "lift-stay", on: "1", by: ["judge"] },

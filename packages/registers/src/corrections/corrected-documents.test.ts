@@ -64,7 +64,10 @@ test("documents after a correction", async (t) => {
     const newCopy = await court.issueCopy("PO-1");
     assert.match(textOf(newCopy), /Dale Varga/);
     for (const exhibit of [original, newCopy, codeAddressOf(newCopy)])
-      assert.deepEqual((await judgeAsOfficer(server, exhibit)).standing.order, { service: "served", servedOn: today });
+      assert.deepEqual((await judgeAsOfficer(server, exhibit)).behindSteps?.[0]?.order, {
+        service: "served",
+        servedOn: today,
+      });
 
     await correct(orders, "PO-1", "enter", { fields: { petitioner: "Marisol Quimby" } });
     assert.deepEqual((await judgeAsOfficer(server, newCopy)).standing, { state: "in_force", order });

@@ -1,6 +1,6 @@
 /** Decides which proposals a death calls for in a register of births. It reads only, and follows from the records alone. */
 
-import { deceasedKind, legalForceOf } from "@attestry/core/internal/register";
+import { correctionStepName, deceasedKind, legalForceOf } from "@attestry/core/internal/register";
 import { type Change, type RecordState, type Rules, recordsOf, type Step, valuesIn } from "@attestry/core/register";
 import { areAlike, type ComparedValue, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
 import type { HistoryStep } from "../model/history-step.ts";
@@ -20,6 +20,8 @@ export interface Proposal {
   /** The step, and what it changes besides the link to the death. */
   readonly name: string;
   readonly change: Change;
+  /** Set if the step is a correction: the application that made the mark. */
+  readonly cancels?: number;
 }
 
 export interface DeathPlan {
@@ -70,7 +72,7 @@ export async function findSamePerson(
   return { records, isComplete };
 }
 
-/** The births whose mark was made because of this death, each with that entry's id and its step's place in the log. */
+/** The births whose mark was made because of this death, each with that entry's id, and its step's number and place in the log. */
 async function findMarks(context: ReadContext, register: string, target: string) {
   const { searchIndex, reader } = context;
   const entries = searchIndex.find([[exactRange(linkKey(target))]], { maxCount: maxItems });
@@ -83,7 +85,7 @@ async function findMarks(context: ReadContext, register: string, target: string)
     const firstIds = traceRestoredEntries(await reader.readSteps(register, birth.number));
     return birth.entries.flatMap(({ kind, id }) => {
       const step = steps.find(({ number }) => (firstIds.get(id) ?? id).startsWith(`${number}.`));
-      return kind === deceasedKind && step ? { birth, id, entry: step.entry } : [];
+      return kind === deceasedKind && step ? { birth, id, number: step.number, entry: step.entry } : [];
     });
   });
   return marks.flat();
@@ -119,14 +121,16 @@ export async function planProposals(
       !isInForce || (entry < identityEntry && !matches.some(({ number }) => number === birth.number)),
   );
   const unmarkedBirths = matches.filter(({ entries }) => !entries.some(({ kind }) => kind === deceasedKind));
-  const [markStep = "", unmarkStep = ""] = ["add", "end"].map((verb) => findStep(rules, `${verb} ${deceasedKind}`));
+  const [markStep = "", unmarkStep] = ["add", "end"].map((verb) => findStep(rules, `${verb} ${deceasedKind}`));
   const wanted = [
     ...(isInForce && doubtfulMarks.length === marks.length ? unmarkedBirths : []).map(
       (birth): Proposal => ({ birth, name: markStep, change: { verb: "add", kind: deceasedKind } }),
     ),
-    ...doubtfulMarks.map(
-      ({ birth, id }): Proposal => ({ birth, name: unmarkStep, change: { verb: "end", entry: id } }),
-    ),
+    // Only the rules of versions 0.5.0 and 0.6.0 have a step that removes the mark.
+    ...doubtfulMarks.map(({ birth, id, number }): Proposal => {
+      const step = unmarkStep === undefined ? { name: correctionStepName, cancels: number } : { name: unmarkStep };
+      return { birth, ...step, change: { verb: "end", entry: id } };
+    }),
   ].filter(({ birth, name }) => rules.steps[name]?.from.includes(birth.state));
   const notaryKeys = ruleBook.history(register).flatMap((file) => file.rules.officials["keeper"] ?? []);
   const isProposal = ({ step }: RegisterApplication): boolean =>

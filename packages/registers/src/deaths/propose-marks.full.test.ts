@@ -8,18 +8,20 @@ import { findingsOf } from "../../../server/test-kit/backup.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { createPeople } from "../../test-kit/county.ts";
 import type { Person } from "../../test-kit/register.ts";
+import { readReleasedTemplate } from "../../test-kit/released-template.ts";
 import { appointVitalOfficials, vitalOfficeAt } from "../../test-kit/vital.ts";
 
 const people = createPeople();
-const { clerk, officer } = people;
+const { clerk, officer, senior } = people;
 const identityOf = (name: string, born = "1950-04-01") => ({ name, "date-of-birth": born });
 const oldRecord = (number: string, fields: Record<string, string>): OldRecord => ({ number, holders: [], fields });
 const oldDeath = (number: string, name: string, born?: string): OldRecord =>
   oldRecord(number, { ...identityOf(name, born), "date-of-death": "2020-01-01" });
 
-async function openOffice(t: TestContext, data?: string) {
+async function openOffice(t: TestContext, data?: string, birthRules?: string) {
   const server = await startTestServer(t, { registers: ["births", "deaths"], ...(data && { data }) });
   const office = vitalOfficeAt(server, people);
+  if (birthRules !== undefined) await office.admin.proposeRules("births", birthRules);
   if (data === undefined) await appointVitalOfficials(office, people);
   const listWaiting = async () => (await office.admin.applications("births", { state: "waiting" })).applications;
   return {
@@ -35,24 +37,34 @@ async function openOffice(t: TestContext, data?: string) {
       );
       return waiting.find((application) => describe(application) === expected[0])?.application ?? 0;
     },
+    async approveAsBoth(application: number): Promise<void> {
+      for (const person of [officer, senior]) await office.approve("births", application, person);
+    },
     isMarked: async (number: string) =>
       (await office.admin.record("births", number)).entries.some(({ kind }) => kind === "deceased"),
   };
 }
 
-test("a revoked death takes back its own mark, although the birth has a later one", async (t) => {
-  const office = await openOffice(t);
-  await office.admin.importRecords("births", { records: [oldRecord("B1", identityOf("Ana Diaz"))] });
-  await office.registerDeath("D1", identityOf("Ana Diaz"));
-  await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
-  const change = [{ verb: "add", kind: "deceased" } as const];
-  await office.take({ about: ["births", "B1", "mark-deceased"], change }, clerk, officer);
-  const [, laterMark] = (await office.admin.record("births", "B1")).entries;
+for (const [step, rules] of [
+  ["correct-mistake", undefined],
+  ["unmark-deceased", readReleasedTemplate("births", "0.6.0.rules.json")],
+] as const)
+  test(`a revoked death takes back its own mark with ${step}, although the birth has a later one`, async (t) => {
+    const office = await openOffice(t, undefined, rules);
+    await office.admin.importRecords("births", { records: [oldRecord("B1", identityOf("Ana Diaz"))] });
+    await office.registerDeath("D1", identityOf("Ana Diaz"));
+    await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
+    const change = [{ verb: "add", kind: "deceased" } as const];
+    await office.take({ about: ["births", "B1", "mark-deceased"], change }, clerk, officer);
+    const [, laterMark] = (await office.admin.record("births", "B1")).entries;
 
-  await office.take({ about: ["deaths", "D1", "revoke"] }, clerk, officer);
-  await office.approve("births", await office.awaitProposals("unmark-deceased B1"), officer);
-  assert.deepEqual((await office.admin.record("births", "B1")).entries, [laterMark]);
-});
+    await office.take({ about: ["deaths", "D1", "revoke"] }, clerk, officer);
+    const proposal = await office.awaitProposals(`${step} B1`);
+    for (const person of rules ? [officer] : [officer, senior]) await office.approve("births", proposal, person);
+    const { entries, links } = await office.admin.record("births", "B1");
+    assert.deepEqual(entries, [laterMark]);
+    if (rules === undefined) assert.equal(links, undefined);
+  });
 
 test("deaths propose marks, which a registrar confirms or dismisses", async (t) => {
   let office = await openOffice(t);
@@ -107,7 +119,7 @@ test("deaths propose marks, which a registrar confirms or dismisses", async (t) 
 
   await t.test("a revoked death withdraws its proposal, or proposes to remove the mark", async () => {
     for (const number of ["D5", "D1"]) await office.take({ about: ["deaths", number, "revoke"] }, clerk, officer);
-    await office.approve("births", await office.awaitProposals("unmark-deceased B1"), officer);
+    await office.approveAsBoth(await office.awaitProposals("correct-mistake B1"));
     assert.equal(await office.isMarked("B1"), false);
   });
 
@@ -119,7 +131,7 @@ test("deaths propose marks, which a registrar confirms or dismisses", async (t) 
     }
     await cancelLast("deaths", "D1", clerk, officer);
     await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
-    await cancelLast("births", "B1", officer, people.senior);
+    await cancelLast("births", "B1", officer, senior);
     assert.equal(await office.isMarked("B1"), false); // the next cases fail if it is proposed again
   });
 
@@ -139,9 +151,9 @@ test("deaths propose marks, which a registrar confirms or dismisses", async (t) 
       ["John Miller", "T2", "T1"],
     ] as const) {
       await office.take({ about: ["deaths", "D10", "correct"], set: { name } }, officer);
-      const [unmark, mark] = [`unmark-deceased ${living}`, `mark-deceased ${dead}`];
+      const [unmark, mark] = [`correct-mistake ${living}`, `mark-deceased ${dead}`];
       await office.approve("births", await office.awaitProposals(mark, unmark), officer);
-      await office.approve("births", await office.awaitProposals(unmark), officer);
+      await office.approveAsBoth(await office.awaitProposals(unmark));
       assert.deepEqual([await office.isMarked(living), await office.isMarked(dead)], [false, true]);
     }
   });

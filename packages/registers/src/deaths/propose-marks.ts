@@ -5,6 +5,7 @@
  * just before a crash.
  */
 import { createChangeDraft } from "@attestry/core/internal/draft";
+import { correctionReasonField, encodeMistake } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { applyAsNotary, endApplication } from "../applications/application-actions.ts";
@@ -168,13 +169,17 @@ async function settleDeath(
 }
 
 /** The mark's text is the date of death, which the registrar reads in the application. Certificates leave it out. */
-async function propose(tx: WriteLock, death: RecordState, { birth, name, change }: Proposal): Promise<void> {
+async function propose(tx: WriteLock, death: RecordState, { birth, name, change, cancels }: Proposal): Promise<void> {
   const { register, number: record, version } = birth;
   const { rules } = await tx.beginRegister(register);
   const text = (await readNamedValues(tx, death, [dateOfDeathField]))[dateOfDeathField];
-  const { values, addEntry, addLink } = createChangeDraft();
+  const { values, addEntry, addLink, setField } = createChangeDraft();
   const changes = change.verb === "add" ? addEntry({ kind: change.kind }, { text }, false) : [change];
+  const instruments = cancels === undefined ? [] : [encodeMistake({ application: cancels, isCanceled: true })];
+  if (cancels !== undefined)
+    changes.push(setField(correctionReasonField, `The death ${death.number} was revoked, or is somebody else's.`));
+
   const about = { register, rules: rules.hash, record, version, name, at: { number: 0, time: 0 } };
   const link = addLink(deathLinkKind, linkTargetOf(death), false);
-  await applyAsNotary(tx, { ...about, change: [...changes, link], instruments: [], applicant: tx.notaryParty }, values);
+  await applyAsNotary(tx, { ...about, change: [...changes, link], instruments, applicant: tx.notaryParty }, values);
 }

@@ -91,7 +91,6 @@ export const births: Template = {
     adopt,
     "open-original": noChange,
     "mark-deceased": () => ({ add: [{ kind: "deceased" }] }),
-    "unmark-deceased": end("deceased"),
   },
   awaitsOffice: ["declared", "correction"],
   columns: [

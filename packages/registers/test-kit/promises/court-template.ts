@@ -63,10 +63,6 @@ export const courtOrders: Template = {
     expunge: () => ({ add: [{ kind: "expungement" }], endsOthers: "with a notice" }),
     "file-order": () => ({}),
     reinstate: ({ record, date }) => ({ end: entriesOf(record, "stay"), set: { "last-day": date(365) } }),
-    "withdraw-service"(choices) {
-      const request = end("service")(choices);
-      return request && { ...request, set: { "served-on": "—" } };
-    },
   },
   awaitsOffice: [],
   columns: [

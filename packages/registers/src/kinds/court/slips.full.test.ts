@@ -13,17 +13,40 @@ import { readReleasedTemplate } from "../../../test-kit/released-template.ts";
 const add = (kind: string): { change: Change[] } => ({ change: [{ verb: "add", kind }] });
 const until = (day: string): { set: Record<string, string> } => ({ set: { "last-day": day } });
 
-/** The court begins with the rules of 0.5.0, at 8 p.m. on March 1 in Los Angeles, when that day is over in UTC. */
-async function startCourt(t: TestContext) {
+/** The court begins with the rules of a release, at 8 p.m. on March 1 in Los Angeles, when that day is over in UTC. */
+async function startCourt(t: TestContext, version = "0.5.0") {
   const clock = { time: Date.parse("2026-03-02T04:00:00Z") };
   const server = await startTestServer(t, { timeZone: "America/Los_Angeles", clock: () => clock.time });
   const county = countyAt(server);
   const people = { judge: createPerson(), clerk: createPerson() };
   const officials = { judge: [people.judge.party], clerk: [people.clerk.party] };
-  const released = readReleasedTemplate(register, "0.5.0.rules.json");
+  const released = readReleasedTemplate(register, `${version}.rules.json`);
   await county.admin.proposeRules(register, appoint(released, officials));
   return { server, clock, ...county, court: await openCourt(server, people) };
 }
+
+test("a register of 0.6.0 keeps its step that withdraws service, when it adopts the new rules", async (t) => {
+  const { server, admin, anybody, court } = await startCourt(t, "0.6.0");
+  await admin.proposeRulesUpdate(register);
+  for (const { id } of await anybody.proposals(register))
+    for (const { sign } of [court.judge, court.clerk]) await anybody.approveRules(register, id, await sign(id));
+  assert.match((await admin.rules(register)).text, /correct-mistake/);
+  assert.match((await admin.profile(register)).text, /Withdraw service entered in error/);
+  assert.equal(await anybody.rulesUpdate(register), undefined);
+
+  const fields = { ...caption, "served-on": "2024-05-06" };
+  await admin.importRecords(register, { records: [{ number: "OLD", holders: [], fields }] });
+  const paper = await court.take("OLD", "vary", until("2027-01-01"));
+  await court.take("OLD", "serve", { ...add("service"), set: { "served-on": "2026-03-01" } }, court.clerk);
+  const service = async () => (await judgeAsOfficer(server, paper)).behindSteps?.[0]?.order;
+  const change: Change[] = (await admin.record(register, "OLD")).entries.map(({ id }) => ({ verb: "end", entry: id }));
+
+  await assert.rejects(court.take("OLD", "withdraw-service", { change }), /Remove the date of service/);
+  await court.take("OLD", "withdraw-service", { change, set: { "served-on": "2024-05-06" } });
+  assert.partialDeepStrictEqual(await service(), { servedOn: "2024-05-06" });
+  await court.take("OLD", "withdraw-service", { set: { "served-on": "—" } });
+  assert.partialDeepStrictEqual(await service(), { service: "none" });
+});
 
 test("service is not dated before its order, also under the rules of 0.5.0", async (t) => {
   const { admin, anybody, court } = await startCourt(t);
@@ -71,8 +94,8 @@ test("slips in a court's register", async (t) => {
     await assert.rejects(court.take("PO-1", "reinstate", until("2027-01-01")));
     const { changes = [] } = (await anybody.rulesUpdate(register)) ?? {};
     assert.deepEqual(
-      changes.map(({ en }) => /reinstate|withdraw|correct/.exec(en)?.[0]),
-      ["reinstate", "withdraw", "correct"],
+      changes.map(({ en }) => /reinstate|correct/.exec(en)?.[0]),
+      ["reinstate", "correct"],
     );
     await admin.proposeRulesUpdate(register);
     for (const { id } of await anybody.proposals(register))
@@ -125,7 +148,7 @@ test("slips in a court's register", async (t) => {
     assert.equal((await admin.record(register, "PO-2")).state, "ended");
   });
 
-  await t.test("an imported order is reinstated, and its service is withdrawn", async () => {
+  await t.test("an imported order is reinstated", async () => {
     const fields = { ...caption, "served-on": "2024-05-06" };
     await admin.importRecords(register, { records: [{ number: "OLD", state: "vacated", holders: [], fields }] });
     const extract = (await admin.extract(register, "OLD")).pdf;
@@ -136,12 +159,6 @@ test("slips in a court's register", async (t) => {
     await court.take("OLD", "serve", { ...add("service"), set: { "served-on": "2026-03-01" } }, clerk);
     const service = async () => standingOf(paper).then((one) => "order" in one && one.order);
     assert.partialDeepStrictEqual(await service(), { service: "served_before_change", servedOn: "2026-03-01" });
-    const change = await endAll("OLD", "service");
-    await assert.rejects(court.take("OLD", "withdraw-service", { change }), /Remove the date of service/);
-    await court.take("OLD", "withdraw-service", { change, set: { "served-on": "2024-05-06" } });
-    assert.partialDeepStrictEqual(await service(), { servedOn: "2024-05-06" });
-    await court.take("OLD", "withdraw-service", { set: { "served-on": "—" } });
-    assert.partialDeepStrictEqual(await service(), { service: "none" });
   });
 
   await t.test("a title stays frozen if its release still waits, and is frozen again only if it is named", async () => {

@@ -121,8 +121,6 @@ test("protective orders, from their entry to their expiry or expungement", async
   await page.getByText("Extract of the register’s entries").click();
   await page.getByText("number permanently public").waitFor();
   await screenshot(page, "order-extract");
-  await take("PO-2", "Record service", { "served-on": dayAfter(0) }, clerk);
-  await take("PO-2", "Withdraw service entered in error", { "served-on": removedValue }, clerk, judge);
   await take("PO-2", "Vacate", {}, clerk, judge);
   await take("PO-2", "Reinstate", { "last-day": removedValue }, clerk, judge);
   await scan(second.copy, "In force", "No last day is on record.", "No service is on record.", "Reinstated on");
