@@ -9,8 +9,8 @@ import { type Story, stories } from "./mistakes.ts";
 /** The steps that cannot be canceled, because that would reveal what they hide. */
 const hidingSteps = ["adopt", "seal-record", "expunge"];
 
-/** Their entries are in the applicant's own name, so canceling the cancellation does not add them again. */
-const stepsNotRestored = ["suspect", "ask-correction"];
+/** Canceling the cancellation does not add their entries again, which are in the applicant's own name or have a period. */
+const stepsNotRestored = ["suspect", "ask-correction", "reserve"];
 
 /** These end an entry that was in its applicant's own name. It stays ended, and that person can apply again. */
 const ownEntryEndedBy: Readonly<Record<string, string>> = {
@@ -42,17 +42,7 @@ const splitStory = (story: Story): [Story, Action] => [story.slice(0, -1), story
 function chooseCheck(story: Story): typeof checkCancellation {
   const [before, { step }] = splitStory(story);
   if (hidingSteps.includes(step)) return checkRefusal;
-  if (step === "reserve") return checkWaitsForReservation;
   return before.length === 0 ? checkCanceledRecord : checkCancellation;
-}
-
-/** Released verifiers and the ledger's contract let no step pass a reservation, so a mistaken one has to expire. */
-async function checkWaitsForReservation(office: CorrectionOffice, register: string, story: Story): Promise<TestRecord> {
-  const [before, mistake] = splitStory(story);
-  const record = await office.open(register, ...before);
-
-  await assert.rejects(record.cancel(await record.take(mistake)), /Somebody has reserved the next turn/);
-  return record;
 }
 
 async function checkRefusal(office: CorrectionOffice, register: string, story: Story): Promise<TestRecord> {

@@ -7,6 +7,9 @@ import type { Rules, StepRule } from "./register-rules.ts";
 
 export const correctionStepName = "correct-mistake";
 
+/** Cancels a reservation. Every other correction waits until the reservation has ended. */
+export const reservationCorrectionName = "correct-mistake in a reservation";
+
 /** The field in which a correction gives its reason. It belongs to the record's history, and not to the record. */
 export const correctionReasonField = "correction-reason";
 
@@ -20,7 +23,8 @@ export interface Mistake {
   readonly isCanceled: boolean;
 }
 
-export const isCorrectionName = (name: string): boolean => /^correct-mistake( by name)?( to |$)/.test(name);
+export const isCorrectionName = (name: string): boolean =>
+  /^correct-mistake( by name| in a reservation)?( to |$)/.test(name);
 
 /** Whether the step cancels a whole record, which then counts as recorded in error. */
 export const cancelsRecord = (name: string): boolean => isCorrectionName(name) && name.endsWith(` to ${canceledState}`);

@@ -15,6 +15,7 @@ export {
   listCorrections,
   type Mistake,
   ordinaryStepsOf,
+  reservationCorrectionName,
 } from "./correction-steps.ts";
 export {
   billFor,

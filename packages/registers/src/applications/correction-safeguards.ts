@@ -1,6 +1,6 @@
 /** What a correction needs besides the approvals of its rule, because a rule file cannot say it. */
 
-import { parseStepMeaning } from "@attestry/core/internal/register";
+import { isExpunged, parseStepMeaning } from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,
@@ -71,6 +71,7 @@ export async function findCorrectionRefusal(
   { rules, record, step }: DecisionInput,
 ): Promise<Decision | undefined> {
   if (record === undefined || parseStepMeaning(step).origin !== "correction") return undefined;
+  if (isExpunged(rules, record)) return undefined; // the rules refuse every step, and say why
 
   const erasures = await reader.listErasures(step.register, step.record);
   if (erasures.some(({ body }) => parseErasure(body).time >= step.at.time))

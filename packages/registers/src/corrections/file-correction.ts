@@ -16,6 +16,7 @@ import {
   haveSameParcels,
   previewOutcome,
   removedValue,
+  reservationCorrectionName,
 } from "@attestry/core/internal/register";
 import {
   type Change,
@@ -124,6 +125,7 @@ async function draftCorrection(
     applicant: tx.notaryParty,
     at,
   };
+  if (endsOnlyReservation(rules, record, changes)) return { ...step, name: reservationCorrectionName };
   return affectsKeylessParty(rules, record, step) ? { ...step, name: correctionNameOf(state, true) } : step;
 }
 
@@ -153,6 +155,12 @@ function listChanges(
     ...(haveSameParcels(record, wanted) ? [] : [{ verb: "set", parcels: wanted.parcels } as const]),
     ...fieldChanges,
   ];
+}
+
+function endsOnlyReservation(rules: Rules, { entries }: RecordState, [change, other]: readonly Change[]): boolean {
+  const ended = entries.find(({ id }) => change?.verb === "end" && id === change.entry);
+  const isReservation = ended !== undefined && rules.entries[ended.kind]?.reserves !== undefined;
+  return isReservation && other === undefined && reservationCorrectionName in rules.steps;
 }
 
 /** On a title, everybody who loses must consent. Those without a key cannot, so the rules have other steps for them. */

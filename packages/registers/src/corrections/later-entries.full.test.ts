@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { createRegisterDataClient } from "@attestry/core/client";
+import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
 import { type Action, type ChangePart, openCorrectionOffice, people } from "../../test-kit/correction-office.ts";
+import { textOf } from "../../test-kit/counter.ts";
 import * as example from "../../test-kit/mistakes.ts";
-import { clientOf } from "../../test-kit/register.ts";
+import { clientOf, passOf, tokenWith } from "../../test-kit/register.ts";
 
 const { add, keyedTitle, keylessTitle, mortgage, sale } = example;
 const { buyer, stranger, mother, neighbour, officer, senior } = people;
@@ -148,13 +149,37 @@ test("what is sealed or erased", async (t) => {
     assert.doesNotMatch(JSON.stringify(shown), new RegExp(`Child R|Mother R|${mother.party}`));
   });
 
-  await t.test("a registrar does not reopen a birth that was sealed by its replacement", async () => {
-    const record = await office.open("births", example.birth);
-    const hiddenLink: ChangePart = (_, draft) => draft.addLink("replaced", "SECRET-7", true);
-    const application = await record.take({ step: "replace", change: [{ verb: "close" }, hiddenLink] });
+  await t.test(
+    "only a court reopens a birth that was replaced by mistake, and the successor stays secret",
+    async () => {
+      const record = await office.open("births", example.birth);
+      const hiddenLink: ChangePart = (_, draft) => draft.addLink("replaced", "SECRET-7", true);
+      const application = await record.take({ step: "replace", change: [{ verb: "close" }, hiddenLink] });
 
-    await assert.rejects(record.cancel(application), { code: "NOT_FOUND" });
-  });
+      const cancellation = { application, cancel: true, reason: "The order concerns another birth." };
+      await assert.rejects(record.cancel(application), { code: "NOT_FOUND" });
+
+      const atCourt = createRegisterClient({
+        url: server.url,
+        token: await tokenWith(server, "registrar"),
+        pass: () => passOf(server, people.judge),
+      });
+      const filed = await atCourt.correctMistake("births", record.number, cancellation);
+      const waiting = await office.approve("births", filed, people.officer, people.senior);
+      assert.deepEqual(waiting.missing, [{ as: "order" }]);
+      await assert.rejects(record.read(), { code: "NOT_FOUND" });
+      await office.approve("births", filed, people.judge);
+
+      const twin = await office.open("births", example.birth);
+      assert.deepEqual(await record.describe(), await twin.describe());
+      await assert.rejects(admin.application("births", application), { code: "NOT_FOUND" });
+      const { pdf, proof } = await admin.extract("births", record.number);
+      const shown = [await record.read(), textOf(pdf), Buffer.from(proof).toString("latin1")];
+      assert.doesNotMatch(JSON.stringify(shown), /SECRET-7/);
+      assert.deepEqual(await admin.search("births", "SECRET-7"), []);
+      await record.take({ step: "certify", by: people.mother });
+    },
+  );
 
   await t.test("a sealed order stays hidden when its entries are corrected or canceled", async () => {
     const record = await office.open("court-orders");

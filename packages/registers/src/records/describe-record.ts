@@ -56,7 +56,10 @@ export async function describeRecord(
     ...describeCancellation(cancellations.get(step.number), grants),
     ...(changes[index]?.length && { changes: changes[index] }),
   }));
-  const links = ifGranted("links", withoutCanceledLinks(record, history)).flatMap(
+  // The step that made a hidden link is shown without its change.
+  const hasHiddenLink = record.links.some(({ digest }) => digest !== undefined);
+  const linkHistory = hasHiddenLink ? await context.reader.readSteps(register, number) : history;
+  const links = ifGranted("links", withoutCanceledLinks(record, linkHistory)).flatMap(
     ({ kind, record: linkedNumber, digest }) => {
       const linked = linkedNumber ?? readValue(digest);
       return linked === undefined ? [] : [{ kind, record: linked }];
@@ -119,10 +122,12 @@ export async function showsCancellation(context: ReadContext, record: RecordStat
   return findRecordCancellation(await context.reader.readSteps(record.register, record.number)) !== undefined;
 }
 
-/** No step can take a link out of a record, so those of canceled steps are left out here. */
+/** No step can take a link out of a record, so those of canceled steps, and of corrections, are left out here. */
 export function withoutCanceledLinks({ links }: RecordState, history: readonly HistoryStep[]): RecordState["links"] {
   const cancellations = findCancellations(history);
-  const canceled = history.flatMap(({ number, parsedStep }) => (cancellations.has(number) ? parsedStep.change : []));
+  const canceled = history.flatMap(({ number, origin, parsedStep }) =>
+    cancellations.has(number) || origin === "correction" ? parsedStep.change : [],
+  );
 
   const remaining = [...links];
   for (const { verb, ...canceledLink } of canceled) {

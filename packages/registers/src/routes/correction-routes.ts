@@ -5,7 +5,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Registers } from "../registers.ts";
 import { applicationSchema } from "./application-schemas.ts";
-import { accountViewerOf } from "./request-viewer.ts";
+import { viewerOf } from "./request-viewer.ts";
 import {
   hashSchema,
   nameSchema,
@@ -77,7 +77,12 @@ export function addCorrectionRoutes(app: FastifyInstance, registers: Registers):
       body: correctionBody,
       response: { 200: applicationSchema },
     },
-    handler: (request) =>
-      registers.correctMistake(request.params.register, request.params.number, request.body, accountViewerOf(request)),
+    handler: async (request) =>
+      registers.correctMistake(
+        request.params.register,
+        request.params.number,
+        request.body,
+        await viewerOf(registers, request),
+      ),
   });
 }

@@ -35,6 +35,16 @@ function ruleOf({ ruleBook }: SealContext, { parsedStep: { register, rules: hash
   return ruleBook.history(register).find(({ rules }) => rules.hash === hash)?.rules.steps[name];
 }
 
+/**
+ * Whether the step stays secret although it seals nothing: it opens an original, or it has named a hidden successor. If
+ * the record was replaced by mistake, that successor and the court's order are somebody else's.
+ */
+function isSecretStep(context: SealContext, step: HistoryStep): boolean {
+  const rule = ruleOf(context, step);
+  const hasHiddenLink = step.parsedStep.change.some((item) => item.verb === "link" && item.digest !== undefined);
+  return opensOriginal(rule) || (hasHiddenLink && rule !== undefined && hidesLink(rule));
+}
+
 /** Whether any record of the register may have a sealed original. */
 export function maySealOriginals({ ruleBook }: SealContext, register: string): boolean {
   return ruleBook.history(register).some(({ rules }) => Object.values(rules.steps).some(sealsOriginal));
@@ -66,7 +76,7 @@ export async function readShownSteps(context: SealContext, record: RecordState):
   if (!maySealOriginals(context, record.register)) return history;
   const seals = findSeals(context, record, history);
   return history.map((step, index) => {
-    if (seals.includes(index) || opensOriginal(ruleOf(context, step))) return toEmptyStep(step, hiddenStepName);
+    if (seals.includes(index) || isSecretStep(context, step)) return toEmptyStep(step, hiddenStepName);
     return index < (seals.at(-1) ?? 0) ? toEmptyStep(step, step.parsedStep.name) : step;
   });
 }
@@ -104,14 +114,17 @@ export async function findSealedAccess(
   const history = await context.reader.readSteps(register, record.number);
   const seals = findSeals(context, record, history);
   const position = history.findIndex((candidate) => candidate.number === number);
-  const isOpening = history.some(
-    (candidate) => candidate.number === number && opensOriginal(ruleOf(context, candidate)),
-  );
-  if (!isOpening && !precedesLastSeal(application, history, seals))
+  const isSecret = history.some((candidate) => candidate.number === number && isSecretStep(context, candidate));
+  // Only a court sees the record, and so only a court can ask its officers to cancel the replacement.
+  const { mistake } = parseStepMeaning(step);
+  const lastSeal = history[seals.at(-1) ?? -1];
+  if (mistake?.isCanceled && mistake.application === lastSeal?.number) return undefined;
+
+  if (!isSecret && !precedesLastSeal(application, history, seals))
     return !isOwn && visibilityWithoutValues(context, viewer, record).isHiddenBySeal ? "hidden" : undefined;
   if (isOriginalOpenTo(context, viewer, record, history)) return "opened";
   const hasSigned = approvals.some((approval) => viewer.parties.includes(partyOf(readApproval(approval).key)));
-  return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";
+  return hasSigned && (isSecret || seals.includes(position)) ? "signed" : "hidden";
 }
 
 /** Whether the application belongs to its record's sealed original. @throws UNAVAILABLE_MISMATCH */

@@ -27,7 +27,6 @@ import {
   type RecordState,
   type Rules,
   recordSubject,
-  type Step,
   signPaper,
   versionStatus,
 } from "@attestry/core/register";
@@ -40,6 +39,8 @@ import {
   remainingQrBytes,
 } from "@attestry/notary/internal/pdf-text";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { findCancellations } from "../../model/corrected-history.ts";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { ExtractLists } from "../../model/register-kind.ts";
 import type { Secrets } from "../../store/secrets/secrets.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../../store/state/register-context.ts";
@@ -303,7 +304,7 @@ async function gatherHistory(
   const steps = await readRelatedSteps(context.reader, record, { isForReplay: true, maxSteps });
   const parsedSteps = steps.map((step) => step.parsedStep);
   // Steps that only freed the land are other people's, so their values are left out.
-  const ownSteps = (await readRelatedSteps(context.reader, record)).map((step) => step.parsedStep);
+  const ownSteps = await readRelatedSteps(context.reader, record);
   const ruleFiles = context.ruleBook.history(record.register);
   const ruleHashes = new Set(parsedSteps.map((step) => step.rules));
   for (const { entry } of steps)
@@ -340,9 +341,14 @@ async function gatherEarlierKeys(
   return (await Promise.all(keys)).flat();
 }
 
-/** The values behind the steps' hashes, except a correction's reason and those that were erased or never supplied. */
-async function readOpenings(secrets: Secrets, steps: readonly Step[]): Promise<History["values"]> {
-  const hashes = hashesIn(steps.flatMap(({ change }) => change));
+/** The values behind the steps' hashes, as far as they are stored. A correction's reason and canceled links are left out. */
+async function readOpenings(secrets: Secrets, steps: readonly HistoryStep[]): Promise<History["values"]> {
+  const cancellations = findCancellations(steps);
+  const hashes = hashesIn(
+    steps.flatMap(({ number, parsedStep }) =>
+      parsedStep.change.filter(({ verb }) => verb !== "link" || !cancellations.has(number)),
+    ),
+  );
   const findOpening = await secrets.decryptAll(hashes);
   return [...hashes].flatMap((hash) => {
     const opening = findOpening(hash);
