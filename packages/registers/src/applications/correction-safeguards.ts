@@ -9,6 +9,7 @@ import {
   parseErasure,
   partyOf,
   type Rules,
+  type Step,
 } from "@attestry/core/register";
 import type { HistoryStep } from "../model/history-step.ts";
 import { holdsOffice, isOfficial } from "../records/audience/viewer-grants.ts";
@@ -34,7 +35,7 @@ export async function findMissingConsent(
   const givers = new Set(step.change.flatMap((item) => (item.verb === "move" ? item.from.party : [])));
   const missing: Missing[] = [
     ...[...givers].flatMap((party) => (isByName(party) || approvals.includes(party) ? [] : { as: "losers", party })),
-    ...((await needsCourt(context, input)) ? [{ as: "order" }] : []),
+    ...((await needsCourt(context, step)) ? [{ as: "order" }] : []),
   ];
   return missing.filter(({ as, party }) => !listed.some((other) => other.as === as && other.party === party));
 }
@@ -43,10 +44,12 @@ export async function findMissingConsent(
  * A court must approve the correction of a step that a court has ordered or approved. It must also approve if a key
  * would get a share from a holder who has no key, and so cannot consent.
  */
-async function needsCourt(context: ReadContext, { step }: DecisionInput): Promise<boolean> {
+export async function needsCourt(context: ReadContext, step: Step): Promise<boolean> {
   const { mistake } = parseStepMeaning(step);
+  if (mistake === undefined) return false;
+
   const history = await context.reader.readSteps(step.register, step.record);
-  const mistaken = history.find(({ number }) => number === mistake?.application);
+  const mistaken = history.find(({ number }) => number === mistake.application);
   const wasOrdered = mistaken !== undefined && isCourtStep(context, mistaken);
 
   const givesShareToKey = step.change.some(

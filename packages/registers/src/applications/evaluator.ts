@@ -218,7 +218,10 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
   const decideInput = async (fullInput: DecisionInput, isQueued = false): Promise<Decision> => {
     const rules = withoutInterestedOfficials(fullInput.rules, fullInput.step, stepRecordsOf(fullInput));
     const input = { ...fullInput, rules };
-    const decision = await withSafeguards(input, decide(input));
+    const byRules = decide(input);
+    const mayWait = isUnsigned(byRules) && (isQueued || hasStanding(fullInput));
+    const decision = await withSafeguards(input, (mayWait && decideWaitForOthers(input)) || byRules);
+
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
     if (competingNumber !== undefined) {
       const message = `Application ${competingNumber} on the same record or land is on its way to the ledger, and goes first.`;
@@ -226,8 +229,7 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     }
     if (decision.decision === "register" && (await dependsOnOneOfficial({ reader, ruleBook }, input)))
       return decideWaitForSecondOfficial(input);
-    const mayWait = isUnsigned(decision) && (isQueued || hasStanding(fullInput));
-    return explainInterest(fullInput, (mayWait && decideWaitForOthers(input)) || decision);
+    return explainInterest(fullInput, decision);
   };
 
   return {

@@ -18,6 +18,7 @@ import {
   valuesIn,
 } from "@attestry/core/register";
 import { allSignersOf } from "../applications/approvals.ts";
+import { needsCourt } from "../applications/correction-safeguards.ts";
 import { isSignedByKnownParty } from "../applications/stranger-applications.ts";
 import { isOutline, isOutlineField } from "../fields/place-fields.ts";
 import type { Viewer } from "../model/viewer.ts";
@@ -32,6 +33,7 @@ import { anonymousViewer } from "../records/audience/viewer.ts";
 import {
   decidesNextStep,
   hasKnownSigner,
+  holdsOffice,
   isExaminer,
   isOfficial,
   isPartyToAllRecords,
@@ -165,6 +167,9 @@ async function findParticipation(
 ): Promise<{ readonly isParty: boolean; readonly hadRight: boolean }> {
   const { step } = application;
   if (namesAnyParty(step, viewer.parties) || isExaminer(rules, viewer, step)) return { isParty: true, hadRight: false };
+  if (holdsOffice(rules, viewer, "court") && (await needsCourt(context, step)))
+    return { isParty: true, hadRight: false };
+
   const isViewerParty = (party: RegisterParty): boolean => viewer.parties.includes(party);
   // Anybody can make a key, so a key alone does not have a history replayed.
   const mayHaveHadRight =
