@@ -7,17 +7,15 @@ import { formatIsoTime } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp } from "../help.ts";
-import { addAdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
+import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { resolveObjectRef } from "../settings/object-ref.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 
-interface Options {
+interface Options extends AdministratorOptions {
   readonly server?: string;
-  readonly data?: string;
-  readonly tokenFile?: string;
 }
 
 export function configure(command: Command): void {
@@ -27,12 +25,8 @@ export function configure(command: Command): void {
         "its hash must be in the log, signed by the server's own key. Requires a token with the role custodian or auditor.\n\n" +
         "Only attestry audit, which reads the whole log, can detect that the newest events are missing.",
     )
-    .argument("<what>", "a file, its proof, its SHA-256 hash, or an object's id")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    );
-  addAdministratorOptions(command).option("--json", "print one JSON object with the events");
+    .argument("<what>", "a file, its proof, its SHA-256 hash, or an object's id");
+  addClientOptions(command, "print one JSON object with the events");
   addExamplesHelp(command, {
     "attestry custody deed.pdf": "of every stored object with this file's content",
     "attestry custody deed.pdf.proof --json": "by its proof, when the file is gone; for a script",

@@ -16,11 +16,7 @@ import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { type EnrollOptions, enrollDevice } from "../recording/enroll-device.ts";
 import { parseDurationMs } from "../recording/parse-size.ts";
-import {
-  type AdministratorOptions,
-  addAdministratorOptions,
-  requiredTokenOptions,
-} from "../settings/administrator-token.ts";
+import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { checkFormat, checkText, rethrowRefusalAsUsageError, serverUrl } from "../settings/cli-settings.ts";
 import { parsePastTime, sinceOption } from "../settings/since-option.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
@@ -44,17 +40,17 @@ export function configure(command: Command): void {
     "Enrolls cameras and other devices, and shows their status. An administrator creates a code. The device uses it to enroll a key that is generated on the device " +
       "and never leaves it. The device's name is public.",
   );
-  const listCommand = addCommonOptions(
+  const listCommand = addClientOptions(
     command.command("list", { isDefault: true }).description("Lists the devices and their status. It is the default."),
   );
   addExamplesHelp(listCommand, { "attestry devices list": "last contact, backlog, disk and clock of each device" });
   setAction<Options>(listCommand, ({ output }, options) => listDevices(options, output));
-  const addCommand = addCommonOptions(command.command("add").description("Creates a code that enrolls one device."));
+  const addCommand = addClientOptions(command.command("add").description("Creates a code that enrolls one device."));
   addCommand.argument("<name>", "the device's name: public, so no personal data");
   addCommand.option("--record-class <name>", "the class of everything that the device stores (attestry vault classes)");
   addExamplesHelp(addCommand, { "attestry devices add cam-7": "prints a code that enrolls it once, valid for a day" });
   setAction<Options>(addCommand, ({ output }, options, name) => addDevice(options, name as string, output));
-  const setClassCommand = addCommonOptions(
+  const setClassCommand = addClientOptions(
     command.command("set-class").description("Sets the record class of what a device stores from now on."),
   );
   setClassCommand.argument("<name>", "the device's name, as listed").argument("<class>", "see attestry vault classes");
@@ -74,7 +70,7 @@ export function configure(command: Command): void {
     return 0;
   });
   configureSetSilence(command);
-  const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes a device's key and token."));
+  const revokeCommand = addClientOptions(command.command("revoke").description("Revokes a device's key and token."));
   revokeCommand.argument("<name>", "the device's name, as listed");
   revokeCommand.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was taken back");
   revokeCommand.option(...sinceOption);
@@ -101,7 +97,7 @@ export function configure(command: Command): void {
 }
 
 function configureSetSilence(devices: Command): void {
-  const command = addCommonOptions(
+  const command = addClientOptions(
     devices.command("set-silence").description("Sets how long a device may be silent before the checks warn."),
   );
   command.argument("<name>", "the device's name, as listed");
@@ -128,10 +124,6 @@ function configureSetSilence(devices: Command): void {
     output.line(sanitize(`The longest silence of ${name} is now: ${time}.`));
     return 0;
   });
-}
-
-function addCommonOptions(command: Command): Command {
-  return addAdministratorOptions(command.option(...serverOption)).option("--json", "print one JSON object");
 }
 
 function adminConnectionOf(options: Options): HttpOptions {

@@ -13,11 +13,8 @@ import { createNotaryClient, type EnrolledIssuer, issuerId, type NotaryClient } 
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
-import {
-  type AdministratorOptions,
-  addAdministratorOptions,
-  requiredTokenOptions,
-} from "../settings/administrator-token.ts";
+import { addOptions, serverFlag } from "../option-table.ts";
+import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import {
   checkFormat,
   checkText,
@@ -42,9 +39,8 @@ interface Options extends AdministratorOptions {
 
 export function configure(command: Command): void {
   command.description("Manages the issuers whose statements a server registers.");
-  const addCommand = addCommonOptions(
+  const addCommand = addClientOptions(
     command.command("add").description("Enrolls a key, or everyone with a certificate under a root."),
-    true,
   );
   addCommand.option("--key <key>", "the public key: a PEM file, or its text from `attestry key list`");
   addCommand.option("--root <file>", "certificate of a root (PEM, DER or PKCS #7)");
@@ -54,13 +50,15 @@ export function configure(command: Command): void {
     "attestry issuer add --root agency-ca.pem": "everyone with a certificate under that root may register",
   });
   setAction<Options>(addCommand, ({ output }, options) => addIssuer(options, output));
-  const listCommand = addCommonOptions(
-    command.command("list").description("Lists the enrolled issuers, including revoked ones."),
-    false,
-  );
+  const listCommand = command.command("list").description("Lists the enrolled issuers, including revoked ones.");
+  addOptions(listCommand, {
+    ...serverFlag,
+    "--data <dir>": "the data folder whose server is the default for --server",
+    "--json": "print one JSON object",
+  });
   addExamplesHelp(listCommand, { "attestry issuer list": "who may register, with the ids that revoke takes" });
   setAction<Options>(listCommand, ({ output }, options) => listIssuers(options, output));
-  const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes an enrollment."), true);
+  const revokeCommand = addClientOptions(command.command("revoke").description("Revokes an enrollment."));
   revokeCommand.argument("<id>", "the id from `attestry issuer list`, or the key's thumbprint");
   revokeCommand.requiredOption("--reason <text>", "why");
   revokeCommand.option(...sinceOption);
@@ -68,16 +66,6 @@ export function configure(command: Command): void {
     'attestry issuer revoke ID --reason "left the agency"': "their earlier records remain valid",
   });
   setAction<Options>(revokeCommand, ({ output }, options, id) => revokeIssuer(options, id as string, output));
-}
-
-function addCommonOptions(command: Command, withToken: boolean): Command {
-  command.option(
-    "--server <url>",
-    "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-  );
-  if (withToken) addAdministratorOptions(command);
-  else command.option("--data <dir>", "the data folder whose server is the default for --server");
-  return command.option("--json", "print one JSON object");
 }
 
 async function addIssuer(options: Options, output: Output): Promise<ExitCode> {

@@ -5,11 +5,7 @@ import { createStaffClient, type OfficeChange, type StaffClient } from "@attestr
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import {
-  type AdministratorOptions,
-  addAdministratorOptions,
-  requiredTokenOptions,
-} from "../settings/administrator-token.ts";
+import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { parseWholeNumber, rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import {
@@ -52,12 +48,7 @@ export function configure(command: Command): void {
       "You can also manage staff in the portal, under Administration > People.",
   );
   const addCommand = (name: string, description: string, examples: Readonly<Record<string, string>>): Command => {
-    const subcommand = command.command(name).description(description);
-    subcommand.option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    );
-    addAdministratorOptions(subcommand).option("--json", "print one JSON object");
+    const subcommand = addClientOptions(command.command(name).description(description));
     addExamplesHelp(subcommand, examples);
     return subcommand;
   };

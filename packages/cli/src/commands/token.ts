@@ -12,11 +12,7 @@ import {
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
-import {
-  type AdministratorOptions,
-  addAdministratorOptions,
-  requiredTokenOptions,
-} from "../settings/administrator-token.ts";
+import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import {
   checkFormat,
   parseWholeNumber,
@@ -44,7 +40,7 @@ export function configure(command: Command): void {
     "Tokens give programs access to a server's stored files and administration, each with its own roles; so do client certificates. Every " +
       "change is recorded in the log.",
   );
-  const addCommand = addCommonOptions(
+  const addCommand = addClientOptions(
     command.command("add").description("Creates a token, or enrolls a client certificate."),
   );
   addCommand.argument("<name>", "its owner: a person, a device, a program");
@@ -58,16 +54,16 @@ export function configure(command: Command): void {
       "gives access to a client certificate (attestry up --client-ca)",
   });
   setAction<Options>(addCommand, ({ output }, options, name) => addToken(options, name as string, output));
-  const listCommand = addCommonOptions(
+  const listCommand = addClientOptions(
     command.command("list").description("Lists tokens and certificates, including revoked ones."),
   );
   addExamplesHelp(listCommand, { "attestry token list": "names, roles, ids, last use and expiry, but no secrets" });
   setAction<Options>(listCommand, ({ output }, options) => listTokens(options, output));
-  const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes a token or certificate."));
+  const revokeCommand = addClientOptions(command.command("revoke").description("Revokes a token or certificate."));
   revokeCommand.argument("<id>", "the id from `attestry token list`");
   addExamplesHelp(revokeCommand, { "attestry token revoke ID": "it stops working at once" });
   setAction<Options>(revokeCommand, ({ output }, options, id) => revokeToken(options, id as string, output));
-  const takeOverCommand = addCommonOptions(
+  const takeOverCommand = addClientOptions(
     command
       .command("take-over")
       .description("Makes you a token's owner, so that it keeps working after its creator loses access."),
@@ -75,19 +71,11 @@ export function configure(command: Command): void {
   takeOverCommand.argument("<id>", "the id from `attestry token list`");
   addExamplesHelp(takeOverCommand, { "attestry token take-over ID": "its secret and its roles stay the same" });
   setAction<Options>(takeOverCommand, ({ output }, options, id) => takeOverToken(options, id as string, output));
-  const linkCommand = addCommonOptions(
+  const linkCommand = addClientOptions(
     command.command("link").description("Creates a link that opens the portal, signed in."),
   );
   addExamplesHelp(linkCommand, { "attestry token link": "valid once, for ten minutes" });
   setAction<Options>(linkCommand, ({ output }, options) => makeLink(options, output));
-}
-
-function addCommonOptions(command: Command): Command {
-  command.option(
-    "--server <url>",
-    "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-  );
-  return addAdministratorOptions(command).option("--json", "print one JSON object");
 }
 
 function createAdminClient(options: Options): AccessClient {

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addAdministratorOptions } from "../settings/administrator-token.ts";
+import { addClientOptions } from "../settings/administrator-token.ts";
 import { rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import { type FileCopyOptions, fileRedactedCopy } from "../vault/file-redacted-copy.ts";
 import { changeCase, listCases, parseNoteOptions } from "../vault/vault-cases.ts";
@@ -268,9 +268,5 @@ function configureMaintenance(command: Command): void {
 }
 
 function addCommonOptions(command: Command): Command {
-  command.option(
-    "--server <url>",
-    "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-  );
-  return addAdministratorOptions(command).option("--json", "print JSON, one object per line");
+  return addClientOptions(command, "print JSON, one object per line");
 }

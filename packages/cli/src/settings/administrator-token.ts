@@ -9,6 +9,7 @@ import type { HttpOptions } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { createAdminTokenFetch, matchOwnNotary } from "@attestry/platform/internal/own-notary";
 import type { Command } from "commander";
+import { addOptions, serverFlag } from "../option-table.ts";
 import { chooseServer, type ServerChoice } from "./choose-server.ts";
 import { dataFolder, isLoopback, readText } from "./cli-settings.ts";
 
@@ -24,6 +25,11 @@ export function addAdministratorOptions(command: Command): Command {
       "file with the administrator's token (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
     )
     .option("--data <dir>", "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)");
+}
+
+/** Adds the options of a command that calls a server with a token, including `--server` and `--json`. */
+export function addClientOptions(command: Command, jsonHelp = "print one JSON object"): Command {
+  return addAdministratorOptions(addOptions(command, serverFlag)).option("--json", jsonHelp);
 }
 
 /** Options for a client. Pass on both, since `fetch` is what keeps admin.token from other servers. */
