@@ -3,28 +3,26 @@ import { type AnchorSummary, createNotaryClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
 
-interface Options {
-  readonly server?: string;
-  readonly limit: string;
-}
+const flags = {
+  ...serverFlag,
+  "--data <dir>": "use this data folder's server, unless --server is given",
+  "--limit <n>": { help: "show at most this many", defaultValue: "20" },
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
-  command
-    .description(
-      "Lists the log's checkpoints that were anchored on ledgers and stamped by time stamp authorities, newest first. " +
-        "Each covers every entry before it. `attestry proof refresh` adds them to a proof file.",
-    )
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
-    .option("--data <dir>", "use this data folder's server, unless --server is given")
-    .option("--limit <n>", "show at most this many", "20")
-    .option("--json", "print one JSON object");
+  command.description(
+    "Lists the log's checkpoints that were anchored on ledgers and stamped by time stamp authorities, newest first. " +
+      "Each covers every entry before it. `attestry proof refresh` adds them to a proof file.",
+  );
+  addOptions(command, flags);
   addExamplesHelp(command, { "attestry anchors": "the newest anchors, with the state of each" });
   setAction<Options>(command, listAnchors);
 }

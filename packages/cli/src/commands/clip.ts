@@ -11,6 +11,7 @@ import { withContent } from "../files/file-content.ts";
 import { parseProofAt, readProofBytes } from "../files/read-proof.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { addOptions, type OptionsOf, repeated, required } from "../option-table.ts";
 import { findRecordingProof } from "../recording/find-proof.ts";
 import { type Position, parsePosition } from "../recording/parse-size.ts";
 import type { RedactionRequest } from "../recording/redact/build-recipe.ts";
@@ -19,24 +20,28 @@ import { toClipError, writeNewFile } from "../recording/write-clip.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 
-interface Options extends IdentityOptions {
-  readonly from?: string;
-  readonly to?: string;
-  readonly without?: readonly string[];
-  readonly channels?: string;
-  readonly blur?: readonly string[];
-  readonly mute?: readonly string[];
-  readonly box?: readonly string[];
-  readonly recipe?: string;
-  readonly keepEmbedded?: boolean;
-  readonly reason?: string;
-  readonly redacted?: string;
-  readonly changed?: string;
-  readonly out: string;
-  readonly proof?: string;
-  readonly server?: string;
-  readonly data?: string;
-}
+const flags = {
+  "--from <position>": "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)",
+  "--to <position>": "where it ends (default: the end)",
+  "--without <range>": repeated("cut this out: 10s-20s; may be repeated"),
+  "--channels <numbers>": "keep only these tracks of a video: 1,3",
+  "--blur <range>": repeated("blur the whole picture, or take it from --redacted: 10s-13s; may be repeated"),
+  "--mute <range>": repeated("silence the sound: 20s-25s; may be repeated"),
+  "--box <place>": repeated("fill left,top,width,height throughout, in percent: 40,10,20,25; may be repeated"),
+  "--recipe <file>": "boxes that move and ranges to mute, each with its reason, as JSON",
+  "--keep-embedded": "keep the captions and the manufacturer's data in the video stream",
+  "--reason <text>": "why it is redacted; public in the log, so no personal data",
+  "--redacted <video>": "the recording as edited in your video editor; name the changed seconds with --blur",
+  "--changed <numbers>": "which channels to change: 2 (default: all of their kind, or those that differ)",
+  "--out <file>": required("file for the part; its proof goes beside it"),
+  "--proof <file>": "the recording's proof, or the folder of proofs (default: RECORDING.proof)",
+  "--server <url>":
+    "for a redaction: the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
+  "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags> & IdentityOptions;
 
 const notes: readonly string[] = [
   "A redacted copy has no locations, tags or thumbnails. Subtitles, data tracks and captions are left out unless you " +
@@ -55,7 +60,6 @@ const notes: readonly string[] = [
 ];
 
 export function configure(command: Command): void {
-  const collect = (text: string, previous: readonly string[] = []): string[] => [...previous, text];
   command
     .description(
       "Writes a part of a recording, and PART.proof. The proof shows, without the rest of the recording, that the part is unchanged " +
@@ -64,27 +68,8 @@ export function configure(command: Command): void {
         "With --box, --blur, --mute, --recipe or --redacted, and for the seconds of formats other than MP4 and MPEG-TS, you sign for the whole " +
         "new file. Its proof shows what is original, and what you changed and why. That needs ffmpeg.",
     )
-    .argument("<recording>", "the recording, with its proof beside it")
-    .option("--from <position>", "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)")
-    .option("--to <position>", "where it ends (default: the end)")
-    .option("--without <range>", "cut this out: 10s-20s; may be repeated", collect)
-    .option("--channels <numbers>", "keep only these tracks of a video: 1,3")
-    .option("--blur <range>", "blur the whole picture, or take it from --redacted: 10s-13s; may be repeated", collect)
-    .option("--mute <range>", "silence the sound: 20s-25s; may be repeated", collect)
-    .option("--box <place>", "fill left,top,width,height throughout, in percent: 40,10,20,25; may be repeated", collect)
-    .option("--recipe <file>", "boxes that move and ranges to mute, each with its reason, as JSON")
-    .option("--keep-embedded", "keep the captions and the manufacturer's data in the video stream")
-    .option("--reason <text>", "why it is redacted; public in the log, so no personal data")
-    .option("--redacted <video>", "the recording as edited in your video editor; name the changed seconds with --blur")
-    .option("--changed <numbers>", "which channels to change: 2 (default: all of their kind, or those that differ)")
-    .requiredOption("--out <file>", "file for the part; its proof goes beside it")
-    .option("--proof <file>", "the recording's proof, or the folder of proofs (default: RECORDING.proof)")
-    .option(
-      "--server <url>",
-      "for a redaction: the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
-    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print one JSON object");
+    .argument("<recording>", "the recording, with its proof beside it");
+  addOptions(command, flags);
   addIdentityOptions(command);
   addExamplesHelp(command, {
     "attestry clip cam-7.mp4 --from 10s --to 20s --out part.mp4": "writes part.mp4 and part.mp4.proof",

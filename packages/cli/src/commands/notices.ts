@@ -4,6 +4,7 @@ import { createAccessClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
@@ -12,24 +13,23 @@ import {
 import { serverUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
 
-interface Options extends AdministratorOptions {
-  readonly server?: string;
-  readonly to?: string;
-}
+const flags = {
+  ...serverFlag,
+  "--to <address>": "send to this email address instead, to test sending outside the agency",
+  "--json": "print one JSON object with ok and results",
+};
+
+type Options = OptionsOf<typeof flags> & AdministratorOptions;
 
 export function configure(command: Command): void {
   command.description(
     "The server notifies the staff on duty when stored data differs from its log, or a check raises a warning. " +
       "Configure this in the notices section of its settings (docs/operate/notices.md#send-notices-by-email-or-webhook).",
   );
-  const testCommand = addAdministratorOptions(command.command("test"))
-    .description("Makes the server read those settings again, and send a test notice.")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
-    .option("--to <address>", "send to this email address instead, to test sending outside the agency")
-    .option("--json", "print one JSON object with ok and results");
+  const testCommand = addAdministratorOptions(command.command("test")).description(
+    "Makes the server read those settings again, and send a test notice.",
+  );
+  addOptions(testCommand, flags);
   addExamplesHelp(testCommand, { "attestry notices test": "sends a test notice by email and to the webhook" });
   addExitCodesHelp(testCommand, "0 every receiver accepted it · 1 one did not");
   setAction<Options>(testCommand, sendTest);

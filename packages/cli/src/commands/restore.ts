@@ -27,6 +27,7 @@ import {
 } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { type AnchoringOptions, configureLedgers } from "../serve/configure-ledgers.ts";
 import { privateUmask, withPassphrase } from "../serve/serving-options.ts";
 import { databaseUrl, dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
@@ -35,28 +36,34 @@ import { unlockWithPassphrase } from "../settings/passphrase.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { createProgress, formatNumber } from "../terminal/progress.ts";
 
-interface Options extends AnchoringOptions {
-  readonly from?: string;
-  readonly data?: string;
-  readonly database?: string;
-  readonly keys?: string;
-  readonly endpoint?: string;
-  readonly region?: string;
-  readonly credentialsFile?: string;
-  readonly passphraseFile?: string;
-  readonly list?: boolean;
-  readonly snapshot?: string;
+const commonFlags = {
+  "--from <location>": "the backup: a folder, or its URL on S3 or in Blob Storage",
+  "--data <dir>": "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--passphrase-file <file>": "the backup's passphrase (or set ATTESTRY_PASSPHRASE)",
+  "--database <url>": "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)",
+  "--list": "only list the snapshots",
+  "--snapshot <n>": "restore this snapshot, without later changes (default: the newest state)",
+  "--rehearsal": "for practice: the copy never affects the production server, even while that server is off",
+};
+
+const rareFlags = {
+  "--keys <location>": "the location of the backup's keys, if stored separately",
+  "--endpoint <url>": "for S3: the server, if it is not Amazon's",
+  "--region <name>": "for S3: the bucket's region",
+  "--credentials-file <file>": "for S3: file with the access key, in Amazon's format",
+  "--allow-unprotected": "accept a backup without a passphrase, although one was given",
+  "--writer <n>": "if two copies have written to the backup: which one is the production server",
+};
+
+interface Options extends OptionsOf<typeof commonFlags>, OptionsOf<typeof rareFlags>, AnchoringOptions {
   readonly witness?: readonly string[];
   readonly proofs?: readonly string[];
   readonly successor?: string;
   readonly keepObjectStore?: boolean;
   readonly objectStore?: string;
   readonly prepare?: boolean;
-  readonly writer?: string;
-  readonly rehearsal?: boolean;
   readonly trial?: boolean;
   readonly copied?: boolean;
-  readonly allowUnprotected?: boolean;
 }
 
 /** The options of `attestry up` that locate a ledger. */
@@ -86,14 +93,7 @@ const notes: readonly string[] = [
 ];
 
 function addCommonOptions(command: Command): void {
-  command
-    .option("--from <location>", "the backup: a folder, or its URL on S3 or in Blob Storage")
-    .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
-    .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
-    .option("--list", "only list the snapshots")
-    .option("--snapshot <n>", "restore this snapshot, without later changes (default: the newest state)")
-    .option("--rehearsal", "for practice: the copy never affects the production server, even while that server is off")
+  addOptions(command, commonFlags)
     .addOption(
       new Option(
         "--trial",
@@ -104,14 +104,8 @@ function addCommonOptions(command: Command): void {
 }
 
 function addRareOptions(command: Command): void {
-  command
-    .optionsGroup("Only if the recovery sheet, a guide or an error names them:")
-    .option("--keys <location>", "the location of the backup's keys, if stored separately")
-    .option("--endpoint <url>", "for S3: the server, if it is not Amazon's")
-    .option("--region <name>", "for S3: the bucket's region")
-    .option("--credentials-file <file>", "for S3: file with the access key, in Amazon's format")
-    .option("--allow-unprotected", "accept a backup without a passphrase, although one was given")
-    .option("--writer <n>", "if two copies have written to the backup: which one is the production server")
+  command.optionsGroup("Only if the recovery sheet, a guide or an error names them:");
+  addOptions(command, rareFlags)
     .addOption(
       new Option("--copied", "another tool has restored --data: only close it, as after any restore").conflicts([
         "from",

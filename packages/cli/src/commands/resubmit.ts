@@ -6,13 +6,18 @@ import { type ClientProof, findProofs, readProofs } from "../backup/client-proof
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
 import { encodeForResubmission } from "../notarize/register-statements.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { serverUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
 
-interface Options {
-  readonly server?: string;
-}
+const flags = {
+  ...serverFlag,
+  "--data <dir>": "the data folder whose server is the default for --server",
+  "--json": "print one JSON object per statement, each on its own line",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
   command
@@ -20,13 +25,8 @@ export function configure(command: Command): void {
       "Registers the signed statements in proof files again, with the log that took over after a loss of data. Neither the " +
         "files nor the issuer's key are needed. The proofs stay as they are, and still prove the original time. Safe to repeat.",
     )
-    .argument("<path...>", "proof files, the files beside them, or folders")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
-    .option("--data <dir>", "the data folder whose server is the default for --server")
-    .option("--json", "print one JSON object per statement, each on its own line");
+    .argument("<path...>", "proof files, the files beside them, or folders");
+  addOptions(command, flags);
   addExamplesHelp(command, { "attestry resubmit scans/": "every proof below that folder" });
   setAction(command, resubmit);
 }

@@ -18,6 +18,7 @@ import { type CommandContext, type CommandModule, type ExitCode, setAction } fro
 import type { CommandExtension } from "../command-extension.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { describeForTools, findBuiltInChain } from "../ledger/chain-for-tools.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
@@ -30,10 +31,14 @@ import { type Output, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import { fingerprintOf } from "../witness/peer-lists.ts";
 
-interface Options extends AdministratorOptions {
-  readonly server?: string;
-  readonly check?: boolean;
-}
+const flags = {
+  ...serverFlag,
+  "--check":
+    "exit with 1 if a server check (such as stored data, backups or certificates) fails or cannot run, or if a device, guard or feed is not working",
+  "--json": "print the server's status as one JSON object",
+};
+
+type Options = OptionsOf<typeof flags> & AdministratorOptions;
 
 const notes: readonly string[] = [
   'If a ledger "has seen this log with" more or different entries, the server has stopped registering. Either the log ' +
@@ -45,17 +50,10 @@ export function createStatusCommand(extensions: readonly CommandExtension[]): Co
 }
 
 function configure(command: Command, extensions: readonly CommandExtension[]): void {
-  addAdministratorOptions(command)
-    .description("Shows a server's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
-    .option(
-      "--check",
-      "exit with 1 if a server check (such as stored data, backups or certificates) fails or cannot run, or if a device, guard or feed is not working",
-    )
-    .option("--json", "print the server's status as one JSON object");
+  addAdministratorOptions(command).description(
+    "Shows a server's log, its queue, its witnesses, where its log is anchored, and what needs repair.",
+  );
+  addOptions(command, flags);
   addExamplesHelp(command, { "attestry status": "of the server on this machine" });
   addNotesHelp(command, notes);
   setAction<Options>(command, (context, options) => showStatus(context, options, extensions));

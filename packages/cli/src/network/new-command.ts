@@ -6,14 +6,26 @@ import type { PlanOptions } from "@attestry/network";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 import { canPrompt, withPrompts } from "../terminal/prompts.ts";
 import { loadNetworkModule } from "./network-command.ts";
 
-type Options = Readonly<
-  Partial<Record<"kind" | "consensus" | "members" | "nodes" | "regions" | "mayJoin" | "domain" | "outbound", string>>
->;
+const flags = {
+  "--kind <kind>": "ethereum (a trial with geth), quorum (Besu), fabric, or corda (a trial)",
+  "--consensus <how>": "for ethereum: authority (default), or stake with a Lodestar beacon chain",
+  "--members <names>":
+    "members whose keys are created here: your organization, or several for a trial, comma-separated",
+  "--nodes <n>": "nodes per member (default: 1)",
+  "--regions <names>": "comma-separated regions; nodes are spread evenly (default: on this machine)",
+  "--domain <name>": "for real machines: each node is reached at NODE.DOMAIN",
+  "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that the nodes' connections come from",
+  "--may-join <names>": "who may be voted in later: anyone (default), nobody, or comma-separated names",
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
   "The plan's chainId, blockPeriod, consensus and channel cannot change once the network is created.",
@@ -32,22 +44,8 @@ export function addNew(network: Command): void {
     .description(
       "Creates a network's folder: the plan in network.yaml, which you may edit, and keys for its members. Prompts if --kind or --members is missing.",
     )
-    .argument("<dir>", "a new folder")
-    .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric, or corda (a trial)")
-    .option("--consensus <how>", "for ethereum: authority (default), or stake with a Lodestar beacon chain")
-    .option(
-      "--members <names>",
-      "members whose keys are created here: your organization, or several for a trial, comma-separated",
-    )
-    .option("--nodes <n>", "nodes per member (default: 1)")
-    .option("--regions <names>", "comma-separated regions; nodes are spread evenly (default: on this machine)")
-    .option("--domain <name>", "for real machines: each node is reached at NODE.DOMAIN")
-    .option(
-      "--outbound <addresses>",
-      "in a cluster or behind NAT: the IPv4 addresses that the nodes' connections come from",
-    )
-    .option("--may-join <names>", "who may be voted in later: anyone (default), nobody, or comma-separated names")
-    .option("--json", "print one JSON object");
+    .argument("<dir>", "a new folder");
+  addOptions(command, flags);
   addExamplesHelp(command, {
     "attestry network new consortium": "asks a few questions",
     "attestry network new consortium --kind ethereum --members county,court,police,state":
