@@ -18,9 +18,9 @@ export const required = (help: string): { help: string; isRequired: true } => ({
 /** Its value is the list of all that were given. */
 export const repeated = (help: string): { help: string; isRepeated: true } => ({ help, isRepeated: true });
 
-export const serverFlag = {
-  "--server <url>": "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-};
+export const serverHelp = "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)";
+
+export const serverFlag = { "--server <url>": serverHelp };
 
 /** @param flags by what the help shows for each, such as `--out <file>`, in the help's order */
 export function addOptions(command: Command, flags: Readonly<Record<string, Flag>>): Command {

@@ -1,6 +1,7 @@
 /** Shared by the guard's commands: their options, the guard, and its signer. */
 
 import {
+  addOptions,
   asAttestryError,
   connectVault,
   contactNotary,
@@ -11,6 +12,7 @@ import {
   type Output,
   parseWholeNumber,
   sanitize,
+  serverFlag,
   serverUrl,
 } from "@attestry/cli/internal/commands";
 import type { VaultClient } from "@attestry/core/client";
@@ -29,11 +31,7 @@ export function parseScanNumber(text: string | undefined, option: string): numbe
 }
 
 export function addGuardOptions(command: Command, jsonHelp: string): Command {
-  return command
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+  return addOptions(command, serverFlag)
     .option("--data <dir>", "folder with the guard's state and key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", jsonHelp);
 }

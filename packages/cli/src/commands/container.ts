@@ -14,6 +14,7 @@ import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp } from "../help.ts";
 import { type ContainerManifestOptions, withManifest } from "../notarize/container-manifest.ts";
 import { readProofStatus } from "../notarize/proof-status.ts";
+import { serverHelp } from "../option-table.ts";
 import { readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { addSettings } from "../settings/folder-settings.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
@@ -34,10 +35,7 @@ export function configure(command: Command): void {
     )
     .argument("<path...>", "files, folders, or quoted globs")
     .requiredOption("--out <file>", "the container; its name ends in .asice")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+    .option("--server <url>", serverHelp)
     .option("--data <dir>", "data folder with your key and settings (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
   addSettings(addIdentityOptions(command), [settingGroups.pdf]);

@@ -14,6 +14,7 @@ import {
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { serverHelp } from "../option-table.ts";
 import { type EnrollOptions, enrollDevice } from "../recording/enroll-device.ts";
 import { parseDurationMs } from "../recording/parse-size.ts";
 import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
@@ -29,11 +30,6 @@ interface Options extends AdministratorOptions {
   readonly since?: string;
   readonly recordClass?: string;
 }
-
-const serverOption = [
-  "--server <url>",
-  "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-] as const;
 
 export function configure(command: Command): void {
   command.description(
@@ -85,7 +81,7 @@ export function configure(command: Command): void {
     .description("On the device: creates its key and enrolls it with the code.");
   enrollCommand
     .argument("<code>", "the code from attestry devices add")
-    .option(...serverOption)
+    .option("--server <url>", serverHelp)
     .option("--data <dir>", "data folder for the key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--key <address>", "vbs:NAME: keep the key in Windows' VBS, not in a file; attestry record needs it too")
     .option("--passphrase-file <file>", "encrypt the key (or set ATTESTRY_PASSPHRASE); attestry record needs it too")

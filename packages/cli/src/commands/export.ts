@@ -5,6 +5,7 @@ import { connectExportSource } from "../export/export-source.ts";
 import { describeKeptFiles } from "../export/render-readme.ts";
 import { writeExport } from "../export/write-export.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
+import { serverHelp } from "../option-table.ts";
 import { addReaderKeyOptions, type ReadingOptions } from "../register/party-session.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 import { createProgress, formatCount } from "../terminal/progress.ts";
@@ -17,10 +18,7 @@ export function configure(command: Command): void {
         "interruption, or to bring the folder up to date.",
     )
     .argument("<folder>", "a new or empty folder, or the folder of an earlier export")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+    .option("--server <url>", serverHelp)
     .option(
       "--token-file <file>",
       "a token with the roles custodian and registrar (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",

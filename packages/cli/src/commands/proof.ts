@@ -36,7 +36,7 @@ import { parseProofAt, readProofBytes, resolveProofPath } from "../files/read-pr
 import { walkFiles } from "../files/walk-files.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
+import { addOptions, type OptionsOf, serverFlag, serverHelp } from "../option-table.ts";
 import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
 import { type HeldOutput, withCheckMarkRule } from "../terminal/check-marks.ts";
@@ -105,10 +105,7 @@ export function configure(command: Command): void {
       new Option("--proof <file>", "check this saved proof, without contacting a server").conflicts(["out", "server"]),
     )
     .option("--trust <file>", "trust file (default: the pinned keys of known logs)")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+    .option("--server <url>", serverHelp)
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print the result as JSON");
   addExamplesHelp(absenceCommand, {

@@ -8,6 +8,7 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { walkFiles } from "../files/walk-files.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { serverHelp } from "../option-table.ts";
 import { createVaultHasher } from "../renew/vault-hasher.ts";
 import { type AdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, readPem, serverUrl } from "../settings/cli-settings.ts";
@@ -66,10 +67,7 @@ export function configure(command: Command): void {
     "log",
     "Renews all proofs of a running server, which serves the renewal from then on.",
   )
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+    .option("--server <url>", serverHelp)
     .option("--data <dir>", "its data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--vault", "also read each stored file, and hash it again")
     .option("--token-file <file>", "file with a token that may read them (default: admin.token in the data folder)");

@@ -7,6 +7,7 @@ import { describeReview } from "../backup/describe-review.ts";
 import { parseLastNumberOption } from "../backup/last-numbers.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
+import { serverHelp } from "../option-table.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
@@ -44,10 +45,7 @@ export function configure(command: Command): void {
       "--take-over",
       "confirm that no other copy is running, so that this one uses the backup, partners, ledgers and email",
     )
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+    .option("--server <url>", serverHelp)
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {
     "attestry reopen --data /var/lib/attestry-new": "only lists",

@@ -20,6 +20,7 @@ import { type Command, Option } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { serverHelp } from "../option-table.ts";
 import { dataFolder, parseOptionValue, parseWholeNumber, readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { formatUtcTime } from "../terminal/format-time.ts";
@@ -66,10 +67,7 @@ export function configure(command: Command): void {
     .option("--revoker <issuer...>", "this issuer may revoke the records of others, as a court does")
     .option("--ledger-file <file...>", "trust the ledger that this JSON file describes")
     .option("--time-stamp-root <file...>", "trust time stamps under this root")
-    .option(
-      "--server <url>",
-      "the server (default: $ATTESTRY_SERVER, the data folder's server, or http://127.0.0.1:8080)",
-    )
+    .option("--server <url>", serverHelp)
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print the result as JSON");
   addExamplesHelp(newCommand, {
