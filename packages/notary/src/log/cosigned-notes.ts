@@ -80,8 +80,16 @@ async function isValidOrUnknown(note: Note, keys: readonly VerifierKey[]): Promi
   }
 }
 
-function isSignedWith({ signatures }: Note, { name, keyId }: VerifierKey): boolean {
-  return signatures.some((signature) => signature.name === name && equalBytes(signature.keyId, keyId));
+type KeyIdentity = Pick<NoteSignature, "name" | "keyId">;
+
+/** Whether two keys, or the signatures' keys, have the same name and id. */
+export function isSameKey(a: KeyIdentity, b: KeyIdentity): boolean {
+  return a.name === b.name && equalBytes(a.keyId, b.keyId);
+}
+
+/** Whether the note has a signature under that key's name and id. The signature is not checked. */
+export function isSignedWith({ signatures }: Note, key: VerifierKey): boolean {
+  return signatures.some((signature) => isSameKey(signature, key));
 }
 
 function tryParse(bytes: Uint8Array): Note | undefined {

@@ -8,14 +8,12 @@ import {
   checkNote,
   encodeCheckpoint,
   encodeUtf8,
-  equalBytes,
   type IssuedBy,
   keyThumbprint,
   type LaterStatement,
   laterAnchorKind,
   leafHash,
   ledgerFacts,
-  type Note,
   type ProofFile,
   parseNote,
   parseProofFile,
@@ -29,10 +27,10 @@ import {
   type Trust,
   thumbprintUri,
   type Verdict,
-  type VerifierKey,
   withInheritedReceipts,
 } from "@attestry/core";
 import { type JudgeContext, judgeContent, type Standing, type Withdrawal } from "@attestry/core/client/judge";
+import { isSignedWith } from "../log/cosigned-notes.ts";
 
 /** All times are whole seconds of Unix time. */
 export interface CertificateFacts {
@@ -191,7 +189,7 @@ async function readCertificate({ evidence }: ProofFile): Promise<IssuerCertifica
 async function readCosignatures(receipts: readonly Receipt[], trust: Trust): Promise<Cosignature[]> {
   const cosignatures: Cosignature[] = [];
   for (const note of receipts.flatMap(({ evidence }) => (evidence.checkpoint ? parseNote(evidence.checkpoint) : []))) {
-    const signingWitnesses = trust.witnesses.filter((key) => isSignedBy(note, key));
+    const signingWitnesses = trust.witnesses.filter((key) => isSignedWith(note, key));
     if (signingWitnesses.length > 0) cosignatures.push(...(await checkNote(note, signingWitnesses)).cosignatures);
   }
   const cosignatureByName = new Map(
@@ -200,10 +198,6 @@ async function readCosignatures(receipts: readonly Receipt[], trust: Trust): Pro
       .map((cosignature) => [cosignature.key.name, cosignature]),
   );
   return [...cosignatureByName.values()].toSorted((a, b) => a.timestamp - b.timestamp);
-}
-
-function isSignedBy({ signatures }: Note, { name, keyId }: VerifierKey): boolean {
-  return signatures.some((line) => line.name === name && equalBytes(line.keyId, keyId));
 }
 
 /** `verify()` refuses an inconsistent anchor; whether the block is on the chain is for the reader to check. */

@@ -5,6 +5,7 @@
 import { equalBytes, parseNote } from "@attestry/core";
 import { type AnyRow, limitRows, readRowPairs } from "@attestry/platform/internal/sql";
 import type { NoteChecker } from "../audit/note-checker.ts";
+import { isSameKey } from "../cosigned-notes.ts";
 import { createHeadSigner, type HeadSigner, type LogKeys } from "../head-signer.ts";
 import { toBytes, toInteger } from "../store/log-rows.ts";
 import type { CurrentHead, SignedHead } from "../store/log-store.ts";
@@ -91,10 +92,8 @@ export async function deriveHeads(copies: LogCopies, signer: HeadSigner, model: 
 async function rebuildHead(signer: HeadSigner, note: Uint8Array, aboveSize: number): Promise<SignedHead | undefined> {
   const checkpoint = await signer.checkNote(note).catch(() => undefined); // harmless: probe
   if (checkpoint === undefined || checkpoint.size <= aboveSize) return undefined;
-  const [, { keyId, name }] = signer.verifierKeys;
-  const ownSignatures = parseNote(note).signatures.filter(
-    (signature) => signature.name === name && equalBytes(signature.keyId, keyId),
-  );
+  const [, ownKey] = signer.verifierKeys;
+  const ownSignatures = parseNote(note).signatures.filter((signature) => isSameKey(signature, ownKey));
   const [ownSignature] = ownSignatures;
   if (ownSignature === undefined || ownSignatures.length > 1) return undefined;
   const time = Number(Buffer.from(ownSignature.signature).readBigUInt64BE());

@@ -5,19 +5,14 @@
 import {
   encodeNote,
   encodeUtf8,
-  equalBytes,
   isAttestryError,
   type NoteSignature,
   parseNote,
   type VerifierKey,
 } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import { findInvalidSignatures } from "../../log/cosigned-notes.ts";
+import { findInvalidSignatures, isSameKey } from "../../log/cosigned-notes.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
-
-type KeyIdentity = Pick<NoteSignature, "name" | "keyId">;
-
-const isSameKey = (a: KeyIdentity, b: KeyIdentity): boolean => a.name === b.name && equalBytes(a.keyId, b.keyId);
 
 /** @param getWitnessKeys only valid cosignatures of these keys are taken over from the stored checkpoint */
 export function createCosignedWriter(

@@ -11,7 +11,6 @@ import {
   encodeBase64,
   encodeHex,
   encodeUtf8,
-  equalBytes,
   isAttestryError,
   type NoteSignature,
   parseCheckpoint,
@@ -24,6 +23,7 @@ import {
 } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
 import { describeConnectionFailure, describeTlsError } from "@attestry/core/internal/tls-error";
+import { isSameKey } from "../../log/cosigned-notes.ts";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 
 export type WitnessFetch = (url: string, init: RequestInit) => Promise<Response>;
@@ -226,15 +226,11 @@ async function readCosignatures(
   }
   const { text } = parseNote(head.note);
   const signatures = parseSignatureLines(response.text).filter((line) =>
-    target.keys.some((key) => isSignedBy(line, key)),
+    target.keys.some((key) => isSameKey(line, key)),
   );
   // Proofs carry the cosignature for decades, so it is checked before it is stored.
   const { cosignatures } = await checkNote({ text, signatures }, target.keys);
   return { signatures, time: Math.max(0, ...cosignatures.map(({ timestamp }) => timestamp)) };
-}
-
-function isSignedBy({ name, keyId }: NoteSignature, key: VerifierKey): boolean {
-  return name === key.name && equalBytes(keyId, key.keyId);
 }
 
 /**

@@ -13,7 +13,6 @@ import {
   createNoteSigner,
   emptyRoot,
   encodeNote,
-  equalBytes,
   isAttestryError,
   type Note,
   type NoteSignature,
@@ -26,6 +25,7 @@ import {
   signNote,
   type VerifierKey,
 } from "@attestry/core";
+import { isSameKey } from "../../log/cosigned-notes.ts";
 import { isSignedByOneOf, resolveCurrentLogKeys } from "./log-keys.ts";
 import type { WitnessedHead, WitnessState } from "./witness-state.ts";
 import type { WitnessWatermark } from "./witness-watermark.ts";
@@ -125,7 +125,7 @@ export function createWitness(options: WitnessOptions): Witness {
       }
       // The signatures are made first, and released only once the head is durable.
       const { signatures } = await signNote(note.text, signers);
-      const logSignatures = note.signatures.filter((line) => logKeys.some((key) => isSignedBy(line, key)));
+      const logSignatures = note.signatures.filter((line) => logKeys.some((key) => isSameKey(line, key)));
       const cosignedNote = encodeNote({ text: note.text, signatures: [...logSignatures, ...signatures] });
       if (!(await state.advanceHead(origin, oldSize, { size, rootHash, note: cosignedNote })))
         return { status: 409, size: state.getHead(origin)?.size ?? 0 };
@@ -162,10 +162,6 @@ async function checkLogSignature(note: Note, keys: readonly VerifierKey[]): Prom
     if (error instanceof AttestryError) return { status: 403, reason: error.message };
     throw error;
   }
-}
-
-function isSignedBy({ name, keyId }: NoteSignature, key: VerifierKey): boolean {
-  return name === key.name && equalBytes(keyId, key.keyId);
 }
 
 function isConsistent(proof: ConsistencyProof): boolean {
