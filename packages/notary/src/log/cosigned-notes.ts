@@ -12,6 +12,7 @@ import {
   sha256,
   type VerifierKey,
 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import type { HeadSigner } from "./head-signer.ts";
 import type { SignedHead } from "./store/log-store.ts";
@@ -37,7 +38,7 @@ export function createNoteSanitizer(
   const validNoteIds = new Set<string>();
 
   return async (head, storedNote) => {
-    const note = tryParse(storedNote);
+    const note = ifValid(() => parseNote(storedNote));
     const cosignatures: NoteSignature[] = [];
     if (note?.text === signer.checkpointTextOf(head)) {
       const id = encodeHex(sha256(storedNote));
@@ -90,13 +91,4 @@ export function isSameKey(a: KeyIdentity, b: KeyIdentity): boolean {
 /** Whether the note has a signature under that key's name and id. The signature is not checked. */
 export function isSignedWith({ signatures }: Note, key: VerifierKey): boolean {
   return signatures.some((signature) => isSameKey(signature, key));
-}
-
-function tryParse(bytes: Uint8Array): Note | undefined {
-  try {
-    return parseNote(bytes);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
 }

@@ -11,13 +11,12 @@ import {
   encodeBase64,
   encodeBase64Url,
   encodeCoseKey,
-  isAttestryError,
   keyThumbprint,
   type PublicKey,
   parseCoseKey,
   thumbprintUri,
 } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import { fallbackIf, ifValid, isMissing } from "@attestry/core/internal/fallback";
 import type { DataFolder } from "../folder/data-folder.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { listKeyFiles } from "./file-signer.ts";
@@ -61,10 +60,6 @@ function readKnownKeysFile(keysFolder: string): Promise<string> {
 
 /** Damaged lines are skipped; statements by their keys are then reported as missing. */
 function parseKnownKeyLine(line: string): PublicKey[] {
-  try {
-    return line === "" ? [] : [parseCoseKey(decodeBase64(line, "MALFORMED_KEY"))];
-  } catch (error) {
-    if (isAttestryError(error)) return [];
-    throw error;
-  }
+  if (line === "") return [];
+  return ifValid(() => [parseCoseKey(decodeBase64(line, "MALFORMED_KEY"))]) ?? [];
 }

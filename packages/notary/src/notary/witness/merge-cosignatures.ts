@@ -2,14 +2,8 @@
  * Stores cosigned checkpoints. Witnesses may cosign the same head at different times, and none displaces another. Each
  * keeps its first cosignature: after a restart it cosigns the last head again, which must not make that head younger.
  */
-import {
-  encodeNote,
-  encodeUtf8,
-  isAttestryError,
-  type NoteSignature,
-  parseNote,
-  type VerifierKey,
-} from "@attestry/core";
+import { encodeNote, encodeUtf8, type NoteSignature, parseNote, type VerifierKey } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import { findInvalidSignatures, isSameKey } from "../../log/cosigned-notes.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
@@ -23,12 +17,8 @@ export function createCosignedWriter(
 
   async function readStoredSignatures(size: number): Promise<readonly NoteSignature[]> {
     const row = await store.readCosigned(size - 1);
-    try {
-      return row?.size === size ? parseNote(row.note).signatures : [];
-    } catch (error) {
-      if (isAttestryError(error)) return []; // the new note replaces the damaged one
-      throw error;
-    }
+    if (row?.size !== size) return [];
+    return ifValid(() => parseNote(row.note))?.signatures ?? []; // the new note replaces a damaged one
   }
 
   return (size, note) =>

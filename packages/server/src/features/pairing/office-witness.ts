@@ -1,12 +1,6 @@
 /** The notary as its partners' witness. Each request is decided by a witness server's code, over the stored memory. */
-import {
-  AttestryError,
-  isAttestryError,
-  parseAddCheckpoint,
-  parseCheckpoint,
-  parseVerifierKey,
-  readKeyHistory,
-} from "@attestry/core";
+import { AttestryError, parseAddCheckpoint, parseCheckpoint, parseVerifierKey, readKeyHistory } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
 import { createWitness, hashText, type Witness, type WitnessService } from "@attestry/notary/internal/witness";
 import { isInForce, type PairingStore } from "./pairing-store.ts";
@@ -83,10 +77,5 @@ export function createOfficeWitness({ store, memory, restrictedMode, now }: Offi
 
 /** Undefined for a malformed request, which the witness then refuses with the reason. */
 function findOrigin(body: Uint8Array): string | undefined {
-  try {
-    return parseCheckpoint(parseAddCheckpoint(body).checkpoint.text).origin;
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => parseCheckpoint(parseAddCheckpoint(body).checkpoint.text).origin);
 }

@@ -11,11 +11,11 @@ import {
   encodeCbor,
   encodeHex,
   encodeUtf8,
-  isAttestryError,
   parseVerifierKey,
   sha256,
   signatureType,
 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 
 /** What one office tells the other about itself. */
@@ -76,8 +76,7 @@ export function encodeInvitation({ url, id, commitment }: Invitation): string {
 /** Ignores white space, since mail programs break long lines. @throws MALFORMED_REQUEST */
 export function parseInvitation(text: string): Invitation {
   const [, encoded] = new RegExp(`^${invitationPrefix}([\\w-]+)$`).exec(text.replace(/\s/g, "")) ?? [];
-  const invitation =
-    encoded && undefinedIfMalformed(() => tryParseJson(decodeUtf8(decodeBase64Url(encoded)), invitationSchema));
+  const invitation = encoded && ifValid(() => tryParseJson(decodeUtf8(decodeBase64Url(encoded)), invitationSchema));
   if (invitation) return invitation;
   throw new AttestryError(
     "MALFORMED_REQUEST",
@@ -88,7 +87,7 @@ export function parseInvitation(text: string): Invitation {
 /** @throws MALFORMED_REQUEST */
 export function parseOffer(json: string): Offer {
   const offer = tryParseJson(json, offerSchema);
-  if (offer !== undefined && undefinedIfMalformed(() => hasOwnKeys(offer))) return offer;
+  if (offer !== undefined && ifValid(() => hasOwnKeys(offer))) return offer;
   throw new AttestryError("MALFORMED_REQUEST", "The other office's name, address or keys are not valid.");
 }
 
@@ -101,15 +100,6 @@ function hasOwnKeys({ origin, logKeys, witnessKeys }: Offer): boolean {
       .map(parseVerifierKey)
       .every(({ name, type }) => name === witnessNameOf(origin) && cosignatureTypes.includes(type))
   );
-}
-
-function undefinedIfMalformed<T>(parse: () => T): T | undefined {
-  try {
-    return parse();
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
 }
 
 /** The hexadecimal SHA-256 of a text. */
