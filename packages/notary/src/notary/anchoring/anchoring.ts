@@ -4,17 +4,12 @@
  * registration never waits for one, nor does one wait for another.
  */
 
-import { isAttestryError, type KeyChange } from "@attestry/core";
+import { isAttestryError } from "@attestry/core";
 import type { TrustSources } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
 import { withTimeout } from "@attestry/platform/internal/system";
-import type { Logger } from "pino";
-import type { SeenHead } from "../../log/continuity.ts";
 import type { MismatchTracker } from "../../log/map/mismatches.ts";
-import type { CurrentHead } from "../../log/store/log-store.ts";
-import type { Peers } from "../peers/peers.ts";
-import type { Isolation } from "../restricted-mode/isolation.ts";
 import { createAnchorSealCheck, createSealedAnchorStore } from "./anchor-seals.ts";
 import { checkStoredProof } from "./check-stored-proof.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
@@ -24,6 +19,7 @@ import {
   describeSource,
   type LedgerStatus,
   type LedgerWorker,
+  type LedgerWorkerOptions,
 } from "./ledger-worker.ts";
 import { type AnchorStoreOptions, type AnchorUpgrade, openAnchorStore } from "./open-anchor-store.ts";
 import {
@@ -39,29 +35,16 @@ import {
   withRegisterContracts,
 } from "./trust-sources.ts";
 
-export interface AnchoringOptions extends AnchorStoreOptions, TrustSourceOptions {
+export interface AnchoringOptions
+  extends AnchorStoreOptions,
+    TrustSourceOptions,
+    Omit<LedgerWorkerOptions, "config" | "store" | "isOpen" | "signal"> {
   readonly ledgers: readonly LedgerConfig[];
   readonly upgrade: AnchorUpgrade | undefined;
-  /** The other notaries of a shared database. Only one at a time anchors on each ledger. */
-  readonly peers?: Peers | undefined;
-  readonly isolation?: Isolation | undefined;
-  /** The newest durable head. */
-  readHead(): CurrentHead;
-  readonly keyChanges: readonly KeyChange[];
-  /**
-   * Checks that the log still contains a head (`Continuity.check`). Called with the log's newest head on the ledger, or
-   * with a head that was sent to the ledger.
-   */
-  checkSeenHead(seenHead: SeenHead, source: string): Promise<unknown>;
-  /** Called when a ledger has a head that the log lacks. */
-  onLedgerAhead?(seenHead: SeenHead): Promise<void>;
-  /** Called once a ledger has named the size of the log's newest head there, and that was compared. */
-  onLedgerAnswer?(config: LedgerConfig, treeSize: number): void;
   /** Whether the log may be an older copy. */
   isBehind(): boolean;
   /** Called for damaged anchors. */
   readonly mismatches?: MismatchTracker;
-  readonly logger: Logger;
 }
 
 export interface AnchoringStatus {

@@ -30,7 +30,7 @@ export interface LedgerWorkerOptions {
   readonly config: LedgerConfig;
   readonly store: AnchorStore;
   readonly origin: string;
-  /** The other notaries of a shared database. */
+  /** The other notaries of a shared database. Only one at a time anchors on each ledger. */
   readonly peers?: Peers | undefined;
   /** An isolated copy only reads a ledger that is outside its folder. */
   readonly isolation?: Isolation | undefined;
