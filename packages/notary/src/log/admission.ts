@@ -21,12 +21,13 @@ import type { CheckOutcome, CheckPool } from "./signatures/check-pool.ts";
 import { type CheckedStatement, checkOwnStatement } from "./signatures/check-statement.ts";
 import type { AdmittedEntry } from "./store/log-store.ts";
 
+/** The most seconds that a statement's time may be ahead of the notary's clock. */
+const maxAheadSeconds = 300;
+
 export interface AdmissionOptions {
   readonly issuers: Issuers;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** The most seconds that a statement's time may be ahead of the notary's clock. Default 300. */
-  readonly maxAheadSeconds?: number;
   readonly checkPool: Pick<CheckPool, "check" | "addKey">;
   readonly checkEntitled: CheckEntitled;
   /** The name that the notary gave the local user. Programs may also name that key by its thumbprint. */
@@ -60,7 +61,7 @@ export interface Admission {
 }
 
 export function createAdmission(options: AdmissionOptions): Admission {
-  const { issuers, now, checkPool, checkEntitled, localUser, maxAheadSeconds = 300 } = options;
+  const { issuers, now, checkPool, checkEntitled, localUser } = options;
   const getCertifiedKey = createCertifiedKeyFinder(issuers);
   for (const issuer of issuers.list())
     if (issuer.kind === "key") checkPool.addKey(keyThumbprint(issuer.key), issuer.key);
@@ -77,7 +78,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
   /** Returns synchronously if the checking threads knew the issuer's key, as they usually do. */
   function admitChecked(checkedStatement: CheckedStatement, bytes: Uint8Array): AdmittedEntry | Promise<AdmittedEntry> {
     const time = now();
-    checkTime(checkedStatement.issuedAt, time, maxAheadSeconds);
+    checkTime(checkedStatement.issuedAt, time);
     if (checkedStatement.key.kind === "x5t")
       return getCertifiedKey(checkedStatement, bytes, time).then((key) => admitSigned(checkedStatement, bytes, key));
     return admitSigned(checkedStatement, bytes, requireEnrolledKey(checkedStatement));
@@ -127,7 +128,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
   };
 }
 
-function checkTime(issuedAt: number, time: number, maxAheadSeconds: number): void {
+function checkTime(issuedAt: number, time: number): void {
   if (issuedAt <= time + maxAheadSeconds) return;
   throw new AttestryError(
     "POLICY_CLAIMS",

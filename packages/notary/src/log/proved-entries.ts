@@ -13,8 +13,6 @@ import type { Head, LogStore, SignedHead } from "./store/log-store.ts";
 
 /** All methods throw FATAL_CORRUPT for what is missing or differs from the log, and UNAVAILABLE_STORAGE. */
 export interface ProvedEntries {
-  /** Whether the log has that many entries, counting those that other notaries of its database wrote. */
-  hasSize(size: number): Promise<boolean>;
   /** @throws NOT_FOUND */
   read(index: number): Promise<FoundEntry>;
   /** The head of the entry's own batch. @throws NOT_FOUND */
@@ -43,6 +41,7 @@ export function createProvedEntries(options: ProvedEntriesOptions): ProvedEntrie
   const { store, reader, signer, logState, head } = options;
   const checkedHeads = new Map<number, SignedHead>(); // by size
 
+  /** Whether the log has that many entries, counting those that other notaries of its database wrote. */
   async function hasSize(size: number): Promise<boolean> {
     if (size > head().size) await logState.refresh();
     return size <= head().size;
@@ -107,7 +106,6 @@ export function createProvedEntries(options: ProvedEntriesOptions): ProvedEntrie
   }
 
   return {
-    hasSize,
     read: (index) => proveEntry(index, () => readChecked(index)),
     readBatchHead: (index) => proveEntry(index, () => readCheckedHead(index)),
     findRelated: (target, issuer) => listRelated([target], issuer),

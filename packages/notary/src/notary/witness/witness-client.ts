@@ -12,8 +12,6 @@ import type { Logger } from "pino";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 import { requestCosignature, retryAfterMsOf, type WitnessTarget } from "./witness-requests.ts";
 
-export type { WitnessTarget } from "./witness-requests.ts";
-
 export interface WitnessStatus {
   readonly name: string;
   readonly url: string;

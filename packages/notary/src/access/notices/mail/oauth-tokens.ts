@@ -32,15 +32,15 @@ const hints: Readonly<Record<number, string>> = {
   90002: 'There is no such tenant. Check "tenant"; GCC High needs the server outlook.office365.us.',
 };
 
-export function createTokenCache(nowMs: () => number = Date.now): TokenCache {
+export function createTokenCache(): TokenCache {
   let cached: { readonly request: string; readonly token: string; readonly renewAt: number } | undefined;
   return {
     async get({ tokenUrl, clientId, scope }, secret) {
       const form = { grant_type: "client_credentials", client_id: clientId, client_secret: secret, scope };
       const request = JSON.stringify([tokenUrl, form]);
-      if (cached?.request === request && nowMs() < cached.renewAt) return cached.token;
+      if (cached?.request === request && Date.now() < cached.renewAt) return cached.token;
       const { access_token, expires_in } = await requestToken(tokenUrl, form);
-      cached = { request, token: access_token, renewAt: nowMs() + expires_in * 1000 - marginMs };
+      cached = { request, token: access_token, renewAt: Date.now() + expires_in * 1000 - marginMs };
       return access_token;
     },
     clear() {
