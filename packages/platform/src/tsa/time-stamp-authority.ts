@@ -43,8 +43,6 @@ export interface TimeStampAuthorityOptions {
   readonly policy: string;
   /** Whole seconds of Unix time, accurate to one second. */
   readonly now: () => number;
-  /** Returns a token's serial number: at most 20 bytes, and never repeated. Default: 128 random bits. */
-  readonly nextSerial?: () => Uint8Array;
   /** Called with the cause when an answer is a system failure. */
   readonly logger: Pick<Logger, "error">;
 }
@@ -88,7 +86,7 @@ function checkOptions({ signer, chain, policy }: TimeStampAuthorityOptions): Cer
 async function createToken(
   request: AuthorityRequest,
   certificate: Certificate,
-  { signer, chain, policy, now, nextSerial = randomSerial }: TimeStampAuthorityOptions,
+  { signer, chain, policy, now }: TimeStampAuthorityOptions,
 ): Promise<Uint8Array> {
   if (request.policy !== undefined && request.policy !== policy)
     throw createRefusalError("unacceptedPolicy", `The only policy here is ${policy}.`);
@@ -100,7 +98,7 @@ async function createToken(
     derInteger(1),
     derOid(policy),
     request.imprint,
-    derInteger(nextSerial()),
+    derInteger(randomSerial()),
     derTime(time),
     derSequence(derInteger(1)), // accuracy: one second, since fractions are cut off
     request.nonce ?? noBytes,
@@ -120,6 +118,7 @@ function encodeRefusal(failure: TimeStampFailure, message: string | undefined): 
   return derSequence(derSequence(derInteger(2), text, derBits(bits, 7 - (bit & 7))));
 }
 
+/** A token's serial number has at most 20 bytes, and is never repeated. */
 function randomSerial(): Uint8Array {
   return randomBytes(16);
 }

@@ -31,8 +31,6 @@ export interface Dialect {
   findTable(table: string): RawBuilder<unknown>;
   /** @param table its name in this database */
   listIndexes(table: string): RawBuilder<{ name: string }>;
-  /** An integer member of a JSON object in a text column. */
-  jsonInteger(column: string, member: string): RawBuilder<number>;
 }
 
 export const sqlite: Dialect = {
@@ -54,7 +52,6 @@ export const sqlite: Dialect = {
   nullBytesValue: null,
   findTable: (table) => sql`select 1 as found from sqlite_schema where type = 'table' and name = ${table}`,
   listIndexes: (table) => sql`select name from pragma_index_list(${table})`,
-  jsonInteger: (column, member) => sql`json_extract(${sql.ref(column)}, ${sql.lit(`$.${member}`)})`,
 };
 
 const bytewiseTextType = 'text collate "C"';
@@ -81,7 +78,6 @@ export const postgres: Dialect = {
   findTable: (table) => sql`select 1 as found from pg_tables where schemaname = 'attestry' and tablename = ${table}`,
   listIndexes: (table) =>
     sql`select indexname as name from pg_indexes where schemaname = 'attestry' and tablename = ${table}`,
-  jsonInteger: (column, member) => sql`(${sql.ref(column)}::json ->> ${sql.lit(member)})::bigint`,
 };
 
 /** A Unicode column type, because the driver sends text as Unicode and SQL Server uses no index if the types differ. */
@@ -106,7 +102,6 @@ export const sqlServer: Dialect = {
   nullBytesValue: new Uint8Array(),
   findTable: (table) => sql`select 1 as found where object_id(${`attestry.${table}`}) is not null`,
   listIndexes: (table) => sql`select name from sys.indexes where object_id = object_id(${`attestry.${table}`})`,
-  jsonInteger: (column, member) => sql`cast(json_value(${sql.ref(column)}, ${sql.lit(`$.${member}`)}) as bigint)`,
 };
 
 /** Limits a query to its first rows. */
