@@ -1,9 +1,7 @@
 /** How well the storage's locks protect the last snapshot: a note in the data folder, for the check `backup`. */
-import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { looseObject, type Schema, v } from "@attestry/core/internal/schema";
-import { replacePrivateFile } from "../system/private-file.ts";
-import { readStateFile } from "./backup-state.ts";
+import { readStateFile, saveStateFile } from "./backup-state.ts";
 
 export const backupLocksFileName = "backup.locks";
 
@@ -30,6 +28,5 @@ export function readLockState(folder: string): LockState | undefined {
 
 /** @throws UNAVAILABLE_STORAGE, USAGE_FILE */
 export function saveLockState(folder: string, state: LockState | undefined): Promise<void> {
-  const path = join(folder, backupLocksFileName);
-  return state === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(state));
+  return saveStateFile(join(folder, backupLocksFileName), state);
 }

@@ -47,14 +47,17 @@ export function readStateFile<T>(
   }
 }
 
+/** @param state undefined removes the file */
+export function saveStateFile(path: string, state: object | undefined): Promise<void> {
+  return state === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(state));
+}
+
 /** @param failure undefined ends the failure @throws UNAVAILABLE_STORAGE, USAGE_FILE */
 export function saveBackupFailure(folder: string, failure: BackupState["failure"]): Promise<void> {
-  const path = join(folder, backupFailureFileName);
-  return failure === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(failure));
+  return saveStateFile(join(folder, backupFailureFileName), failure);
 }
 
 /** @param trial undefined forgets the last trial @throws UNAVAILABLE_STORAGE, USAGE_FILE */
 export function saveRestoreTrialResult(folder: string, trial: BackupState["trial"]): Promise<void> {
-  const path = join(folder, restoreTrialFileName);
-  return trial === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(trial));
+  return saveStateFile(join(folder, restoreTrialFileName), trial);
 }
