@@ -1,5 +1,6 @@
 /** `@attestry/core/internal/report`: the result of `judgeContent` as English text, and as JSON. */
 
+export { formatIsoTime } from "../../verify/run-check.ts";
 export { findBlockingCheck } from "../../verify/verdict.ts";
 export { describeParticulars } from "../../verify/verdict-summary.ts";
 export { type ContainerReport, describeContainer } from "./container-report.ts";
@@ -10,4 +11,4 @@ export { describeRecipe, describeRedacted, describeSegments, formatSpan } from "
 export { describeStanding } from "./describe-standing.ts";
 export type { AskedNotary, FileReport } from "./file-report.ts";
 export { describeMirrorAge } from "./mirror-age.ts";
-export { formatIsoTime, reportToJson } from "./report-json.ts";
+export { reportToJson } from "./report-json.ts";

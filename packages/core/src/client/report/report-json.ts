@@ -1,6 +1,7 @@
 /** A report as JSON, for `attestry verify --json` and `POST /v1/verify`. */
 import { encodeHex } from "../../bytes.ts";
 import { thumbprintUri } from "../../cose/cose-key.ts";
+import { formatIsoTime } from "../../verify/run-check.ts";
 import type { Check, Report } from "../../verify/verify-report.ts";
 import type { FileReport } from "./file-report.ts";
 
@@ -123,10 +124,4 @@ function statementToJson(statement: NonNullable<Report["statement"]>): Statement
 function checkToJson(check: Omit<Check, "name"> & { name: string }): CheckJson {
   const { evidence, ...rest } = check;
   return evidence === undefined || Object.keys(evidence).length === 0 ? rest : { ...rest, evidence };
-}
-
-/** Formats a time as ISO 8601. A time outside the range of `Date` is printed as a number. */
-export function formatIsoTime(seconds: number): string {
-  const date = new Date(seconds * 1000);
-  return Number.isNaN(date.getTime()) ? `second ${seconds}` : date.toISOString();
 }
