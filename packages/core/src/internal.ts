@@ -8,7 +8,6 @@ export {
   authorSubjects,
   type CopySource,
   copySubjects,
-  sourcesOf,
   voidSubject,
 } from "./statement/capacity.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
@@ -21,4 +20,3 @@ export {
   standingSubjects,
 } from "./statement/standing-marks.ts";
 export { imitatesName, skeletonOf } from "./text/skeleton.ts";
-export { describeIssuer } from "./verify/issued-by.ts";

@@ -39,10 +39,6 @@ export class StructReader {
     return this.#view(4).getUint32(0, this.#isLittleEndian);
   }
 
-  u64(): bigint {
-    return this.#view(8).getBigUint64(0, this.#isLittleEndian);
-  }
-
   /** Bytes with their length in two bytes before them. */
   bytesWithU16Length(): Uint8Array {
     return this.bytes(this.u16());

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   formatArea,
-  formatClockTime,
   formatDay,
   formatExactArea,
   formatIsoDate,
@@ -30,7 +29,7 @@ test("days and times are those of the agency's zone, which a time names", () => 
   const seconds = Date.parse("2026-12-31T03:13:05Z") / 1000;
   assert.equal(formatDay(seconds, chicago), "December 30, 2026");
   assert.equal(formatTime(seconds, chicago), "December 30, 2026 at 9:13:05 PM CST");
-  assert.equal(formatClockTime(seconds, { language: "en" }), "3:13:05 AM UTC");
+  assert.equal(formatTime(seconds, { language: "en" }), "December 31, 2026 at 3:13:05 AM UTC");
   assert.match(formatTime(seconds, { ...chicago, language: "es" }), /^30 de diciembre de 2026.* 9:13:05 p\. ?m\. CST$/);
   assert.equal(formatDay(Number.MAX_SAFE_INTEGER, chicago), "December 31, 9999");
   assert.equal(formatTimeZone(chicago), "Central Time");

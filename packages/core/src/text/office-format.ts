@@ -67,11 +67,6 @@ export function formatTime(seconds: number, style: TimeStyle): string {
   return formatDateParts(seconds, style, { dateStyle: "long", timeStyle: "long" });
 }
 
-/** "3:13:05 PM CST", where the day is known. */
-export function formatClockTime(seconds: number, style: TimeStyle): string {
-  return formatDateParts(seconds, style, { timeStyle: "long" });
-}
-
 /** Some parts of a time, as for the axis of a chart. Spaces are plain ones, which every font has. */
 export function formatDateParts(
   seconds: number,

@@ -3,7 +3,7 @@
 export { formatIsoTime } from "../../verify/run-check.ts";
 export { findBlockingCheck } from "../../verify/verdict.ts";
 export { describeParticulars } from "../../verify/verdict-summary.ts";
-export { type ContainerReport, describeContainer } from "./container-report.ts";
+export { describeContainer } from "./container-report.ts";
 export { describeValue } from "./describe-claims.ts";
 export { describeAttachments } from "./describe-related.ts";
 export { describeResult, describeWarning, missingProofAdvice, type ReportContext } from "./describe-result.ts";

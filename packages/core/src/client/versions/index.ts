@@ -3,7 +3,7 @@
  * the library, the portal and the server all use these functions, so keys and tokens follow the same rules.
  */
 export { checkMayRegister } from "./check-registration.ts";
-export { type EntrySource, entrySourceOf, hasEnded, type IssuerEntry } from "./entry-source.ts";
+export { type EntrySource, entrySourceOf, hasEnded } from "./entry-source.ts";
 export { findRelatives, type KnownRelatives } from "./find-relatives.ts";
 export {
   type EndingPlan,

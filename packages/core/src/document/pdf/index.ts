@@ -1,6 +1,5 @@
 /** `@attestry/core/internal/pdf`: reads single objects of a PDF. It is loaded only for the files that need it. */
-export { addressKey, findAddresses } from "./find-addresses.ts";
-export { listAttachments } from "./list-attachments.ts";
+export { addressKey } from "./find-addresses.ts";
 export { damagedPdfError } from "./pdf-errors.ts";
 export { firstPage, type PdfNode, type PdfObjects, type PdfPage, pagesOf } from "./pdf-pages.ts";
 export { checkPdfOpens, createPdfReader } from "./pdf-reader.ts";
