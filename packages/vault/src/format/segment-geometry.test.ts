@@ -6,7 +6,6 @@ import {
   firstPlaintextLength,
   maxObjectSize,
   plaintextLength,
-  plaintextSize,
   segmentAt,
   segmentCapacity,
   segmentCount,
@@ -42,26 +41,7 @@ test("the numbers are those of Tink's AES256_GCM_HKDF_1MB", () => {
   ]);
 });
 
-test("plaintext size and stored size can be computed from each other", () => {
-  fc.assert(fc.property(sizes, (size) => plaintextSize(ciphertextSize(size)) === size));
-  assert.equal(plaintextSize(ciphertextSize(maxObjectSize)), maxObjectSize);
-});
-
 test("an impossible size is refused", () => {
-  const cut = [
-    0,
-    1,
-    40,
-    55,
-    segmentLength + 1,
-    segmentLength + 16,
-    3 * segmentLength + 7,
-    2 ** 52 + 17,
-    0.5,
-    Number.NaN,
-  ];
-  for (const bytes of cut) assert.throws(() => plaintextSize(bytes), { code: "FATAL_CORRUPT" }, `${bytes}`);
-  for (const bytes of [56, segmentLength, segmentLength + 17]) assert.ok(plaintextSize(bytes) >= 0);
   assert.throws(() => segmentCount(maxObjectSize + 1), { code: "POLICY_TOO_LARGE" });
 });
 

@@ -69,13 +69,3 @@ export function* segmentsOfRange(start: number, end: number): Generator<SegmentS
 export function ciphertextSize(size: number): number {
   return headerLength + size + segmentCount(size) * tagLength;
 }
-
-/** Plaintext bytes in a stored object. @throws FATAL_CORRUPT when no object can have that stored length */
-export function plaintextSize(ciphertextBytes: number): number {
-  const segments = Math.ceil(ciphertextBytes / segmentLength);
-  const size = ciphertextBytes - headerLength - segments * tagLength;
-  if (size < 0 || size > maxObjectSize || ciphertextSize(size) !== ciphertextBytes) {
-    throw new AttestryError("FATAL_CORRUPT", `No stored object has ${ciphertextBytes} bytes: it was truncated.`);
-  }
-  return size;
-}
