@@ -1,5 +1,5 @@
 /** Finds the segments of a recording that a file contains. */
-import { compareContent, type ProofFile, parseProofFile, type SegmentsReport, type VerifyCache } from "@attestry/core";
+import { compareContent, parseProofFile, type SegmentsReport } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { withContent } from "../files/file-content.ts";
 
@@ -13,17 +13,12 @@ export async function findSegments(
   proof: Uint8Array,
   path: string | undefined,
   digest: Uint8Array,
-  cache?: VerifyCache,
 ): Promise<SegmentsReport | undefined> {
-  const parsed = tryParse(proof, cache);
+  const parsed = ifValid(() => parseProofFile(proof)); // the verdict reports what is wrong
   if (parsed === undefined || (parsed.recording ?? parsed.source) === undefined) return undefined;
   const reportFromHash = await compareContent(parsed, digest, undefined);
   return (
     reportFromHash ??
     (path === undefined ? undefined : withContent(path, (content) => compareContent(parsed, digest, content)))
   );
-}
-
-function tryParse(proof: Uint8Array, cache: VerifyCache | undefined): ProofFile | undefined {
-  return ifValid(() => cache?.parseProofFile(proof) ?? parseProofFile(proof)); // the verdict reports what is wrong
 }
