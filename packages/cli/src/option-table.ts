@@ -34,6 +34,9 @@ export function addOptions(command: Command, flags: Readonly<Record<string, Flag
   return command;
 }
 
+/** The flag of an option's name: `--mail-to` for `mailTo`. */
+export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
 type CamelCase<Text> = Text extends `${infer First}-${infer Rest}`
   ? `${First}${Capitalize<CamelCase<Rest> & string>}`
   : Text;

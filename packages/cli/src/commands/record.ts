@@ -8,7 +8,7 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { fileError } from "../file-errors.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
+import { addOptions, flagOf, type OptionsOf, serverFlag } from "../option-table.ts";
 import { type AttestOptions, addAttestOptions, createAttesterFromOptions } from "../recording/attest-options.ts";
 import { connectRecorder } from "../recording/connect-recorder.ts";
 import { parseByteSize } from "../recording/parse-size.ts";
@@ -153,7 +153,7 @@ function settingsFromOptions(options: Options, source: string | undefined): Reco
   const missingOption = name === undefined ? "--name <name>" : "--out <dir>";
   if (name === undefined || outFolder === undefined)
     throw new AttestryError("USAGE", `required option '${missingOption}' not specified, nor a file with --config.`);
-  const singleSource = parseSourceSettings({ ...options, name, source }, toFlag);
+  const singleSource = parseSourceSettings({ ...options, name, source }, flagOf);
   if (bandwidth !== undefined && !singleSource.shouldStore)
     throw new AttestryError("USAGE", "--bandwidth requires --store.");
   return {
@@ -167,10 +167,6 @@ function settingsFromOptions(options: Options, source: string | undefined): Reco
   };
 }
 
-function toFlag(optionName: string): string {
-  return `--${optionName.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-}
-
 /** Options that are allowed together with `--config`. */
 const allowedWithConfig = new Set([
   ...["config", "server", "data", "tokenFile", "json", "key", "passphraseFile", "issuer", "chain"],
@@ -182,7 +178,7 @@ function settingsFromFile(options: Options, source: string | undefined): Recorde
   if (source !== undefined || disallowedOption !== undefined)
     throw new AttestryError(
       "USAGE",
-      `With --config, ${disallowedOption === undefined ? "the source" : toFlag(disallowedOption)} belongs in the file.`,
+      `With --config, ${disallowedOption === undefined ? "the source" : flagOf(disallowedOption)} belongs in the file.`,
     );
   const settings = readRecorderSettings(options.config as string);
   return { ...settings, server: options.server ?? settings.server, data: options.data ?? settings.data };

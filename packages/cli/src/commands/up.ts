@@ -29,7 +29,7 @@ import {
   withPassphrase,
 } from "../serve/serving-options.ts";
 import { watchFiles } from "../serve/watch-files.ts";
-import { readWitnessSettings } from "../serve/witness-files.ts";
+import { readWitnessSettings, type WitnessCliOptions } from "../serve/witness-files.ts";
 import {
   databaseUrl,
   dataFolder,
@@ -45,18 +45,13 @@ import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import { readPeers, witnessListPath } from "../witness/peer-lists.ts";
 
-interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions, BackupSettings {
+interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions, BackupSettings, WitnessCliOptions {
   readonly check?: boolean;
   readonly database?: string;
   readonly join?: string;
   readonly origin?: string;
   readonly timeZone?: string;
   readonly registers?: string;
-  readonly witness?: readonly string[];
-  readonly quorum?: string;
-  readonly witnessPolicy?: string;
-  readonly publicWitness?: readonly string[];
-  readonly publicWitnessPerDay?: string;
   readonly securityLog?: string;
   readonly publicUrl?: string;
   readonly trustProxy?: string;

@@ -105,6 +105,6 @@ export function formatRestoreCommand(path: string, knownFile?: string): string {
   return `attestry find ${file === undefined ? "FILE" : quotePath(file)} --save ${quotePath(path)}`;
 }
 
-function isFile(path: string): boolean {
+export function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
 }

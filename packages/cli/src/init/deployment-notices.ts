@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { findMailProvider, type NoticeSection, readNoticeSection } from "@attestry/server/internal/set-up";
-import { type CliValues, flagOf, memberOptions } from "./init-questions.ts";
+import { flagOf } from "../option-table.ts";
+import { type CliValues, memberOptions } from "./init-questions.ts";
 
 /** Azure's folder keeps the section in this file, which later runs read. */
 export const noticesFileName = "notices.yaml";

@@ -8,11 +8,12 @@ import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { formatSettings } from "@attestry/server/internal/set-up";
 import { withFileErrors } from "../file-errors.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
+import { flagOf } from "../option-table.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import type { Prompt } from "../terminal/prompts.ts";
 import { type DeploymentNotices, findNotices, findPasswordWarning, noticesFileName } from "./deployment-notices.ts";
 import { readEarlierRun, saveRun } from "./earlier-run.ts";
-import { type CliValues, completeAnswers, deriveSettings, flagOf, memberOptions } from "./init-questions.ts";
+import { type CliValues, completeAnswers, deriveSettings, memberOptions } from "./init-questions.ts";
 
 export interface DeploymentOptions {
   readonly for: "azure" | "kubernetes";

@@ -7,6 +7,7 @@ import { settingsByName } from "@attestry/platform/internal/settings-schema";
 import { passkeyAddress } from "@attestry/server";
 import * as setUp from "@attestry/server/internal/set-up";
 import { withFileErrors } from "../file-errors.ts";
+import { flagOf } from "../option-table.ts";
 import { isPfx } from "../serve/read-tls.ts";
 import { readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { isInside } from "../settings/is-inside.ts";
@@ -25,8 +26,6 @@ export const memberOptions: Readonly<Record<string, string>> = {
   mailUser: "notices.mail.user",
   mailPasswordFile: "notices.mail.passwordFile",
 };
-
-export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** Checks an option or an answer, and returns it as it is to be written. @throws USAGE, USAGE_FILE */
 export function parseAnswer(name: string, value: SettingValue, data: string): SettingValue {

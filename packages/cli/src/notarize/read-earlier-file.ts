@@ -1,5 +1,5 @@
 /** Reads the proof that is to be revoked or replaced, and what the files beside it show about its other forms. */
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import {
   AttestryError,
@@ -16,7 +16,7 @@ import { withFileErrors } from "../file-errors.ts";
 import { fromBagProofFile } from "../files/bag-paths.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { readPdf } from "../files/read-pdf.ts";
-import { readProof, readProofBytes, resolveProofPath } from "../files/read-proof.ts";
+import { isFile, readProof, readProofBytes, resolveProofPath } from "../files/read-proof.ts";
 import { quotePath } from "../terminal/output.ts";
 
 export interface EarlierFile extends KnownRelatives {
@@ -97,8 +97,4 @@ function listPdfForms(path: string, digest: Uint8Array): Uint8Array[] {
     return [pdf, inner, ...originals].map((bytes) => sha256(bytes));
   });
   return families.filter((hashes) => hashes.some((hash) => equalBytes(hash, digest))).flat();
-}
-
-function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
 }

@@ -7,7 +7,7 @@ import { parseOptionValue, parseWholeNumber, readText, serverUrl } from "../sett
 import { readPolicy } from "../trust/read-trust.ts";
 import { isSamePeer, readPeers, witnessListPath } from "../witness/peer-lists.ts";
 
-interface WitnessCliOptions {
+export interface WitnessCliOptions {
   readonly witnessPolicy?: string;
   readonly witness?: readonly string[];
   readonly quorum?: string;
