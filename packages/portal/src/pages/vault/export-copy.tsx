@@ -5,7 +5,6 @@
  * and would need the CSRF token in a URL or form.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
@@ -23,11 +22,9 @@ import { preparePackage } from "./clip-package.tsx";
 import { fileNameOf, readToBlob } from "./download-content.ts";
 import { type ClipRequest, type ExportedClip, exportClip } from "./export-clip.ts";
 import { OtherVehiclesNotice, PlanNotice } from "./route/position-notices.tsx";
-import type { VaultContext } from "./vault-context.ts";
+import type { AccessProps, VaultContext } from "./vault-context.ts";
 
-export interface ExportCopyProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
+export interface ExportCopyProps extends AccessProps {
   /**
    * `download` is recorded as a viewing by this user, `export` as an export. `package` is the export of a clip
    * together with its evidence.
@@ -35,9 +32,6 @@ export interface ExportCopyProps {
   readonly mode: "download" | "export" | "package";
   /** Set if the package is to hold only a clip of the recording. */
   readonly clip?: ClipRequest;
-  readonly purpose: string;
-  /** Called when the access is recorded. */
-  onAccessed(): void;
 }
 
 type ExportStage =

@@ -1,5 +1,5 @@
 /** The context shared by all components of the page `vault`. */
-import type { VaultClient } from "@attestry/core/client";
+import type { VaultClient, VaultObject } from "@attestry/core/client";
 import type { words as en } from "../../words/en/vault.ts";
 
 export type VaultWords = typeof en;
@@ -14,4 +14,13 @@ export interface VaultContext {
   hasGlobalPermission(permission: string): boolean;
   isRegistrarOf(register: string): boolean;
   hasPermission(...permissions: readonly string[]): boolean;
+}
+
+/** The props of a part that shows or exports a stored file's content. */
+export interface AccessProps {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  readonly purpose: string;
+  /** Called when the access is recorded. */
+  onAccessed(): void;
 }

@@ -11,7 +11,7 @@ import { PaperView } from "./paper/paper-view.tsx";
 import { MediaView } from "./player/media-view.tsx";
 import { Redactable } from "./player/redactable.tsx";
 import { TelemetryView } from "./player/telemetry.tsx";
-import type { VaultContext } from "./vault-context.ts";
+import type { AccessProps } from "./vault-context.ts";
 
 export type MediaKind = "video" | "audio" | "image" | "file";
 
@@ -45,15 +45,7 @@ export function isPaper(object: VaultObject): boolean {
   return isScan(object) || ["application/pdf", "image/tiff"].includes(baseMediaTypeOf(object));
 }
 
-export interface ViewerProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
-  readonly purpose: string;
-  /** Called when the access is recorded. */
-  onAccessed(): void;
-}
-
-export function Viewer(props: ViewerProps): VNode {
+export function Viewer(props: AccessProps): VNode {
   const kind = mediaKindOf(props.object);
   return (
     <div class="viewer">

@@ -17,8 +17,9 @@ import { isValidReason } from "../player/redact/redaction-draft.ts";
 import { RedactionResult, useRedactionJob } from "../player/redact/redaction-result.tsx";
 import { useSaving } from "../player/redact/use-redaction-draft.ts";
 import { useRedactionClient } from "../player/working-copy/use-media.ts";
+import type { AccessProps } from "../vault-context.ts";
 import { createEmptyDraft, type PaperDraft, parsePaperDraft, toPageChanges, withArrangement } from "./paper-draft.ts";
-import { PaperProblem, type PaperProps, PaperView, paperPageUrlOf } from "./paper-view.tsx";
+import { PaperProblem, PaperView, paperPageUrlOf } from "./paper-view.tsx";
 import "../../../style/counter.scss";
 import "../../../style/redact.scss";
 
@@ -37,7 +38,7 @@ async function loadPaper(client: RedactionClient, purpose: string): Promise<Load
   return { pageCount, revision, draft, emptyDraft };
 }
 
-export function PaperEditor(props: PaperProps): VNode {
+export function PaperEditor(props: AccessProps): VNode {
   const { context, object, purpose } = props;
   const words = { en, es }[useShell().language];
   const client = useRedactionClient(object.id);
@@ -57,7 +58,7 @@ export function PaperEditor(props: PaperProps): VNode {
   );
 }
 
-interface LoadedEditorProps extends PaperProps {
+interface LoadedEditorProps extends AccessProps {
   readonly client: RedactionClient;
   readonly loaded: LoadedPaper;
   onReload(): void;

@@ -6,21 +6,13 @@ import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ScanViewer } from "../../../parts/scan-viewer.tsx";
 import { useRemote } from "../../../use-remote.ts";
 import { useRedactionClient } from "../player/working-copy/use-media.ts";
-import type { VaultContext } from "../vault-context.ts";
-
-export interface PaperProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
-  readonly purpose: string;
-  /** Called when the access is recorded. */
-  onAccessed(): void;
-}
+import type { AccessProps } from "../vault-context.ts";
 
 export function paperPageUrlOf({ id }: VaultObject, purpose: string, page: number, turns = 0): string {
   return `/v1/objects/${id}/paper/${page}?${new URLSearchParams({ purpose, turns: String(turns) })}`;
 }
 
-export function PaperView({ context, object, purpose, onAccessed }: PaperProps): VNode {
+export function PaperView({ context, object, purpose, onAccessed }: AccessProps): VNode {
   const client = useRedactionClient(object.id);
   const { value: pageCount, problem } = useRemote(() => client.countPages(purpose), object.id);
   if (problem !== undefined) return <PaperProblem context={context} error={problem} />;
@@ -33,7 +25,7 @@ export function PaperView({ context, object, purpose, onAccessed }: PaperProps):
 export function PaperProblem({
   context,
   error,
-}: Pick<PaperProps, "context"> & { readonly error: AttestryError }): VNode {
+}: Pick<AccessProps, "context"> & { readonly error: AttestryError }): VNode {
   const faults: Partial<Record<string, string>> = context.words.access.paperFaults;
   const text = faults[String(error.data["fault"])];
   return <FailureAlert words={text === undefined ? context.words : { errors: { [error.code]: text } }} error={error} />;

@@ -12,14 +12,14 @@ import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { useRemote } from "../../../use-remote.ts";
 import { recordName } from "../describe-object.ts";
 import { contentUrlOf } from "../download-content.ts";
-import type { VaultContext } from "../vault-context.ts";
-import { RecordingPlayer, type RecordingPlayerProps } from "./recording-player.tsx";
+import type { AccessProps, VaultContext } from "../vault-context.ts";
+import { RecordingPlayer } from "./recording-player.tsx";
 import { isRedactedCopyName } from "./redacted-copy-name.ts";
 import { CopyStatus } from "./working-copy/copy-status.tsx";
 import { TrackChooser } from "./working-copy/track-chooser.tsx";
 import { defaultChoiceOf, useRedactionClient, useWorkingCopy, useWorkingCopyWords } from "./working-copy/use-media.ts";
 
-export interface MediaViewProps extends Pick<RecordingPlayerProps, "context" | "object" | "purpose" | "onAccessed"> {
+export interface MediaViewProps extends AccessProps {
   /** By the file's type and name. What the notary finds in it counts more. */
   readonly kind: MediaDescription["kind"];
 }

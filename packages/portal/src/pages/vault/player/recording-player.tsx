@@ -3,29 +3,23 @@
  * strip) is shown under the player.
  */
 import { type AttestryError, isAttestryError } from "@attestry/core";
-import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { recordName } from "../describe-object.ts";
 import { contentUrlOf } from "../download-content.ts";
-import type { VaultContext } from "../vault-context.ts";
+import type { AccessProps } from "../vault-context.ts";
 import { createFeeder, type Feeder } from "./create-feeder.ts";
 import { isRedactedCopyName } from "./redacted-copy-name.ts";
 import { mapTime } from "./time-map.ts";
 import { PlayerControls, type TimelineControlsProps } from "./timeline-controls.tsx";
 import { useSegmentList } from "./use-segment-list.ts";
 
-export interface RecordingPlayerProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
-  readonly purpose: string;
+export interface RecordingPlayerProps extends AccessProps {
   readonly kind: "video" | "audio";
   /** Played in place of the object. `leadSeconds` of it come before the recording's first picture. */
   readonly workingCopy?: { readonly url: string; readonly leadSeconds: number } | undefined;
   /** True if this browser cannot play the recording. Its strip is still shown, and clips can be exported. */
   readonly isUnplayable: boolean;
-  /** Called when the access is recorded. */
-  onAccessed(): void;
   onError(error?: AttestryError): void;
 }
 

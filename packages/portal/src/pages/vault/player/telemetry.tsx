@@ -1,5 +1,4 @@
 /** Shows telemetry, which cannot be played: its strip (timeline) and any GPS positions, as a map and a table. */
-import type { VaultObject } from "@attestry/core/client";
 import { maxTrackBytes, readTracks } from "@attestry/core/internal/track";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -9,19 +8,11 @@ import { useRemote } from "../../../use-remote.ts";
 import { readRange } from "../../../verify/file-content.ts";
 import { contentUrlOf } from "../download-content.ts";
 import { VehicleField } from "../route/vehicle-field.tsx";
-import type { VaultContext } from "../vault-context.ts";
+import type { AccessProps } from "../vault-context.ts";
 import { TimelineControls } from "./timeline-controls.tsx";
 import { useSegmentList } from "./use-segment-list.ts";
 
-export interface TelemetryProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
-  readonly purpose: string;
-  /** Called when the access is recorded. */
-  onAccessed(): void;
-}
-
-export function TelemetryView({ context, object, purpose, onAccessed }: TelemetryProps): VNode {
+export function TelemetryView({ context, object, purpose, onAccessed }: AccessProps): VNode {
   const words = context.words.recording;
   const segmentList = useSegmentList(context, object, purpose);
   const { value, problem } = useRemote(async () => {

@@ -1,6 +1,5 @@
 /** The controls under a player: the recording's strip (timeline), the clip export, and a map of its positions. */
 import type { RecordingSpan } from "@attestry/core";
-import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { RecordingSegments } from "../../../parts/recording/recording-segments.tsx";
@@ -8,23 +7,18 @@ import type { StripPlayer, StripRange } from "../../../parts/recording/recording
 import type { RecordingReport } from "../../../verify/describe-recording.ts";
 import { RouteView } from "../route/route-view.tsx";
 import { useRoute } from "../route/use-route.ts";
-import type { VaultContext } from "../vault-context.ts";
+import type { AccessProps } from "../vault-context.ts";
 import { ClipForm, type ClipPositions } from "./clip-form.tsx";
 import { SegmentCheck } from "./segment-check.tsx";
 import type { SegmentListState } from "./use-segment-list.ts";
 
-export interface TimelineControlsProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
-  readonly purpose: string;
+export interface TimelineControlsProps extends AccessProps {
   readonly segmentList: SegmentListState;
   readonly positions: ClipPositions;
   /** Returns the handlers that keep the strip in step with a player, given the recording's span. */
   readonly syncWithPlayer?: ((extent: RecordingSpan) => Pick<StripPlayer, "position" | "onSeek">) | undefined;
   /** Called without arguments if the recording's list of segments is not available. */
   renderMap(recording?: RecordingReport, playhead?: number): VNode | null;
-  /** Called when the export of a clip has been recorded as a custody event. */
-  onAccessed(): void;
 }
 
 interface PlayerControlsProps extends Omit<TimelineControlsProps, "positions" | "renderMap"> {
