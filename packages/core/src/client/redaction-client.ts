@@ -29,6 +29,7 @@ export interface TrackChoice {
   /** Channels of the `MediaDescription`; 0 for none. */
   readonly picture: number;
   readonly sound: number;
+  /** Whether to leave out sound before the first picture, so that the recording need not be converted. */
   readonly dropsEarlySound: boolean;
 }
 

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { type Recipe, sha256 } from "@attestry/core";
+import type { TrackChoice } from "@attestry/core/internal/redaction";
 import { ffmpeg, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
 import { contentOf } from "../../../core/test-kit/recording.ts";
 import { signVideo } from "../../../core/test-kit/video.ts";
@@ -14,7 +15,7 @@ import { lookForMarks, type MarkedFormat, markedFormats, writeMarkedFile } from 
 import { openMediaFile } from "./media-file.ts";
 import { render } from "./render.ts";
 import { openScratchFile } from "./scratch-file.ts";
-import { makeWorkingCopy, type TrackChoice } from "./working-copy.ts";
+import { makeWorkingCopy } from "./working-copy.ts";
 
 const options = { skip: withoutFfmpeg };
 const formatOf = (name: string): MarkedFormat => markedFormats.find((format) => format.name === name) ?? assert.fail();

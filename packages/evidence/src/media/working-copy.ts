@@ -4,6 +4,7 @@
  */
 import type { Recipe } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { TrackChoice } from "@attestry/core/internal/redaction";
 import { findTimestampJumps, mediaFormatOf } from "@attestry/core/internal/rendering";
 import { encodeMovie, type MovieTrack, pictureTrackOf, soundTrackOf } from "./encode-movie.ts";
 import {
@@ -21,14 +22,6 @@ import { createRecipeMismatchError, type RenderJob } from "./render-job.ts";
 import { renderPhoto } from "./render-photo.ts";
 import { canSplice } from "./render-video.ts";
 import { createEvenCanvas, decodeFromZero, type PictureSource, type SoundSource } from "./track-source.ts";
-
-export interface TrackChoice {
-  /** Channels of `MediaFile`; 0 for none. */
-  readonly picture: number;
-  readonly sound: number;
-  /** Whether to leave out sound before the first picture, so that the recording need not be converted. */
-  readonly dropsEarlySound: boolean;
-}
 
 export interface WorkingCopyJob extends Pick<RenderJob, "content" | "scratch" | "signal" | "onProgress"> {
   readonly choice: TrackChoice;

@@ -3,13 +3,14 @@ import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { setTimeout } from "node:timers/promises";
 import type { Content } from "@attestry/core";
+import type { TrackChoice } from "@attestry/core/internal/redaction";
 import { withBlockCache } from "@attestry/core/internal/rendering";
 import { createLock } from "@attestry/core/lock";
 import { checkRoom } from "@attestry/platform/internal/folder";
 import type { Vault, VaultObject } from "@attestry/vault/internal/vault";
 import { type FileTrack, type MediaFile, openMediaFile } from "../media/media-file.ts";
 import { openScratchFile } from "../media/scratch-file.ts";
-import { makeWorkingCopy, type TrackChoice, type WorkingCopy } from "../media/working-copy.ts";
+import { makeWorkingCopy, type WorkingCopy } from "../media/working-copy.ts";
 import type { Failure, Work, WorkQueue } from "./work-queue.ts";
 import type { WorkingFile, WorkingFiles } from "./working-files.ts";
 
