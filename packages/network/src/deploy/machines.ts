@@ -1,6 +1,7 @@
 /** Code common to all targets: it gives each node its address and programs, and puts files into folders. */
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
+import { quoteWord } from "@attestry/files/internal/quote";
 import { stringify } from "yaml";
 import type { FileContent, GeneratedFiles } from "../network-kind.ts";
 import type { MemberNode } from "../network-plan.ts";
@@ -124,8 +125,7 @@ export const toYaml = (value: unknown): string => stringify(value, { lineWidth: 
 export const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
 /** Quotes a text as one word for a shell. */
-export const shellQuote = (text: string): string =>
-  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+export const shellQuote = (text: string): string => quoteWord(text, "linux");
 
 /** A bash command that succeeds if the program's port accepts connections. The images have no curl. */
 export const portTestCommandOf = ({ health }: NodeProgram): string => `exec 3<>/dev/tcp/127.0.0.1/${health.port}`;
