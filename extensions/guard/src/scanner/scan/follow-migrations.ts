@@ -14,7 +14,7 @@ import { hasStoredValues, matchColumnsByValues, type RowReader } from "./match-c
 import { readTable } from "./spill-table.ts";
 import type { ScanStep, StoredTableInfo } from "./table-step.ts";
 
-interface MigrationContext extends ComparisonInput {
+export interface MigrationContext extends ComparisonInput {
   readonly snapshot: Snapshot;
   readonly comparison: CatalogueComparison;
   readonly signal: AbortSignal | undefined;

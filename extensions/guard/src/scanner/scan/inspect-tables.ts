@@ -2,34 +2,21 @@
 import { AttestryError } from "@attestry/core";
 import type { Scan } from "@attestry/core/row";
 import { type CatalogueFindings, createFinding } from "../catalogue/catalogue-differences.ts";
-import {
-  type CatalogueComparison,
-  type ComparedTable,
-  carryKnownTableForward,
-} from "../catalogue/compare-catalogue.ts";
+import { type ComparedTable, carryKnownTableForward } from "../catalogue/compare-catalogue.ts";
 import type { KnownCatalogue, KnownTable } from "../catalogue/known-catalogue.ts";
 import { createNameResolver } from "../catalogue/table-names.ts";
-import type { GuardSettings } from "../guard-settings.ts";
-import { isTableFault, type Snapshot, unreadableSourceError } from "../sources/snapshot.ts";
-import type { StoredScan } from "../state/stored-scans.ts";
+import { isTableFault, unreadableSourceError } from "../sources/snapshot.ts";
 import type { StreamCoverage, TableCoverage } from "../stream/coverage.ts";
 import type { ReplicationStream, StreamPosition } from "../stream/replication-slot.ts";
 import type { BucketSorter } from "./bucket-sorter.ts";
-import { followMigrations } from "./follow-migrations.ts";
+import { followMigrations, type MigrationContext } from "./follow-migrations.ts";
 import { createStreamHandler, type FollowedTable } from "./follow-stream.ts";
 import { createTableRun, type FinishedTable, type TableRun } from "./table-run.ts";
 import type { ScanStep } from "./table-step.ts";
 
-interface InspectionContext {
-  readonly settings: GuardSettings;
-  readonly isSameSettings: boolean;
-  readonly lastScan: StoredScan | undefined;
-  readonly catalogue: KnownCatalogue;
-  readonly snapshot: Snapshot;
-  readonly comparison: CatalogueComparison;
+interface InspectionContext extends MigrationContext {
   readonly stream: ReplicationStream | undefined;
   readonly requestedKind: Scan["kind"];
-  readonly signal: AbortSignal | undefined;
   createSorter(): BucketSorter;
 }
 
