@@ -3,6 +3,7 @@ import { isByName, type Missing, type Need } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";
+import { isSameNeed } from "./approvers.ts";
 import type { DisplayContext } from "./display-context.ts";
 import { PartyName } from "./party-name.tsx";
 import { formatTerm } from "./terms.ts";
@@ -93,8 +94,4 @@ function groupByPerson(
     else if (need.party !== undefined || !group.some(({ as }) => as === need.as)) group.push(need);
   }
   return [...groups.values()];
-}
-
-function isSameNeed(a: Missing, b: Missing): boolean {
-  return a.as === b.as && a.party === b.party && a.entry === b.entry;
 }

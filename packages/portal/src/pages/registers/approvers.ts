@@ -29,6 +29,10 @@ export function findBarredOfficials(need: Missing, { rules, step, records }: Ste
 
 const officeOf = ({ as }: Missing): string => (as === "order" ? "court" : as);
 
+export function isSameNeed(a: Missing, b: Missing): boolean {
+  return a.as === b.as && a.party === b.party && a.entry === b.entry;
+}
+
 export function hasOpenRequest({
   requests = [],
 }: {

@@ -13,7 +13,7 @@ import {
 } from "@attestry/core/register";
 import type { ComponentProps } from "preact";
 import { readOwnPasskeys } from "../../../passkeys.ts";
-import { findApprovers, findBarredOfficials, hasOpenRequest } from "../approvers.ts";
+import { findApprovers, findBarredOfficials, hasOpenRequest, isSameNeed } from "../approvers.ts";
 import type { People } from "../people.ts";
 import type { ApproveSection } from "./approve-section.tsx";
 import type { ApplicationData } from "./load-application.ts";
@@ -102,16 +102,19 @@ export function approvalStateOf(applicationData: ApplicationData, people: People
   };
 }
 
-/** The applicant of a correction is the notary, which is no person. It may ask for a court that the rule does not name. */
+/**
+ * The applicant of a correction is the notary, which is no person. It may also ask for consents that the rule does not
+ * name: of a court, or of owners whose joint ownership begins or ends.
+ */
 function listCorrectionApprovals(
   { application: { reason, missing = [] }, step }: ApplicationData,
   neededByRule: readonly Missing[],
 ): Missing[] {
   if (reason === "SECOND_OFFICIAL") return []; // the rule is satisfied, and a list of its offices would deny that
 
-  const isCourt = ({ as }: Missing): boolean => as === "order";
-  const court = neededByRule.some(isCourt) ? [] : missing.filter(isCourt);
-  return [...neededByRule.filter(({ party }) => party !== step.applicant), ...court];
+  const consents = missing.filter(({ as, party }) => as === "order" || party !== undefined);
+  const furtherConsents = consents.filter((consent) => !neededByRule.some((need) => isSameNeed(need, consent)));
+  return [...neededByRule, ...furtherConsents].filter(({ party }) => party !== step.applicant);
 }
 
 /** The approvals that an undecided application lacks. If the notary names none, they are computed here. */
