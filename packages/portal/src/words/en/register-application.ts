@@ -313,6 +313,7 @@ export const words = {
       parcel: "Parcel",
       parcelHint: "The number in the survey",
       area: "Area in m², or add “acres” or “sq ft”",
+      parcelMissing: "Write the parcel’s number, or empty its area.",
       areaInvalid: "Write whole square meters.",
       anotherParcel: "Another parcel",
       areas: (given: string, total: string): string => `${given} of ${total} m² are in the new records`,

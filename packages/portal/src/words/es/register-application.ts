@@ -315,6 +315,7 @@ export const words: typeof en = {
       parcel: "Parcela",
       parcelHint: "Con el número que le dio el tasador",
       area: "Superficie en m², o agregue “acres” o “pies²”",
+      parcelMissing: "Escriba el número de la parcela, o borre su superficie.",
       areaInvalid: "Escriba metros cuadrados enteros.",
       anotherParcel: "Otra parcela",
       areas: (given, total) => `${given} de ${total} m² están en las nuevas inscripciones`,

@@ -47,6 +47,11 @@ export function readArea(text: string): number | "" | undefined {
     : parseArea(text);
 }
 
+/** An area without a parcel number is an error, since `readParcels` would drop it silently. */
+export function lacksParcelNumber({ number, area }: ParcelInput): boolean {
+  return number.trim() === "" && area.trim() !== "";
+}
+
 export function readParcels(inputs: readonly ParcelInput[]): Parcel[] {
   return inputs.flatMap(({ number, area }) => {
     const size = readArea(area);
@@ -72,9 +77,8 @@ export function readSuccession({ form, draft, record, change, errors, hashValue 
   const outlines = [...draft.outlines, ...[record, ...draft.mergedRecords].flatMap(featuresOf)];
   const successors = draft.successors.map((successorInput, index): Successor => {
     const holders = readHolders(successorInput.holders);
-    // An area without a parcel number is an error, since it would otherwise be dropped silently.
     const areParcelsValid = successorInput.parcels.every(
-      ({ number, area }) => readArea(area) !== undefined && (number.trim() !== "" || area.trim() === ""),
+      (parcel) => readArea(parcel.area) !== undefined && !lacksParcelNumber(parcel),
     );
     if (holders.length < successorInput.holders.length || !areParcelsValid) errors.add("parts");
     const parcels = readParcels(successorInput.parcels);

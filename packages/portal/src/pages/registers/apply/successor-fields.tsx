@@ -9,7 +9,7 @@ import { formatTerm } from "../terms.ts";
 import { emptyPerson, type ParcelInput, type SuccessorInput } from "./application-draft.ts";
 import { HolderFields } from "./holder-parts.tsx";
 import type { PartWithPeopleProps } from "./part-props.ts";
-import { listInheritedEntries, readArea } from "./read-succession.ts";
+import { lacksParcelNumber, listInheritedEntries, readArea } from "./read-succession.ts";
 
 export interface SuccessorFieldsProps extends PartWithPeopleProps {
   /** Its index among the successors. */
@@ -107,11 +107,14 @@ interface ParcelFieldsProps {
   /** Tells a screen reader whose parcels these are. */
   readonly heading: string;
   readonly parcels: readonly ParcelInput[];
+  /** How many of the first rows are parcels that the record has. Emptying such a row's number removes the parcel. */
+  readonly presentCount?: number;
   readonly showsErrors: boolean;
   onChange(patch: { readonly parcels: readonly ParcelInput[] }): void;
 }
 
-export function ParcelFields({ words, id, heading, parcels, showsErrors, onChange }: ParcelFieldsProps): VNode {
+export function ParcelFields(props: ParcelFieldsProps): VNode {
+  const { words, id, heading, parcels, presentCount = 0, showsErrors, onChange } = props;
   const { apply } = words;
   const { succession } = apply;
   const updateParcel = (row: number, patch: Partial<ParcelInput>): void =>
@@ -124,6 +127,11 @@ export function ParcelFields({ words, id, heading, parcels, showsErrors, onChang
             id={`${id}-parcel-${row}`}
             label={succession.parcel}
             hint={succession.parcelHint}
+            error={
+              showsErrors && row >= presentCount && lacksParcelNumber({ number, area })
+                ? succession.parcelMissing
+                : undefined
+            }
             value={number}
             onInput={(input) => updateParcel(row, { number: input })}
           />

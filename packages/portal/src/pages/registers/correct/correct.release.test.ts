@@ -1,4 +1,4 @@
-// A registrar corrects three mistakes in the browser, and a fourth by command. Two officials approve each.
+// A registrar corrects mistakes in the browser, and one by command. Two officials approve each.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -63,6 +63,11 @@ test("mistakes are corrected from a record's history", async (t) => {
     await sees(page, "shares must add up to the whole");
     await fill(page, "share-0", "1/2");
     await fill(page, "name-0", "Ana Varga");
+    await page.getByRole("button", { name: "Another parcel" }).click();
+    await fill(page, "right-area-1", "90");
+    await press(page, "File the correction");
+    await sees(page, "Write the parcel’s number, or empty its area.");
+    await fill(page, "right-area-1", "");
     await look(page, "correct-owner-form");
     await submit("Mistyped from the old book.");
 
@@ -105,6 +110,10 @@ test("mistakes are corrected from a record's history", async (t) => {
     await submit("The clerk took another case's file.");
     await sees(page, "The agency has received what you sent.");
     await sees(page, "Dale Thorvald, instead of Dale Thorvlad");
+    await page
+      .locator(".approvals li", { hasText: /judge|court/i })
+      .first()
+      .waitFor();
     await look(page, "correct-order-application");
     assert.equal(await page.getByRole("heading", { name: "Supporting document", exact: true }).count(), 1);
 
@@ -138,5 +147,20 @@ test("mistakes are corrected from a record's history", async (t) => {
     assert.match(await attestry("show", "births", "B2"), /B2: recorded in error.*canceled by application.*cancels/s);
     await desk.open(undefined, "/registers/births/records/B2");
     await page.locator(".usa-tag", { hasText: "Recorded in error" }).waitFor();
+  });
+
+  await t.test("owners with passkeys are listed as approvers of a joint ownership", async () => {
+    const holders = [
+      { name: "Cy Oak", key: people.owner.party, share: [1, 2] as const },
+      { name: "Di Oak", key: people.buyer.party, share: [1, 2] as const },
+    ];
+    await admin.importRecords("land", { records: [{ number: "3", holders, parcels: [{ number: "P3" }] }] });
+    await openForm("land", "3", "Cy Oak");
+    for (const checkbox of await page.getByLabel("Owns jointly").all()) await checkbox.check();
+    await submit("The deed says joint tenants.");
+
+    await approveAs(officer, ["jointly with others"], "correct-joint-approval");
+    for (const { name } of holders) await phone.page.locator(".approvals li", { hasText: name }).waitFor();
+    await look(phone.page, "correct-joint-consents");
   });
 });

@@ -31,3 +31,13 @@ test("an added owner needs a share, and an empty row changes nothing", () => {
   assert.deepEqual([...readWith("Di Varga").invalidIds], ["share-3"]);
   assert.equal(readWith("").values.holders, undefined);
 });
+
+test("an added parcel needs a number, while emptying a present parcel's number removes it", () => {
+  const present = { number: "P1", area: "400" };
+  const withParcel = { ...initial, parcels: [present] };
+  const readWith = (...parcels: (typeof present)[]) => readCorrectionDraft(withParcel, { ...initial, parcels });
+  assert.deepEqual([...readWith(present, { number: " ", area: "90" }).invalidIds], ["parcels"]);
+
+  const { values, invalidIds } = readWith({ ...present, number: "" }, { number: "P2", area: "90" });
+  assert.deepEqual([values.parcels, invalidIds.size], [[{ number: "P2", area: 90 }], 0]);
+});

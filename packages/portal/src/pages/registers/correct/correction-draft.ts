@@ -8,7 +8,7 @@ import { timeZone } from "../../../office.ts";
 import type { ParcelInput } from "../apply/application-draft.ts";
 import { readShare } from "../apply/parse-input.ts";
 import { toExpiryTime } from "../apply/read-draft.ts";
-import { readArea, readParcels, toParcelInputs } from "../apply/read-succession.ts";
+import { lacksParcelNumber, readArea, readParcels, toParcelInputs } from "../apply/read-succession.ts";
 import { particularsOf } from "../apply/step-forms.ts";
 
 export interface HolderDraft {
@@ -112,6 +112,7 @@ export function readCorrectionDraft(
   });
   const hasNewParcels = JSON.stringify(draft.parcels) !== JSON.stringify(initial.parcels);
   if (draft.parcels.some(({ area }) => readArea(area) === undefined)) invalidIds.add("parcels");
+  if (draft.parcels.slice(initial.parcels.length).some(lacksParcelNumber)) invalidIds.add("parcels");
   const entries = draft.entries.map((entry, index) => [entry.id, readEntry(initial.entries[index], entry, invalidIds)]);
 
   const values = {

@@ -95,6 +95,7 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
           <RightValues
             words={words}
             rules={rules}
+            initial={initialValues}
             draft={draft}
             invalidIds={showsErrors ? invalidIds : new Set()}
             onChange={setDraft}

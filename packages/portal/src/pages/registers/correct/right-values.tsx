@@ -14,12 +14,13 @@ import type { CorrectionDraft, EntryDraft, HolderDraft } from "./correction-draf
 interface RightValuesProps {
   readonly words: CorrectionWords;
   readonly rules: Rules;
+  readonly initial: CorrectionDraft;
   readonly draft: CorrectionDraft;
   readonly invalidIds: ReadonlySet<string>;
   onChange(draft: CorrectionDraft): void;
 }
 
-export function RightValues({ words, rules, draft, invalidIds, onChange }: RightValuesProps): VNode {
+export function RightValues({ words, rules, initial, draft, invalidIds, onChange }: RightValuesProps): VNode {
   const { fields, holders, parcels, entries } = draft;
   const addHolder = (): void =>
     onChange({
@@ -49,6 +50,7 @@ export function RightValues({ words, rules, draft, invalidIds, onChange }: Right
           id="right"
           heading=""
           parcels={parcels}
+          presentCount={initial.parcels.length}
           showsErrors={invalidIds.has("parcels")}
           onChange={(patch) => onChange({ ...draft, ...patch })}
         />
