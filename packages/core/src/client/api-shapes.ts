@@ -54,6 +54,7 @@ export const membersOfApplicationPage = (): v.ObjectEntries => ({
     officesTurn: v.optional(v.boolean()),
     until: v.optional(v.string()),
     lodgedAt: v.string(),
+    set: v.optional(v.number()),
     signedByApplicant: v.optional(v.boolean()),
     withheld: v.optional(v.boolean()),
     warnings: v.optional(v.array(v.object({
@@ -104,6 +105,7 @@ export const membersOfApplicationState = (): v.ObjectEntries => ({
   officesTurn: v.optional(v.boolean()),
   until: v.optional(v.string()),
   lodgedAt: v.string(),
+  set: v.optional(v.number()),
   signedByApplicant: v.optional(v.boolean()),
   withheld: v.optional(v.boolean()),
   warnings: v.optional(v.array(v.object({
@@ -187,6 +189,7 @@ export const membersOfCourtOrder = (): v.ObjectEntries => ({
     officesTurn: v.optional(v.boolean()),
     until: v.optional(v.string()),
     lodgedAt: v.string(),
+    set: v.optional(v.number()),
     signedByApplicant: v.optional(v.boolean()),
     withheld: v.optional(v.boolean()),
     warnings: v.optional(v.array(v.object({
@@ -339,6 +342,7 @@ export const membersOfRegisterRecord = (): v.ObjectEntries => ({
     officesTurn: v.optional(v.boolean()),
     until: v.optional(v.string()),
     lodgedAt: v.string(),
+    set: v.optional(v.number()),
     signedByApplicant: v.optional(v.boolean()),
     withheld: v.optional(v.boolean()),
     warnings: v.optional(v.array(v.object({
@@ -369,6 +373,7 @@ export const membersOfRegisterRecord = (): v.ObjectEntries => ({
     corrects: v.optional(v.object({
       application: v.number(),
       isCanceled: v.boolean(),
+      set: v.optional(v.number()),
     })),
     canceledBy: v.optional(v.number()),
     represented: v.optional(v.object({

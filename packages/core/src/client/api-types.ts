@@ -148,7 +148,7 @@ export interface ApplicationQuery {
   readonly party?: string;
   /** `received`: signed, but not listed yet; for registrars and office holders */
   readonly state?: "received" | "waiting" | "registered" | "refused";
-  /** Only pending applications that one officer has lodged with this one, to identify the same person */
+  /** Only pending applications in this one's set: they identify one person, or correct one import */
   readonly with?: number;
   /** Only pending applications that name a key of the caller's pass, or await its answer to a request */
   readonly own?: boolean;
@@ -206,6 +206,8 @@ export interface ApplicationState {
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
+  /** For the corrections of a whole import: the first application of their set */
+  readonly set?: number;
   /** The applicant has signed, but it stays `received` until an official or a holder signs too */
   readonly signedByApplicant?: boolean;
   /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
@@ -288,6 +290,8 @@ export interface ApplicationSummary {
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
+  /** For the corrections of a whole import: the first application of their set */
+  readonly set?: number;
   /** The applicant has signed, but it stays `received` until an official or a holder signs too */
   readonly signedByApplicant?: boolean;
   /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
@@ -424,6 +428,24 @@ export interface BackupState {
     /** Absent when the snapshot was restored and passed an audit */
     readonly problem?: string;
   };
+}
+
+/** Cancellations; the last page has no `next` */
+export interface CanceledImport {
+  /** In a dry run, those that would be filed */
+  readonly filed: number;
+  /** Filed earlier, and not decided yet */
+  readonly pending: number;
+  /** For the corrections of a whole import: the first application of their set */
+  readonly set?: number;
+  readonly refused: readonly {
+    readonly number: string;
+    readonly why: string;
+    /** Why its correction is refused, as for a single one */
+    readonly fault: string;
+    readonly details: Readonly<Record<string, string | number>>;
+  }[];
+  readonly next?: string;
 }
 
 /** A case. While it is open, its exhibits cannot be erased */
@@ -1111,6 +1133,16 @@ export interface FeedState {
   };
 }
 
+/** Corrections in a set */
+export interface FiledCorrections {
+  /** In a dry run, those that would be filed */
+  readonly filed: number;
+  /** Filed earlier, and not decided yet */
+  readonly pending: number;
+  /** For the corrections of a whole import: the first application of their set */
+  readonly set?: number;
+}
+
 /** A record that a search found */
 export interface FoundRecord {
   readonly number: string;
@@ -1295,6 +1327,7 @@ export interface ImportAnswer {
   readonly unchanged: number;
   /** In a dry run: how many of the imported records would be in force today */
   readonly inForce?: number;
+  readonly corrections?: FiledCorrections;
   readonly refused: readonly {
     /** Its index among those that were sent */
     readonly at: number;
@@ -1305,7 +1338,22 @@ export interface ImportAnswer {
     readonly field?: string;
     /** date, time, future, number, choice or empty */
     readonly problem?: string;
+    /** Why its correction is refused, as for a single one */
+    readonly fault?: string;
+    readonly details?: Readonly<Record<string, string | number>>;
   }[];
+}
+
+/** A request to cancel the records of an import */
+export interface ImportCancellation {
+  /** 1 to 512 characters, without NUL */
+  readonly reason: string;
+  /** The `set` of the previous answer */
+  readonly with?: number;
+  /** Counts the records without filing anything */
+  readonly dryRun?: boolean;
+  /** The `next` of the previous answer */
+  readonly after?: string;
 }
 
 /** A correction of an instrument's index */
@@ -2168,6 +2216,8 @@ export interface RegisterStep {
   readonly corrects?: {
     readonly application: number;
     readonly isCanceled: boolean;
+    /** For the corrections of a whole import: the first application of their set */
+    readonly set?: number;
   };
   /** The application that has canceled this step */
   readonly canceledBy?: number;

@@ -11,9 +11,11 @@ import { membersOfApplicationDocument, membersOfUnidentifiedParties } from "./ap
 import type {
   ApplicationDocument,
   ApplicationState,
+  CanceledImport,
   DayBook,
   DayBookQuery,
   FoundRecord,
+  ImportCancellation,
   LinkingRecord,
   LostNumbers,
   MistakeCorrection,
@@ -104,6 +106,17 @@ export interface CaseworkClient {
    * application. Store the right documents with `addDocument`. For registrars.
    */
   correctMistake(register: string, number: string, correction: MistakeCorrection): Promise<ApplicationState>;
+  /**
+   * Files a cancellation for each record that was imported from the same file as this one. They form a set, which two
+   * officials approve. After an error, call it again. For registrars.
+   * @param onPage gets the totals so far
+   */
+  cancelImport(
+    register: string,
+    number: string,
+    request: Pick<ImportCancellation, "reason" | "dryRun">,
+    onPage?: (totals: CanceledImport) => void,
+  ): Promise<CanceledImport>;
 }
 
 export function createCaseworkClient(send: Send): CaseworkClient {
@@ -165,6 +178,21 @@ export function createCaseworkClient(send: Send): CaseworkClient {
     },
     correctMistake: (register, number, correction) =>
       postJson(send, registerPath(register, `records/${encodeURIComponent(number)}/mistakes`), correction),
+    async cancelImport(register, number, request, onPage) {
+      const path = registerPath(register, `records/${encodeURIComponent(number)}/mistakes/import`);
+      let totals: CanceledImport = { filed: 0, pending: 0, refused: [] };
+      do {
+        const page: CanceledImport = await postJson(send, path, { ...request, with: totals.set, after: totals.next });
+        totals = {
+          ...page,
+          filed: totals.filed + page.filed,
+          pending: totals.pending + page.pending,
+          refused: [...totals.refused, ...page.refused],
+        };
+        onPage?.(totals);
+      } while (totals.next !== undefined);
+      return totals;
+    },
     ask: (register, application, text) =>
       postJson(send, registerPath(register, `applications/${application}/requests`), { text }),
   };

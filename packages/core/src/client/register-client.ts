@@ -57,7 +57,13 @@ export interface RegisterClient extends CaseworkClient {
   neighbours(register: string, number: string): Promise<readonly MappedRecord[]>;
   importRecords(
     register: string,
-    batch: { readonly records: readonly OldRecord[]; readonly source?: Hash; readonly dryRun?: boolean },
+    batch: {
+      readonly records: readonly OldRecord[];
+      readonly source?: Hash;
+      readonly dryRun?: boolean;
+      /** Files a correction for each imported record that differs. `with` is the `set` of the previous batch's answer. */
+      readonly correct?: { readonly reason: string; readonly with?: number | undefined };
+    },
   ): Promise<ImportAnswer>;
   /**
    * @param step the result of `encodeStep`; the notary fills in its arrival

@@ -21,6 +21,8 @@ export interface Mistake {
   readonly application: number;
   /** False if the entry stands, with other values or documents. */
   readonly isCanceled: boolean;
+  /** For the corrections of a whole import, which are approved together: the number of the first one's application. */
+  readonly set?: number;
 }
 
 export const isCorrectionName = (name: string): boolean =>
@@ -70,12 +72,16 @@ export function ordinaryStepsOf({ steps }: Pick<Rules, "steps">): [name: string,
   return Object.entries(steps).filter(([name]) => !isCorrectionName(name));
 }
 
-/** A correction's first instrument: zeros, then 1 to correct or 2 to cancel, then the application's number in 8 bytes. */
-export function encodeMistake({ application, isCanceled }: Mistake): Hash {
-  return ((isCanceled ? "2" : "1") + application.toString(16).padStart(16, "0")).padStart(64, "0");
+/** A correction's first instrument: zeros, its set in 8 bytes, 1 to correct or 2 to cancel, and the application in 8 bytes. */
+export function encodeMistake({ application, isCanceled, set = 0 }: Mistake): Hash {
+  const toHex = (number: number): string => number.toString(16).padStart(16, "0");
+  return `${toHex(set)}${isCanceled ? "02" : "01"}${toHex(application)}`.padStart(64, "0");
 }
 
 export function parseMistake(instrument: Hash = ""): Mistake | undefined {
-  const [, action, number] = /^0{47}([12])([0-9a-f]{16})$/.exec(instrument) ?? [];
-  return number === undefined ? undefined : { application: Number.parseInt(number, 16), isCanceled: action === "2" };
+  const [, setDigits = "", action, number] = /^0{30}([0-9a-f]{16})0([12])([0-9a-f]{16})$/.exec(instrument) ?? [];
+  if (number === undefined) return undefined;
+
+  const set = Number.parseInt(setDigits, 16);
+  return { application: Number.parseInt(number, 16), isCanceled: action === "2", ...(set > 0 && { set }) };
 }

@@ -76,6 +76,7 @@ export function describeStep(step: Step, values: readonly SaltedValue[] = []): S
     ...(mistake
       ? [`${mistake.isCanceled ? "cancels" : "corrects"}: the entry of application ${mistake.application}`]
       : []),
+    ...(mistake?.set ? [`set: with application ${mistake.set}, for a whole import`] : []),
     ...(mistake ? documents : instruments).map((hash) => `document: SHA-256 ${hash}`),
     `applicant: ${describeParty(applicant, signed.nameOf(applicant))}`,
     `builds on: ${version === 0 ? "no earlier version" : `version ${version}`} of the record`,

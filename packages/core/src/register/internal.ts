@@ -133,6 +133,7 @@ export {
   toShare,
 } from "./share.ts";
 export { namesFile, parseStepMeaning, parseStepName, type StepMeaning } from "./step-meaning.ts";
+export { isSameSet } from "./step-sets.ts";
 export { canHideRecords, hasPublicCopies, hasSealing, seesSealed } from "./visibility.ts";
 export {
   clearOriginal,

@@ -1,5 +1,5 @@
 /** Sends an import's records to the notary, in batches. While the notary works on one, the next are prepared. */
-import type { RegisterClient } from "@attestry/core/client";
+import type { FiledCorrections, RegisterClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 import type { GatheredRecord, GatherResult } from "./gather-records.ts";
 import type { ImportPlan, IncrementalPlan } from "./plan-import.ts";
@@ -8,6 +8,8 @@ import type { RefusedRow } from "./row-reader.ts";
 /** Limits of one request: the number of records, and their total characters as JSON. */
 const maxBatchRecords = 4000;
 const maxBatchChars = 4_000_000;
+/** Filing a correction takes much longer than importing a record. */
+const maxCorrectedRecords = 200;
 /** How many planning steps run before yielding to the event loop: a few milliseconds of work. */
 const stepsPerTick = 200;
 
@@ -16,6 +18,7 @@ export interface ImportOutcome {
   readonly unchanged: number;
   /** In a dry run: how many of `imported` would be in force today. Notaries up to version 0.6.0 do not say. */
   readonly inForce?: number;
+  readonly corrections?: FiledCorrections;
   /** Rows refused by the notary or before sending, in row order. */
   readonly refused: readonly RefusedRow[];
 }
@@ -24,6 +27,8 @@ export interface SendRecordsOptions {
   /** SHA-256 of the file. */
   readonly source: string;
   readonly dryRun: boolean;
+  /** If given, the imported records that differ from the table are corrected, for this reason. */
+  readonly correctionReason?: string | undefined;
   /**
    * Called before the first batch and after each answer.
    * @param total an upper bound until all rows are read, then the exact number of records to send
@@ -39,9 +44,9 @@ export async function sendRecords(
   client: Pick<RegisterClient, "importRecords">,
   register: string,
   { total, steps }: IncrementalPlan,
-  { source, dryRun, onSent }: SendRecordsOptions,
+  { source, dryRun, correctionReason, onSent }: SendRecordsOptions,
 ): Promise<{ readonly plan: ImportPlan; readonly outcome: ImportOutcome }> {
-  const batches = createBatchQueue();
+  const batches = createBatchQueue(correctionReason === undefined ? maxBatchRecords : maxCorrectedRecords);
   let plan: ImportPlan | undefined;
 
   function advance(): void {
@@ -68,6 +73,7 @@ export async function sendRecords(
   let imported = 0;
   let unchanged = 0;
   let inForce: number | undefined;
+  let corrections: FiledCorrections | undefined;
   const refused: RefusedRow[] = [];
   for (;;) {
     const batch = nextBatch();
@@ -79,16 +85,27 @@ export async function sendRecords(
           imported,
           unchanged,
           ...(inForce !== undefined && { inForce }),
+          ...(corrections && { corrections }),
           refused: [...plan.refused, ...refused].sort((a, b) => a.row - b.row),
         },
       };
-    const request = client.importRecords(register, { source, dryRun, records: batch.map(({ record }) => record) });
+    const request = client.importRecords(register, {
+      source,
+      dryRun,
+      records: batch.map(({ record }) => record),
+      ...(correctionReason !== undefined && { correct: { reason: correctionReason, with: corrections?.set } }),
+    });
     await advanceDuring(request);
     const response = await request;
     sentCount += batch.length;
     imported += response.imported;
     unchanged += response.unchanged;
     if (response.inForce !== undefined) inForce = (inForce ?? 0) + response.inForce;
+    corrections = response.corrections && {
+      ...response.corrections,
+      filed: (corrections?.filed ?? 0) + response.corrections.filed,
+      pending: (corrections?.pending ?? 0) + response.corrections.pending,
+    };
     for (const { at: index, number, why, reason, field, problem } of response.refused)
       for (const row of batch[index]?.rows ?? [])
         refused.push({ row, number, why: ["notary", why, reason, field, problem] });
@@ -121,14 +138,14 @@ interface BatchQueue {
   dequeue(): readonly GatheredRecord[];
 }
 
-function createBatchQueue(): BatchQueue {
+function createBatchQueue(maxRecords: number): BatchQueue {
   const fullBatches: GatheredRecord[][] = [];
   let batch: GatheredRecord[] = [];
   let batchChars: number = 0;
   return {
     add(gatheredRecord) {
       const length = JSON.stringify(gatheredRecord.record).length;
-      if (batch.length === maxBatchRecords || (batchChars + length > maxBatchChars && batch.length > 0)) {
+      if (batch.length === maxRecords || (batchChars + length > maxBatchChars && batch.length > 0)) {
         fullBatches.push(batch);
         [batch, batchChars] = [[], 0];
       }
