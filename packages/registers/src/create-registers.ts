@@ -30,6 +30,8 @@ import {
 } from "./applications/orders/court-orders.ts";
 import { findKnownParty } from "./applications/stranger-applications.ts";
 import { createCasework } from "./casework.ts";
+import { cancelImport } from "./corrections/cancel-import.ts";
+import { correctImport } from "./corrections/correct-import.ts";
 import { fileCorrection } from "./corrections/file-correction.ts";
 import { changeCounterTerms } from "./counter/counter-terms.ts";
 import { createProtectedNames } from "./counter/protected-names.ts";
@@ -247,6 +249,18 @@ export function createRegisters(
       const view = viewOf(register, viewer);
       await view.readWholeRecords(() => view.requireVisibleRecord(number));
       return view.showOutcome(await fileCorrection(context, register, number, correction), "step");
+    },
+    cancelImport(register, number, request, viewer) {
+      const view = viewOf(register, viewer);
+      return view.readWholeRecords(() => cancelImport(context, view, number, request));
+    },
+    correctImport(register, options, correction, viewer) {
+      const view = viewOf(register, viewer);
+      return view.readWholeRecords(() =>
+        correctImport(context, view, options.records, { ...correction, dryRun: options.dryRun }, (records) =>
+          importRecords(context, protectedNames, register, { ...options, records }),
+        ),
+      );
     },
     dismissObjection: (register, number, dismissal, viewer) =>
       runOperation({ register, number, viewer }, (context) => dismissObjection(context, register, number, dismissal)),

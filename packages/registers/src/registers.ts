@@ -6,6 +6,7 @@
 import type {
   ApplicationQuery,
   ApplicationState,
+  CanceledImport,
   CounterTerms,
   CourtOrder,
   DayBook,
@@ -13,6 +14,7 @@ import type {
   ErasureAnswer,
   ExportPage,
   ExtractStatus,
+  ImportCancellation,
   LostNumbers,
   MappedRecord,
   MistakeCorrection,
@@ -198,6 +200,20 @@ export interface RegisterOperations extends OwnRecordService {
   refuse(register: string, number: number, reason: string, logAction: LogAction, viewer: Viewer): ApplicationResult;
   /** @throws NOT_FOUND, MALFORMED_REQUEST */
   correctMistake(register: string, number: string, correction: MistakeCorrection, viewer: Viewer): ApplicationResult;
+  /** @throws NOT_FOUND, MALFORMED_REQUEST */
+  cancelImport(
+    register: string,
+    number: string,
+    request: ImportCancellation,
+    viewer: Viewer,
+  ): Promise<Shown<CanceledImport>>;
+  /** As `importRecords`, but files a correction for each imported record that differs. */
+  correctImport(
+    register: string,
+    options: ImportOptions,
+    correction: Pick<ImportCancellation, "reason" | "with">,
+    viewer: Viewer,
+  ): Promise<Shown<ImportResult>>;
   dismissObjection(
     register: string,
     number: number,

@@ -4,7 +4,7 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
-import { withoutInterestedOfficials } from "@attestry/core/internal/register";
+import { parseStepMeaning, withoutInterestedOfficials } from "@attestry/core/internal/register";
 import {
   type Decision,
   findVacancies,
@@ -28,6 +28,7 @@ import { answersOf } from "./questions.ts";
 /** The fields of an application's status that do not depend on the current time. */
 function toApplicationState(application: RegisterApplication): ApplicationState {
   const { number, record, time, state, message, step, bytes, approvals } = application;
+  const set = parseStepMeaning(step).mistake?.set;
   return {
     application: number,
     record,
@@ -36,6 +37,7 @@ function toApplicationState(application: RegisterApplication): ApplicationState 
     message,
     lodgedAt: toIsoTime(time),
     step: encodeBase64Url(bytes),
+    ...(set !== undefined && { set }),
     ...(state === "received" && signersOf(approvals).includes(step.applicant) && { signedByApplicant: true }),
     ...answersOf(application),
     ...(isPending(application) && describeReapproval(application)),

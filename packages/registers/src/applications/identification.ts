@@ -5,7 +5,8 @@
  */
 
 import type { NamedParty, UnidentifiedParties } from "@attestry/core/client";
-import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
+import { isCorrectionName, isSameSet } from "@attestry/core/internal/register";
+import { isByName, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
 import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isExaminer } from "../records/audience/viewer-grants.ts";
@@ -76,13 +77,15 @@ async function findPartiesInRecord(
 }
 
 /**
- * Whether two applications belong to one identification: they give the same person's rights to the same key, and cite
- * the same documents. An examiner must have signed both, or the applicant could slip somebody else's title into the
- * set.
+ * Whether two applications belong to one identification, or to the corrections of one import. An examiner must have
+ * signed both parts of an identification, or the applicant could slip somebody else's title into the set.
  */
-export function isInSameIdentification(rules: Rules, first: RegisterApplication, other: RegisterApplication): boolean {
+export function isInSameSet(rules: Rules, first: RegisterApplication, other: RegisterApplication): boolean {
   if (first.number === other.number) return true;
-  if (!isSameIdentification(rules, first.step, other.step)) return false;
+  if (!isSameSet(rules, first.step, other.step)) return false;
+  // Only the notary writes a correction.
+  if (isCorrectionName(first.step.name)) return true;
+
   const commonSigners = new Set(allSignersOf(first)).intersection(new Set(allSignersOf(other)));
   commonSigners.delete(first.step.applicant);
   return isExaminer(rules, { parties: [...commonSigners] }, first.step);

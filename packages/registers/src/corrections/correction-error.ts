@@ -12,6 +12,8 @@ export type CorrectionFault =
   | "later_entry"
   | "freeze"
   | "successor"
+  | "pending"
+  | "no_source"
   | "value";
 
 /** @param details name what stands in the way, such as a later application */

@@ -68,11 +68,13 @@ export function fileCorrection(
   });
 }
 
-async function findMistakenStep(
+/** @param mayRestore accepts an entry that was canceled with its whole import */
+export async function findMistakenStep(
   tx: WriteLock,
   register: string,
   number: string,
   { application, reason, cancel, ...rightValues }: MistakeCorrection,
+  mayRestore = false,
 ): Promise<MistakenStep> {
   const { rules } = await tx.beginRegister(register);
   if (rules.steps[correctionStepName] === undefined)
@@ -95,22 +97,25 @@ async function findMistakenStep(
   const lastSeal = findSeals(tx, record, history).at(-1) ?? -1;
   if (position < lastSeal || (position === lastSeal && rightValues.documents?.length))
     throw correctionError("sealed", "This entry belongs to the sealed original of the record.");
-  if (findCancellations(history).has(application)) throw correctionError("canceled", "This entry is already canceled.");
+  const cancellation = findCancellations(history).get(application);
+  if (cancellation !== undefined && !(mayRestore && cancellation.mistake?.set))
+    throw correctionError("canceled", "This entry is already canceled.");
   if (step.origin === "feed")
     throw correctionError("fed", "This entry came from the agency's own system. Correct it there.");
   return { rules, record, history, step };
 }
 
-async function draftCorrection(
+export async function draftCorrection(
   tx: WriteLock,
-  { rules, record }: MistakenStep,
+  { rules, record, history }: MistakenStep,
   wanted: RecordState,
-  { application, reason, cancel = false, documents = [] }: MistakeCorrection,
+  { application, reason, cancel = false, documents = [], set = 0 }: MistakeCorrection & { readonly set?: number },
   draft: ChangeDraft,
 ): Promise<Step> {
   const at = { number: await tx.nextApplicationNumber(record.register), time: tx.now() };
   const changes = listChanges(rules, record, wanted, at.number, draft);
-  if (!cancel && changes.length + documents.length === 0)
+  const changesStanding = cancel || wanted.state !== record.state || findCancellations(history).has(application);
+  if (!changesStanding && changes.length + documents.length === 0)
     throw correctionError("unchanged", "The correction changes nothing.");
 
   const state = wanted.state === record.state ? undefined : wanted.state;
@@ -121,7 +126,7 @@ async function draftCorrection(
     version: record.version,
     name: correctionNameOf(state),
     change: [...changes, draft.setField(correctionReasonField, reason)],
-    instruments: [encodeMistake({ application, isCanceled: cancel }), ...documents],
+    instruments: [encodeMistake({ application, isCanceled: cancel, set }), ...documents],
     applicant: tx.notaryParty,
     at,
   };
@@ -170,7 +175,7 @@ function affectsKeylessParty(rules: Rules, record: RecordState, step: Step): boo
 }
 
 /** The approvers see only the values that come with the application, so restored ones are sent again. Erased ones stay erased. */
-async function listValues(
+export async function listValues(
   context: ReadContext,
   record: RecordState,
   { change }: Step,

@@ -5,17 +5,19 @@
 
 import { AttestryError } from "@attestry/core";
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
+import { canceledState, correctionNameOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
+import { type Hash, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { readComparisons } from "../applications/compare-dates.ts";
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
 import { withProtectedNames } from "../counter/protect-record.ts";
 import type { ProtectedNames } from "../counter/protected-names.ts";
 import { decryptNames } from "../records/describe-record.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
-import type { RegisterContext } from "../store/state/register-context.ts";
+import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { encryptAhead } from "./encrypt-ahead.ts";
 import { createImportStepBuilder, type ImportedStep, type ImportRefusal } from "./import-step.ts";
 import { findImportedState, isImportedInForce } from "./imported-states.ts";
@@ -85,15 +87,19 @@ export async function importRecords(
         // A name may have been protected elsewhere since this record was imported.
         const forms = [record, options.records[startIndex + offset] as OldRecord];
         const state = record.state && (findImportedState(rules, record, today) ?? record.state);
+        const isCanceled = existingRecord !== undefined && (await isCanceledRecord(tx, rules, existingRecord));
         if (
           stored !== undefined &&
+          !isCanceled &&
           forms.some((form) => isSameRecord({ ...form, ...(state && { state }) }, stored, tx.timeZone))
         ) {
           outcome.unchanged += 1;
           continue;
         }
         const result =
-          existingRecord === undefined ? await buildStep(record, encryptorOf(record)) : toExistsRefusal(existingRecord);
+          existingRecord === undefined
+            ? await buildStep(record, encryptorOf(record))
+            : toExistsRefusal(existingRecord, isCanceled);
         if ("why" in result) outcome.refused.push({ at: startIndex + offset, number: record.number, ...result });
         else {
           importedSteps.push(result);
@@ -163,7 +169,13 @@ async function prepareChunks(
   return chunks;
 }
 
-function toExistsRefusal({ number, version }: RecordState): ImportRefusal {
-  const why = `${number} is in the register already, at version ${version}, with different content. Change it with an application.`;
+async function isCanceledRecord({ reader }: ReadContext, rules: Rules, record: RecordState): Promise<boolean> {
+  if (record.version === 1 || record.state !== rules.steps[correctionNameOf(canceledState)]?.to) return false;
+  return findRecordCancellation(await reader.readSteps(record.register, record.number)) !== undefined;
+}
+
+function toExistsRefusal({ number, version }: RecordState, isCanceled: boolean): ImportRefusal {
+  const difference = isCanceled ? "and is canceled" : "with different content. Change it with an application";
+  const why = `${number} is in the register already, at version ${version}, ${difference}. If its import was a mistake, import this table as a correction (--correct).`;
   return { reason: "EXISTS", why };
 }

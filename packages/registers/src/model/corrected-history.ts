@@ -17,11 +17,23 @@ export interface MistakenStep {
   readonly step: HistoryStep;
 }
 
-/** The cancellation of each canceled step, by the step's number. A cancellation can be canceled too. */
+/**
+ * The cancellation of each canceled step, by the step's number. A cancellation can be canceled too. A later correction of
+ * the canceled entry does that, as when the right table follows a canceled import.
+ */
 export function findCancellations(history: readonly HistoryStep[]): Map<number, HistoryStep> {
   const cancellations = new Map<number, HistoryStep>();
-  for (const step of history.toReversed())
-    if (step.mistake?.isCanceled && !cancellations.has(step.number)) cancellations.set(step.mistake.application, step);
+  const laterCorrections = new Map<number, HistoryStep>();
+
+  for (const step of history.toReversed()) {
+    const { number, mistake } = step;
+    if (mistake === undefined || cancellations.has(number)) continue;
+
+    const restoration = laterCorrections.get(mistake.application);
+    if (!mistake.isCanceled) laterCorrections.set(mistake.application, step);
+    else if (restoration === undefined) cancellations.set(mistake.application, step);
+    else cancellations.set(number, restoration);
+  }
   return cancellations;
 }
 

@@ -6,6 +6,7 @@ import type { StoredApproval } from "../store/register-store.ts";
 import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
 import {
   behindSchema,
+  correctionSetSchema,
   fieldValueSchema,
   hashSchema,
   nameSchema,
@@ -145,6 +146,7 @@ const summaryProperties = {
   officesTurn: optionalFlag("The requests for more are answered, and an official has yet to approve"),
   until: Type.Optional({ ...timeSchema, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: timeSchema,
+  set: correctionSetSchema,
   signedByApplicant: optionalFlag(
     "The applicant has signed, but it stays `received` until an official or a holder signs too",
   ),
@@ -269,7 +271,7 @@ export const applicationsQuery = defineResource(
     ),
     with: Type.Optional({
       ...positiveIntSchema,
-      description: "Only pending applications that one officer has lodged with this one, to identify the same person",
+      description: "Only pending applications in this one's set: they identify one person, or correct one import",
     }),
     own: optionalFlag(
       "Only pending applications that name a key of the caller's pass, or await its answer to a request",

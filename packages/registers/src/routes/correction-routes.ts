@@ -1,11 +1,12 @@
-/** The route by which staff correct or cancel an entry of a record's history. */
+/** The routes by which staff correct or cancel an entry of a record's history, or cancel a whole import. */
 
 import { defineResource } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Registers } from "../registers.ts";
 import { applicationSchema } from "./application-schemas.ts";
-import { viewerOf } from "./request-viewer.ts";
+import { canceledImportSchema, importCancellationBody } from "./correction-set-schemas.ts";
+import { accountViewerOf, viewerOf } from "./request-viewer.ts";
 import {
   hashSchema,
   nameSchema,
@@ -84,5 +85,18 @@ export function addCorrectionRoutes(app: FastifyInstance, registers: Registers):
         request.body,
         await viewerOf(registers, request),
       ),
+  });
+
+  app.post("/v1/registers/:register/records/:number/mistakes/import", {
+    config: { permission: "register:decide", isLongWork: true },
+    schema: {
+      summary: "Cancel all records that were imported from the same file as this one",
+      description: "Files a set of applications, page by page. Repeating it files only those that are missing.",
+      params: recordParams,
+      body: importCancellationBody,
+      response: { 200: canceledImportSchema },
+    },
+    handler: (request) =>
+      registers.cancelImport(request.params.register, request.params.number, request.body, accountViewerOf(request)),
   });
 }

@@ -3,10 +3,12 @@
 import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import { Type } from "typebox";
 import { applicationSummarySchema } from "./application-schemas.ts";
+import { faultProperties, filedCorrectionsSchema, setRequestProperties } from "./correction-set-schemas.ts";
 import { oldRecordSchema } from "./data-schemas.ts";
 import { stepChangesSchema } from "./history-schemas.ts";
 import {
   behindSchema,
+  correctionSetSchema,
   hashSchema,
   nameSchema,
   optionalFlag,
@@ -33,7 +35,17 @@ export const foundRecordsSchema = Type.Object({ records: Type.Array(Type.String(
 export const importBody = Type.Object(
   {
     records: Type.Array(oldRecordSchema, { maxItems: 4096 }),
-    source: Type.Optional({ ...hashSchema, description: "SHA-256 of the file that the records come from" }),
+    source: Type.Optional({
+      ...hashSchema,
+      description:
+        "SHA-256 of the file that the records come from. Without it, the import cannot be canceled as a whole",
+    }),
+    correct: Type.Optional(
+      Type.Object(setRequestProperties, {
+        ...strict,
+        description: "Files a correction for each imported record that differs. Send a few hundred records at a time",
+      }),
+    ),
     dryRun: optionalFlag("Reports the outcome for each record without changing anything"),
   },
   strict,
@@ -45,6 +57,7 @@ export const importResponse = defineResource("ImportAnswer", "What became of imp
     ...uintSchema,
     description: "In a dry run: how many of the imported records would be in force today",
   }),
+  corrections: Type.Optional(filedCorrectionsSchema),
   refused: Type.Array(
     Type.Object({
       at: { ...uintSchema, description: "Its index among those that were sent" },
@@ -53,6 +66,7 @@ export const importResponse = defineResource("ImportAnswer", "What became of imp
       why: Type.String(),
       field: optionalText("The field whose value breaks its rule"),
       problem: optionalText("date, time, future, number, choice or empty"),
+      ...Type.Partial(Type.Object(faultProperties)).properties,
     }),
   ),
 });
@@ -224,7 +238,7 @@ export const recordSchema = defineResource(
         changes: Type.Optional(stepChangesSchema),
         corrects: Type.Optional(
           Type.Object(
-            { application: uintSchema, isCanceled: Type.Boolean() },
+            { application: uintSchema, isCanceled: Type.Boolean(), set: correctionSetSchema },
             { description: "For a correction: the step that it corrects or cancels" },
           ),
         ),

@@ -37,16 +37,19 @@ export function addRegistrarRoutes(app: FastifyInstance, registers: Registers, {
     },
     async handler(request) {
       const { register } = request.params;
-      const { source } = request.body;
-      return registers.importRecords(register, {
+      const { source, correct } = request.body;
+      const options = {
         ...request.body,
-        onBeforeCommit: (count) =>
+        onBeforeCommit: (count: number) =>
           createActionLogger(access, request, "records-imported", {
             register,
             records: count,
             ...(source && { source }),
           })(),
-      });
+      };
+      return correct === undefined
+        ? registers.importRecords(register, options)
+        : registers.correctImport(register, options, correct, accountViewerOf(request));
     },
   });
 

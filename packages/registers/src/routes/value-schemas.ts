@@ -60,3 +60,8 @@ export const incompleteSchema = optionalFlag(
 export const underReviewSchema = optionalFlag(
   "The office's own system differs from the record, and an officer has yet to decide",
 );
+
+export const correctionSetSchema = Type.Optional({
+  ...positiveIntSchema,
+  description: "For the corrections of a whole import: the first application of their set",
+});

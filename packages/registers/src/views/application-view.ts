@@ -219,6 +219,7 @@ export function toVisibleApplication(fullState: ApplicationState, relation: View
     ledgerWait,
     warnings,
     signedByApplicant,
+    set,
   } = fullState;
   const { application, viewer, grants, readsFreeText, knownParties, isWithheld } = relation;
   const visibleParties = [application.step.applicant, ...viewer.parties];
@@ -238,6 +239,7 @@ export function toVisibleApplication(fullState: ApplicationState, relation: View
     ...toVisibleReason(fullState, relation),
     ...(visibleMissing && { missing: visibleMissing }),
     ...(signedByApplicant && { signedByApplicant }),
+    ...(set && isWithheld !== true && { set }),
     ...(until && { until }),
     ...(objections && {
       objections: objections.map((objection) =>

@@ -9,7 +9,7 @@ import { definePageSize } from "@attestry/platform/internal/system";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canDecide } from "../applications/describe-application.ts";
-import { isInSameIdentification } from "../applications/identification.ts";
+import { isInSameSet } from "../applications/identification.ts";
 import type { Shown } from "../model/viewer.ts";
 import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { createTextMatcher } from "../records/match-texts.ts";
@@ -51,8 +51,7 @@ export async function listApplications(
   const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   const summarize = async (application: RegisterApplication): Promise<Shown<ApplicationSummary> | undefined> => {
-    if (relatedApplication !== undefined && !isInSameIdentification(rules, relatedApplication, application))
-      return undefined;
+    if (relatedApplication !== undefined && !isInSameSet(rules, relatedApplication, application)) return undefined;
     if (
       isOwnOnly &&
       !namesAnyParty(application.step, viewer.parties) &&

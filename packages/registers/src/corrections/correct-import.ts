@@ -1,0 +1,99 @@
+/** Imports the right table over a mistaken one: corrects the imported records that differ, and imports the other rows. */
+
+import type { ImportAnswer, OldRecord } from "@attestry/core/client";
+import { previewOutcome } from "@attestry/core/internal/register";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import { withoutExpiredEntries } from "@attestry/core/register";
+import { readComparisons } from "../applications/compare-dates.ts";
+import { draftOpening, findRecordFault } from "../import/import-step.ts";
+import { findImportedState } from "../import/imported-states.ts";
+import type { MistakenStep } from "../model/corrected-history.ts";
+import { replayUntil } from "../records/audience/records-before-step.ts";
+import { findRecordCancellation } from "../records/withdrawn-documents.ts";
+import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
+import type { RegisterView } from "../views/register-view.ts";
+import { correctToRow } from "./correct-to-row.ts";
+import { correctionError } from "./correction-error.ts";
+import { fileSet, readVisibleHistory, type SetMember, type SetRequest } from "./correction-set.ts";
+import { findDifferences } from "./row-differences.ts";
+
+/** @param importRows gets the rows that are new, and those whose records are hidden or were not imported */
+export async function correctImport(
+  context: RegisterContext,
+  view: RegisterView,
+  rows: readonly OldRecord[],
+  request: Omit<SetRequest, "register" | "cancel">,
+  importRows: (rows: readonly OldRecord[]) => Promise<ImportAnswer>,
+): Promise<ImportAnswer> {
+  const members: SetMember[] = [];
+  const otherRows: OldRecord[] = [];
+  for (const row of rows) {
+    const [first] = await readVisibleHistory(context, view, row.number);
+    if (first?.origin === "import") members.push(toMember(row, first.number));
+    else otherRows.push(row);
+  }
+
+  const setRequest = { ...request, register: view.rules.register, cancel: false };
+  const { refused, ...corrections } = await fileSet(context, setRequest, members);
+  const answer = await importRows(otherRows);
+
+  const refusedCorrections = refused
+    .filter(({ fault }) => fault !== "unchanged")
+    .map((refusal) => ({
+      ...refusal,
+      at: rows.findIndex(({ number }) => number === refusal.number),
+      reason: "CORRECTION",
+    }));
+  const refusedImports = answer.refused.map((refusal) => ({
+    ...refusal,
+    at: rows.indexOf(otherRows[refusal.at] as OldRecord),
+  }));
+  return {
+    ...answer,
+    unchanged: answer.unchanged + refused.length - refusedCorrections.length,
+    corrections,
+    refused: [...refusedCorrections, ...refusedImports].sort((a, b) => a.at - b.at),
+  };
+}
+
+function toMember(tableRow: OldRecord, application: number): SetMember {
+  return {
+    number: tableRow.number,
+    application,
+    async findWanted(context, mistaken, draft) {
+      const row = await checkRow(context, mistaken, tableRow);
+      const restored = await withoutCancellation(context, mistaken);
+      return correctToRow(context, restored, row, await findDifferences(context, restored, row), draft);
+    },
+    async isSettledBy(context, mistaken, pending) {
+      const row = await checkRow(context, mistaken, tableRow);
+      const outcome = previewOutcome(mistaken.rules, pending, [mistaken.record], context.now());
+      const record = outcome && withoutExpiredEntries(outcome.record, context.now());
+      return record !== undefined && (await findDifferences(context, { ...mistaken, record }, row)).size === 0;
+    },
+  };
+}
+
+/** The row with the state that an import would give it. @throws MALFORMED_REQUEST if an import would refuse it */
+async function checkRow(context: ReadContext, { rules }: MistakenStep, row: OldRecord): Promise<OldRecord> {
+  const state = findImportedState(rules, row, formatLocalDay(context.now(), context.timeZone ?? "UTC"));
+  if (state === undefined)
+    throw correctionError("value", `No record is imported as "${row.state}". Apply for that change instead.`);
+
+  const fault =
+    findRecordFault(context, rules, await readComparisons(context, rules), row) ??
+    draftOpening(row, context.timeZone, () => "");
+  if ("why" in fault) throw correctionError("value", `The row is refused: ${fault.why}.`);
+  return { ...row, state };
+}
+
+/** The right table restores a record that was canceled with its whole import. */
+async function withoutCancellation(context: ReadContext, mistaken: MistakenStep): Promise<MistakenStep> {
+  const { record, history } = mistaken;
+  const cancellation = findRecordCancellation(history);
+  if (cancellation === undefined) return mistaken;
+
+  const before = await replayUntil(context, record, (_, next) => next === cancellation.number);
+  if (before === undefined) throw new TypeError("a canceled record has a version before its cancellation");
+  return { ...mistaken, record: { ...record, state: before.state } };
+}

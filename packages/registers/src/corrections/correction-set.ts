@@ -1,0 +1,156 @@
+/**
+ * Files a correction of the first entry for each of many imported records. Each is an ordinary application, since ledgers
+ * and verifiers check every step by itself. Their steps name one set, so that officials can approve them together.
+ */
+
+import { AttestryError, isAttestryError, tidyText } from "@attestry/core";
+import type { CanceledImport, FiledCorrections } from "@attestry/core/client";
+import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { isCorrectionName, parseStepMeaning } from "@attestry/core/internal/register";
+import type { RecordState, Step } from "@attestry/core/register";
+import { yieldToRequests } from "@attestry/platform/internal/system";
+import { applyAsNotary, requireApplication } from "../applications/application-actions.ts";
+import { createEvaluator, isUnsigned } from "../applications/evaluator.ts";
+import type { MistakenStep } from "../model/corrected-history.ts";
+import type { HistoryStep } from "../model/history-step.ts";
+import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
+import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
+import type { RegisterView } from "../views/register-view.ts";
+import { correctionError } from "./correction-error.ts";
+import { draftCorrection, findMistakenStep, listValues } from "./file-correction.ts";
+
+export interface SetRequest {
+  readonly register: string;
+  readonly reason: string;
+  readonly cancel: boolean;
+  /** The set to join. */
+  readonly with?: number | undefined;
+  readonly dryRun?: boolean | undefined;
+}
+
+export interface SetMember {
+  readonly number: string;
+  /** The record's first entry. */
+  readonly application: number;
+  /** The record as it should be. @throws MALFORMED_REQUEST with a `fault` */
+  findWanted(context: ReadContext, mistaken: MistakenStep, draft: ChangeDraft): Promise<RecordState>;
+  /** Whether a pending correction does what is wanted. Default: it does. */
+  isSettledBy?(context: ReadContext, mistaken: MistakenStep, pending: Step): Promise<boolean>;
+}
+
+export type SetRefusal = CanceledImport["refused"][number];
+
+/** Each record has its own transaction, so other work goes on meanwhile. @throws MALFORMED_REQUEST */
+export async function fileSet(
+  context: RegisterContext,
+  request: SetRequest,
+  members: readonly SetMember[],
+): Promise<FiledCorrections & { readonly refused: SetRefusal[] }> {
+  let set = await findSet(context, request, members);
+  const totals = { filed: 0, pending: 0, refused: [] as SetRefusal[] };
+
+  for (const member of members) {
+    await yieldToRequests();
+    try {
+      const filed = await context.transact((tx) => fileMember(tx, { ...request, with: set }, member));
+      totals[filed === "pending" ? "pending" : "filed"] += 1;
+      if (typeof filed === "number") set ??= filed;
+    } catch (error) {
+      totals.refused.push(toRefusal(member, error));
+    }
+  }
+  return { ...totals, ...(set !== undefined && { set }) };
+}
+
+/** The set that the request names, or else the one that an interrupted request has begun. */
+async function findSet(
+  context: ReadContext,
+  request: SetRequest,
+  members: readonly SetMember[],
+): Promise<number | undefined> {
+  if (request.with === undefined) {
+    const numbers = members.map(({ number }) => number);
+    const waiting = await context.reader.listWaiting(request.register, numbers);
+    return waiting.map(({ step }) => setOf(step, request)).findLast((set) => set !== undefined);
+  }
+
+  const { step } = await requireApplication(context, request.register, request.with);
+  if (setOf(step, request) === request.with) return request.with;
+  const message = `Application ${request.with} does not begin such a set. Leave out "with", or give the previous answer's "set".`;
+  throw new AttestryError("MALFORMED_REQUEST", message);
+}
+
+/** A set has either cancellations or corrections. */
+function setOf(step: Step, { cancel }: SetRequest): number | undefined {
+  const { mistake } = parseStepMeaning(step);
+  return mistake?.isCanceled === cancel ? mistake.set : undefined;
+}
+
+/** Resolves to the new application's number, if there is one. */
+async function fileMember(
+  tx: WriteLock,
+  request: SetRequest,
+  member: SetMember,
+): Promise<number | "pending" | "possible"> {
+  const { register, reason, cancel } = request;
+  const set = request.with ?? (await tx.nextApplicationNumber(register));
+  const correction = { application: member.application, reason, cancel };
+  const mistaken = await findMistakenStep(tx, register, member.number, correction, !cancel);
+  if (mistaken.history.some(({ origin }) => origin === "feed"))
+    throw correctionError("fed", "This record follows the agency's own system. Correct it there.");
+  if (await isFiledAlready(tx, request, member, mistaken)) return "pending";
+
+  const draft = createChangeDraft(tidyText);
+  const wanted = await member.findWanted(tx, mistaken, draft);
+  const step = await draftCorrection(tx, mistaken, wanted, { ...correction, set }, draft);
+  await checkNoLedgerMismatch(tx, step);
+
+  if (request.dryRun) {
+    const decision = await createEvaluator(tx, mistaken.rules).decide(step, []);
+    if (decision.decision === "refuse" && !isUnsigned(decision)) throw correctionError("value", decision.message);
+    return "possible";
+  }
+
+  const { application } = await applyAsNotary(tx, step, await listValues(tx, mistaken.record, step, draft));
+  if (application.state === "refused") throw correctionError("value", application.message);
+  return application.number;
+}
+
+/** @throws MALFORMED_REQUEST if another correction is pending, since only one of the two could be registered */
+async function isFiledAlready(
+  context: ReadContext,
+  request: SetRequest,
+  member: SetMember,
+  mistaken: MistakenStep,
+): Promise<boolean> {
+  const waiting = await context.reader.listWaiting(request.register, [member.number]);
+  const pending = waiting.find(({ step }) => isCorrectionName(step.name) && step.version === mistaken.record.version);
+  if (pending === undefined) return false;
+
+  const { number, step } = pending;
+  if (setOf(step, request) !== undefined && (await member.isSettledBy?.(context, mistaken, step)) !== false)
+    return true;
+  const message = `Another correction of this record is pending (application ${number}). Approve or refuse that one first.`;
+  throw correctionError("pending", message, { application: number });
+}
+
+/** @throws the error, unless it concerns only this record */
+function toRefusal({ number }: SetMember, error: unknown): SetRefusal {
+  if (!isAttestryError(error)) throw error;
+  if (error.code === "MALFORMED_STEP") return { number, why: error.message, fault: "value", details: {} };
+
+  const { fault, details = {} } = (error.data ?? {}) as Partial<SetRefusal>;
+  if (fault === undefined || fault === "old_rules" || fault === "reason") throw error;
+  return { number, why: error.message, fault, details };
+}
+
+/** Empty if there is no such record, or if it is hidden from the viewer. */
+export async function readVisibleHistory(
+  { reader }: ReadContext,
+  view: RegisterView,
+  number: string,
+): Promise<readonly HistoryStep[]> {
+  const record = await view.requireVisibleRecord(number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  return record === undefined ? [] : reader.readSteps(record.register, number);
+}
