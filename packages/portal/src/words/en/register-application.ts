@@ -118,8 +118,14 @@ export const words = {
     errors: { POLICY_FORBIDDEN: "Only a registrar, or an official who decides this application, can ask for more." },
   },
   relatedApplications: {
-    heading: "All titles and liens of this person",
-    text: "An officer has submitted these together. Your device asks once for each.",
+    identification: {
+      heading: "All titles and liens of this person",
+      text: "An officer has submitted these together.",
+    },
+    corrections: { heading: "Records of this import to approve", text: "The agency has filed these together." },
+    partOfImport:
+      "This was filed for a whole import. Each record has its own application, which decides only that record.",
+    confirmsEach: "Your device asks you to confirm each record with your passkey.",
     more: "More follow after these.",
     approveAll: (count: number): string => (count === 1 ? "Approve this one" : `Approve all ${count}`),
   },

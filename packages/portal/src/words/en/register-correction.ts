@@ -1,11 +1,15 @@
 /** English words of the page "Correct a mistake". */
 import { words as application } from "./register-application.ts";
+import { words as set } from "./register-correction-set.ts";
 import { words as registers } from "./registers.ts";
+
+const records = (count: number): string => `${count.toLocaleString("en")} ${count === 1 ? "record" : "records"}`;
 
 export const words = {
   terms: registers.terms as typeof registers.terms,
   record: registers.record as typeof registers.record,
   apply: application.apply as typeof application.apply,
+  set: set as typeof set,
   title: "Correct a mistake",
   intro: "Registrars correct or cancel an entry that the agency made by mistake.",
   loading: "Loading…",
@@ -20,6 +24,18 @@ export const words = {
   choice: "What was wrong?",
   giveValues: "It has wrong values or documents",
   cancel: "It should not have been made",
+  cancelImport: "The whole import should not have been made",
+  wholeImport: {
+    wrongTable: "If the table was wrong or was read wrongly, you can correct all of its records at once:",
+    importAgain: "import it again",
+    counting: "Counting the records of this import",
+    effect: (count: number): string =>
+      `This cancels ${records(count)} imported from the same file. A canceled record reads “Recorded in error”.`,
+    nothing: "This import has no record that can be canceled now.",
+    submit: (count: number): string => `File the cancellation of ${records(count)}`,
+    filing: "Filing. Keep this page open.",
+    refused: (count: number): string => `${records(count)} cannot be canceled with the import`,
+  },
   cancelsEntry:
     "The entry will be canceled, and the record will read as if it had not been made. The history keeps it.",
   cancelsRecord:
@@ -54,6 +70,9 @@ export const words = {
     later_entry: "A later entry depends on this one. Correct or cancel that entry first:",
     freeze: "This order freezes a record of another register. A judge must vacate or reinstate the order instead.",
     successor: "This entry opened another record. Cancel the first entry of that record first:",
+    pending: "Another correction of this record is pending. Approve or refuse it first:",
+    no_source:
+      "This entry names no imported file, so the other records of its import are unknown. Cancel each record by itself.",
     value:
       "This value cannot be used. Fill in every name and required value, and change only what this entry recorded.",
   },

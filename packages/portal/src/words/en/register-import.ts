@@ -1,5 +1,6 @@
 /** English words of the page that imports an older register. */
 import { type MappingAnswer, type MappingQuestion, type ReasonMessages, reasonMessages } from "@attestry/intake";
+import { words as set } from "./register-correction-set.ts";
 import { terms } from "./register-terms.ts";
 
 const counted = (count: number, what: string): string =>
@@ -184,7 +185,8 @@ export const words = {
     `Row ${row}${number ? `, ${number}` : ""}:`,
   reasons: reasonMessages as ReasonMessages,
   /** Why the notary has refused a record: its sentence, its code, and for a field's value the field and the problem. */
-  notaryRefusal: ([sentence = ""]: readonly string[]): string => sentence,
+  notaryRefusal: ([sentence = "", code]: readonly string[]): string =>
+    code === "EXISTS" ? "it is in the register already, where it differs from this row or is canceled" : sentence,
   warnings: {
     crossed: "its outline crosses itself",
     deceased: "an owner seems to have died, and is imported as written:",
@@ -201,6 +203,15 @@ export const words = {
   record: (number: string): string => `Record ${number}`,
   rows: "Rows in the file",
   jointly: "jointly",
+  set: set as typeof set,
+  correct: {
+    heading: "Was an earlier import wrong?",
+    text: (count: number): string =>
+      `${counted(count, "record")} from an earlier import can be corrected to match this table.`,
+    alsoImports: (count: number): string => `Filing also imports ${counted(count, "new record")} at once.`,
+    otherRecords: "If these rows are other records with the same numbers, fill in “Text before each number” instead.",
+    submit: (count: number): string => `File ${counted(count, "correction")}`,
+  },
   permanenceNote: "Once imported, a record changes only by an application.",
   settingsChanged: "You have changed the settings. Preview again before you import.",
   submit: (count: number): string => `Import ${counted(count, "record")}`,

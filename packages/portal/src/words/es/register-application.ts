@@ -121,8 +121,14 @@ export const words: typeof en = {
     },
   },
   relatedApplications: {
-    heading: "Todos los títulos y gravámenes de esta persona",
-    text: "Un funcionario las presentó juntas. Su dispositivo le pregunta una vez por cada una.",
+    identification: {
+      heading: "Todos los títulos y gravámenes de esta persona",
+      text: "Un funcionario las presentó juntas.",
+    },
+    corrections: { heading: "Inscripciones de esta importación por aprobar", text: "La agencia las presentó juntas." },
+    partOfImport:
+      "Se presentó para toda una importación. Cada inscripción tiene su propia solicitud, que solo decide sobre ella.",
+    confirmsEach: "Su dispositivo le pide confirmar cada inscripción con su llave de acceso.",
     more: "Después de estas siguen otras.",
     approveAll: (count) => (count === 1 ? "Aprobar esta" : `Aprobar las ${count}`),
   },

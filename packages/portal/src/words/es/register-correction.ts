@@ -1,12 +1,17 @@
 /** Spanish words of the page "Correct a mistake". */
 import type { words as en } from "../en/register-correction.ts";
 import { words as application } from "./register-application.ts";
+import { words as set } from "./register-correction-set.ts";
 import { words as registers } from "./registers.ts";
+
+const records = (count: number): string =>
+  `${count.toLocaleString("es-US")} ${count === 1 ? "inscripción" : "inscripciones"}`;
 
 export const words: typeof en = {
   terms: registers.terms,
   record: registers.record,
   apply: application.apply,
+  set,
   title: "Corregir un error",
   intro: "Los registradores corrigen o anulan una anotación que la agencia hizo por error.",
   loading: "Cargando…",
@@ -21,6 +26,18 @@ export const words: typeof en = {
   choice: "¿Cuál fue el error?",
   giveValues: "Tiene datos o documentos equivocados",
   cancel: "No debió hacerse",
+  cancelImport: "Toda la importación fue un error y no debió hacerse",
+  wholeImport: {
+    wrongTable: "Si la tabla estaba mal o se leyó mal, puede corregir todas sus inscripciones a la vez:",
+    importAgain: "impórtela de nuevo",
+    counting: "Contando las inscripciones de esta importación",
+    effect: (count) =>
+      `Esto anula ${records(count)} del mismo archivo importado. Una inscripción anulada dice “Inscrito por error”.`,
+    nothing: "Esta importación no tiene ninguna inscripción que se pueda anular ahora.",
+    submit: (count) => `Presentar la anulación de ${records(count)}`,
+    filing: "Presentando. Mantenga abierta esta página.",
+    refused: (count) => `${records(count)} no se ${count === 1 ? "puede" : "pueden"} anular con la importación`,
+  },
   cancelsEntry:
     "La anotación se anulará, y la inscripción quedará como si no se hubiera hecho. El historial la conserva.",
   cancelsRecord:
@@ -56,6 +73,9 @@ export const words: typeof en = {
     later_entry: "Una anotación posterior depende de esta. Corrija o anule primero esa anotación:",
     freeze: "Esta orden inmoviliza una inscripción de otro registro. Un juez debe dejarla sin efecto o restablecerla.",
     successor: "Esta anotación abrió otra inscripción. Anule antes la primera anotación de esa inscripción:",
+    pending: "Hay otra corrección pendiente de esta inscripción. Apruébela o rechácela primero:",
+    no_source:
+      "Esta anotación no indica un archivo importado, así que no se conocen las demás inscripciones de su importación. Anule cada una por separado.",
     value:
       "No se puede usar este dato. Complete todos los nombres y datos obligatorios, y cambie solo lo que inscribió esta anotación.",
   },

@@ -1,5 +1,6 @@
 /** Spanish words of the page that imports an older register. */
 import type { words as en } from "../en/register-import.ts";
+import { words as set } from "./register-correction-set.ts";
 import { reasons } from "./register-import-reasons.ts";
 import { terms } from "./register-terms.ts";
 
@@ -41,7 +42,7 @@ const problems: Readonly<Record<string, string>> = {
 
 const refusals: Readonly<Record<string, string>> = {
   ...terms.refusals,
-  EXISTS: "ya consta en el registro, con otro contenido. Cámbiela mediante una solicitud.",
+  EXISTS: "ya consta en el registro, con otro contenido o anulada",
   STATE: "su estado no es el de las inscripciones que se importan",
 };
 
@@ -214,6 +215,17 @@ export const words: typeof en = {
   record: (number) => `Inscripción ${number}`,
   rows: "Filas del archivo",
   jointly: "en común",
+  set,
+  correct: {
+    heading: "¿Hubo un error en una importación anterior?",
+    text: (count) =>
+      `Se ${count === 1 ? "puede" : "pueden"} corregir ${records(count)} de una importación anterior según esta tabla.`,
+    alsoImports: (count) =>
+      `Al presentar, también importa de inmediato ${counted(count, "inscripción nueva", "inscripciones nuevas")}.`,
+    otherRecords:
+      "Si estas filas son otras inscripciones con los mismos números, no corrija nada y llene “Texto antes de cada número”.",
+    submit: (count) => `Presentar ${counted(count, "corrección", "correcciones")}`,
+  },
   permanenceNote: "Una vez importada, una inscripción solo cambia mediante una solicitud.",
   settingsChanged: "Cambió las opciones. Repita la vista previa antes de importar.",
   submit: (count) => `Importar ${records(count)}`,

@@ -35,6 +35,7 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
         {describeMistake(words, mistake, steps)} {cancelsRecord(step.name) && correction.cancelsRecord}{" "}
         {documents.length > 0 && correction.replacesDocuments} {correction.keepsOriginal}
       </p>
+      {mistake.set !== undefined && <p>{words.relatedApplications.partOfImport}</p>}
       {canceledChanges && (
         <ul class="history__changes">
           {canceledChanges.map((change, index) => (

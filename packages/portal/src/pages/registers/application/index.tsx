@@ -5,13 +5,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
-import {
-  correctionReasonField,
-  expungementKind,
-  isCorrectionName,
-  isOwnRequestKind,
-  opensOriginal,
-} from "@attestry/core/internal/register";
+import { expungementKind, isCorrectionName, isOwnRequestKind, opensOriginal } from "@attestry/core/internal/register";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -50,7 +44,7 @@ import { DocumentPreview } from "./document-preview.tsx";
 import { InformationRequests, RequestForm } from "./information-requests.tsx";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { sharedHrefOf, useEncryptedFragment, useLinkValues } from "./link-values.ts";
-import { type ApplicationData, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
+import { type ApplicationData, listedChangesOf, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
 import { AffectedApplications, ChangedSinceNotice } from "./overlap-notices.tsx";
 import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
@@ -205,10 +199,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
     ({ id, kind }) => id.startsWith(`${application.application}.`) && isOwnRequestKind(rules, kind),
   );
   const isCorrection = isCorrectionName(step.name);
-  // A correction's summary has its reason.
-  const changes = step.change.filter(
-    (change) => !(isCorrection && change.verb === "set" && change.field === correctionReasonField),
-  );
+  const changes = listedChangesOf(step);
   const formerPeople = isCorrection && isPending ? peopleBefore(applicationData) : undefined;
   const isImpossible = application.reason === "IMPOSSIBLE";
   // While the ledger takes a step, its record may already be the resulting one.
@@ -310,7 +301,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         onRead={setPreviewFile}
         onAdded={onChanged}
       />
-      {rule?.replaces && !blocker && (
+      {(rule?.replaces || application.set !== undefined) && !blocker && (
         <RelatedApplications words={words} applicationData={applicationData} onSigned={onChanged} />
       )}
       <AffectedApplications words={words} applicationData={applicationData} />

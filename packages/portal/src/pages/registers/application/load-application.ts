@@ -1,7 +1,7 @@
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
-import { parseStepMeaning } from "@attestry/core/internal/register";
+import { correctionReasonField, isCorrectionName, parseStepMeaning } from "@attestry/core/internal/register";
 import { judgeLedgerEffect, type LedgerEffect, stepOf } from "@attestry/core/internal/signing";
-import type { Rules, Step } from "@attestry/core/register";
+import type { Change, Rules, Step } from "@attestry/core/register";
 import { readOwnPasskeys } from "../../../passkeys.ts";
 import { withDeclaredValues } from "../declaration.ts";
 import { createPeople, type People } from "../people.ts";
@@ -43,6 +43,13 @@ export async function loadApplication(register: string, number: number): Promise
 export function documentsOf(step: Step): readonly string[] {
   const { mistake, documents } = parseStepMeaning(step);
   return mistake === undefined ? step.instruments : documents;
+}
+
+/** A step's changes without a correction's reason, which its summary shows. */
+export function listedChangesOf({ name, change }: Step): readonly Change[] {
+  return change.filter(
+    (item) => !(isCorrectionName(name) && item.verb === "set" && item.field === correctionReasonField),
+  );
 }
 
 /** @param linkValues values, such as names, that are in the fragment of the page's URL */

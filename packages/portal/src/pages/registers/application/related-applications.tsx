@@ -1,21 +1,24 @@
-/** Lists the other applications that identify the same person, so that all can be approved at once. */
+/** Lists the applications that identify the same person, or correct the same import, so that all can be approved at once. */
 
 import { recordStateOf } from "@attestry/core/client";
-import { isSameIdentification } from "@attestry/core/register";
+import { cancelsRecord, isCorrectionName, isSameSet } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { canSignAt, readOwnPasskeys } from "../../../passkeys.ts";
+import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { ChangeList } from "../change-list.tsx";
 import type { ApplicationWords } from "../display-context.ts";
+import { recordTitleOf } from "../record-title.ts";
 import { registers } from "../register-client.ts";
 import { applicationHref } from "../register-hrefs.ts";
+import { formatRecordState, formatTerm } from "../terms.ts";
 import { approveApplication } from "./approve-application.ts";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
-import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
+import { type ApplicationData, listedChangesOf, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
 
 export interface RelatedApplicationsProps {
   readonly words: ApplicationWords;
@@ -33,7 +36,7 @@ async function loadRelatedApplications({
   const page = await registers.applications(step.register, { with: application.application, ...(party && { party }) });
   const loaded = await Promise.all(page.applications.map((item) => loadApplication(step.register, item.application)));
   return {
-    related: loaded.filter((item) => isSameIdentification(rules, step, item.step)).reverse(),
+    related: loaded.filter((item) => isSameSet(rules, step, item.step)).reverse(),
     hasMore: page.next !== undefined,
   };
 }
@@ -42,16 +45,20 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
   const { busy, error, run } = useAction();
   const [approvalRounds, setApprovalRounds] = useState(0);
   const { application, step, rules } = applicationData;
-  const { value } = useRemote(
+  const { value, problem } = useRemote(
     () => loadRelatedApplications(applicationData),
     JSON.stringify([application.missing, approvalRounds]),
   );
   const { related = [], hasMore = false } = value ?? {};
+  if (problem) return <FailureAlert words={words} error={problem} />;
   if (!related.some((item) => item.application.application !== application.application) || !canSignAt(rules.page))
     return null;
   const approve = (): Promise<boolean> =>
     run(async () => {
-      const involvedParties = new Set([step.applicant, ...Object.values(rules.officials).flat()]);
+      const namedParties = related
+        .flatMap((item) => item.application.missing ?? [])
+        .flatMap(({ party }) => party ?? []);
+      const involvedParties = new Set([step.applicant, ...Object.values(rules.officials).flat(), ...namedParties]);
       try {
         for (const item of related) await approveApplication(item, involvedParties);
       } finally {
@@ -59,30 +66,17 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
         await onSigned();
       }
     });
-  const { relatedApplications, terms } = words;
+  const { relatedApplications } = words;
+  const { heading, text } = relatedApplications[isCorrectionName(step.name) ? "corrections" : "identification"];
   return (
     <section class="together" aria-labelledby="together">
-      <h2 id="together">{relatedApplications.heading}</h2>
+      <h2 id="together">{heading}</h2>
       <p>
-        {relatedApplications.text} {hasMore && relatedApplications.more}
+        {text} {relatedApplications.confirmsEach} {hasMore && relatedApplications.more}
       </p>
       <ul class="found">
         {related.map((item) => (
-          <li key={item.application.application} class="found__one">
-            <h3>
-              <a href={applicationHref(step.register, item.application.application)}>
-                {words.record(item.step.record)}
-              </a>
-            </h3>
-            <ChangeList
-              terms={terms}
-              people={peopleOf(item)}
-              replacesKey
-              changes={item.step.change}
-              recordBefore={item.record && recordStateOf(item.record)}
-            />
-            <LedgerEffectNotice words={words.ledgerEffect} effect={item.ledgerEffect} />
-          </li>
+          <RelatedApplication key={item.application.application} words={words} applicationData={item} />
         ))}
       </ul>
       {error && <FailureAlert words={words} error={error} />}
@@ -95,5 +89,39 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
         />
       )}
     </section>
+  );
+}
+
+/** What one application of the set changes. */
+function RelatedApplication({ words, applicationData }: Omit<RelatedApplicationsProps, "onSigned">): VNode {
+  const { application, step, rules, record, ledgerEffect } = applicationData;
+  const { terms } = words;
+  const isCorrection = isCorrectionName(step.name);
+  const title = recordTitleOf(terms.profile, record, useShell().language);
+  const newState = rules.steps[step.name]?.to;
+  return (
+    <li class="found__one">
+      <h3>
+        <a href={applicationHref(step.register, application.application)}>{words.record(step.record)}</a>
+      </h3>
+      {title && <p>{title}</p>}
+      {record && newState && (
+        <p>
+          <strong>
+            {cancelsRecord(step.name) ? formatTerm(terms.steps, step.name) : formatTerm(terms.states, newState)}
+          </strong>
+          , {terms.change.insteadOf} {formatRecordState(terms, record)}
+        </p>
+      )}
+      <ChangeList
+        terms={terms}
+        people={peopleOf(applicationData)}
+        formerPeople={isCorrection ? peopleBefore(applicationData) : undefined}
+        replacesKey={!isCorrection}
+        changes={listedChangesOf(step)}
+        recordBefore={record && recordStateOf(record)}
+      />
+      <LedgerEffectNotice words={words.ledgerEffect} effect={ledgerEffect} />
+    </li>
   );
 }

@@ -16,6 +16,8 @@ import { setPendingFiles } from "../application/pending-files.ts";
 import type { CorrectionWords } from "../display-context.ts";
 import { createRegistersClient } from "../register-client.ts";
 import { applicationHref, recordHref } from "../register-hrefs.ts";
+import { ActionChoice, type CorrectionAction } from "./action-choice.tsx";
+import { CancelImport } from "./cancel-import.tsx";
 import { createCorrectionDraft, readCorrectionDraft } from "./correction-draft.ts";
 import { CorrectionRefusal } from "./correction-refusal.tsx";
 import { RightValues } from "./right-values.tsx";
@@ -37,12 +39,17 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
 
   const formDraft = useDraft(`correct version ${record.version}`);
   const [reason, setReason] = useDraftState(formDraft, "reason", "");
-  const [isCancellation, setCancellation] = useDraftState(formDraft, "isCancellation", canOnlyCancel);
+  const [action, setAction] = useDraftState<CorrectionAction>(
+    formDraft,
+    "action",
+    canOnlyCancel ? "cancel" : "giveValues",
+  );
   const [draft, setDraft] = useDraftState(formDraft, "values", initialValues);
   const [files, setFiles] = useDraftState<readonly File[]>(formDraft, "files", []);
   const [showsErrors, setShowsErrors] = useState(false);
   const { busy, error, run } = useAction(formDraft);
 
+  const isCancellation = action === "cancel";
   const { values, invalidIds } = readCorrectionDraft(initialValues, draft);
   const lacksReason = reason.trim() === "";
   const isComplete = !lacksReason && (isCancellation || (invalidIds.size === 0 && files.every(canStore)));
@@ -65,24 +72,8 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
     if (isComplete && !busy) void run(fileCorrection);
   };
 
-  return (
+  const entryForm = (
     <form class="apply" onSubmit={submit}>
-      {!canOnlyCancel && (
-        <fieldset class="choices">
-          <legend>{words.choice}</legend>
-          {[false, true].map((cancels) => (
-            <label key={String(cancels)}>
-              <input
-                type="radio"
-                name="action"
-                checked={isCancellation === cancels}
-                onChange={() => setCancellation(cancels)}
-              />{" "}
-              {cancels ? words.cancel : words.giveValues}
-            </label>
-          ))}
-        </fieldset>
-      )}
       {isCancellation && <p>{step.version === 1 ? words.cancelsRecord : words.cancelsEntry}</p>}
       {isAtCounter && (
         <p>
@@ -120,6 +111,23 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
         disabled={busy}
       />
     </form>
+  );
+  return (
+    <>
+      <ActionChoice
+        words={words}
+        register={register}
+        step={step}
+        canOnlyCancel={canOnlyCancel}
+        action={action}
+        onChange={setAction}
+      />
+      {action === "cancelImport" ? (
+        <CancelImport words={words} session={session} record={record} formDraft={formDraft} />
+      ) : (
+        entryForm
+      )}
+    </>
   );
 }
 

@@ -12,9 +12,11 @@ import { Progress } from "../../../parts/progress.tsx";
 import { StaffOnly } from "../../../parts/staff-only.tsx";
 import type { Session } from "../../../session.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
+import { CorrectionSetNotice } from "../correction-set-notice.tsx";
 import type { ImportWords } from "../display-context.ts";
 import { readRoute, searchHref } from "../register-hrefs.ts";
 import { registerTitleOf } from "../terms.ts";
+import { CorrectionOffer } from "./correction-offer.tsx";
 import { formatImportReason } from "./format-reason.ts";
 import { ImportQuestions } from "./import-questions.tsx";
 import { ImportFindings, SampleRecords } from "./import-report.tsx";
@@ -69,6 +71,7 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
   const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose;
   const reason = error?.data["reason"];
   const isImporting = request?.dryRun === false;
+  const isCorrecting = request?.correctionReason !== undefined;
   useEffect(() => {
     if (isImporting && report !== undefined) draft.discard();
   }, [report]);
@@ -130,7 +133,12 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
       {error && isImporting && <p>{words.interrupted}</p>}
       <div role="status">
         {mustChoose && <p>{words.mustChoose}</p>}
-        {report && <h2>{isImporting ? words.imported(report.imported) : words.importable(report.imported)}</h2>}
+        {report?.corrections && (isCorrecting || report.corrections.filed === 0) && (
+          <CorrectionSetNotice words={words.set} register={register} corrections={report.corrections} />
+        )}
+        {report && (!isCorrecting || report.imported > 0) && (
+          <h2>{isImporting ? words.imported(report.imported) : words.importable(report.imported)}</h2>
+        )}
         {report?.inForce !== undefined && report.imported > 0 && (
           <p>{words.inForceCount(report.inForce, report.imported - report.inForce)}</p>
         )}
@@ -150,7 +158,9 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
             />
           )}
           <ImportFindings words={words} report={report} />
-          <SampleRecords words={words} records={report.sample} register={isImporting ? register : undefined} />
+          {!isCorrecting && (
+            <SampleRecords words={words} records={report.sample} register={isImporting ? register : undefined} />
+          )}
           {!isImporting && report.imported > 0 && (
             <>
               <p>{settings === request.settings ? words.permanenceNote : words.settingsChanged}</p>
@@ -161,6 +171,14 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
                 onClick={() => setRequest({ ...request, dryRun: false })}
               />
             </>
+          )}
+          {!isImporting && (
+            <CorrectionOffer
+              words={words}
+              report={report}
+              isDisabled={settings !== request.settings}
+              onCorrect={(correctionReason) => setRequest({ ...request, dryRun: false, correctionReason })}
+            />
           )}
         </>
       )}

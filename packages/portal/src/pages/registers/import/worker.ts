@@ -1,6 +1,7 @@
 /** Reads an office's files and sends their records. It runs in a worker, since a county's records take a minute. */
 import { AttestryError, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
+import { correctionStepName } from "@attestry/core/internal/register";
 import {
   acceptedRecordsOf,
   chooseMapping,
@@ -37,6 +38,8 @@ export interface ImportRequest {
   readonly parcels: File | undefined;
   readonly settings: ImportSettings;
   readonly dryRun: boolean;
+  /** If given, the records of an earlier import that differ from the table are corrected. */
+  readonly correctionReason?: string;
 }
 
 /** A question with the first row that raises it, and the number of other such rows. */
@@ -101,7 +104,8 @@ addEventListener("message", ({ data }: MessageEvent<ImportRequest>) => {
   });
 });
 
-async function runImport({ register, session, table, parcels, settings, dryRun }: ImportRequest): Promise<void> {
+async function runImport(request: ImportRequest): Promise<void> {
+  const { register, session, table, parcels, settings, dryRun } = request;
   const {
     mapping: mappingText,
     decimal,
@@ -139,21 +143,27 @@ async function runImport({ register, session, table, parcels, settings, dryRun }
     placeholders: listPlaceholderChoices(parsedFiles.table, mapping),
     entryKinds: Object.keys(rules.entries),
   });
-  const planning = await planImport(parsedFiles, mapping, {
-    hasHolders,
-    expected,
-    standing,
-    crs,
-    decimal: decimal === "," || decimal === "." ? decimal : undefined,
-  });
   const onSent = (done: number, total: number): void => post({ type: "sent", done, total });
-  const sourceFileHash = encodeHex(sha256(bytes));
-  const { plan, outcome } = await sendRecords(client, register, planning, { source: sourceFileHash, dryRun, onSent });
+  const source = encodeHex(sha256(bytes));
+  async function send(correctionReason: string | undefined): ReturnType<typeof sendRecords> {
+    const planning = await planImport(parsedFiles, mapping, {
+      hasHolders,
+      expected,
+      standing,
+      crs,
+      decimal: decimal === "," || decimal === "." ? decimal : undefined,
+    });
+    return sendRecords(client, register, planning, { source, dryRun, correctionReason, onSent });
+  }
+
+  const { plan, outcome } = await send(request.correctionReason);
+  const mayCorrect = dryRun && rules.steps[correctionStepName] !== undefined && outcome.refused.some(isInRegister);
+  const shownOutcome = mayCorrect ? withCorrections(outcome, (await send("preview")).outcome) : outcome;
   const { warnings, notes, leftOut } = plan;
   post({
     type: "report",
     report: {
-      ...outcome,
+      ...shownOutcome,
       questions: collectQuestions(outcome, parsedFiles.table),
       sample: sampleOf(acceptedRecordsOf(plan, outcome)),
       warnings,
@@ -161,6 +171,20 @@ async function runImport({ register, session, table, parcels, settings, dryRun }
       leftOut,
     },
   });
+}
+
+function isInRegister({ why: [refuser, , code] }: ImportOutcome["refused"][number]): boolean {
+  return refuser === "notary" && code === "EXISTS";
+}
+
+/**
+ * Adds to a preview how many records could be corrected, and why others cannot. Their rows stay rejected, since they may
+ * be other records with the same numbers.
+ */
+function withCorrections(preview: ImportOutcome, asCorrection: ImportOutcome): ImportOutcome {
+  const refusals = new Map(asCorrection.refused.map((refusal) => [refusal.row, refusal]));
+  const refused = preview.refused.map((refusal) => (isInRegister(refusal) && refusals.get(refusal.row)) || refusal);
+  return { ...asCorrection, unchanged: preview.unchanged, refused };
 }
 
 /** More questions follow when these are answered. */

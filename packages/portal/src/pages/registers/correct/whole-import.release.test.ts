@@ -1,0 +1,126 @@
+// A registrar cancels one import and corrects another, each with one action. Two officials approve each set.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { OldRecord } from "@attestry/core/client";
+import { isCanceledRecord } from "@attestry/core/internal/register";
+import { countyAt, createPeople, populate } from "../../../../../registers/test-kit/county.ts";
+import { passOf } from "../../../../../registers/test-kit/register.ts";
+import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
+import { fill, follow, heading, press, sees } from "../../../../test-kit/office/day.ts";
+import { openDevice } from "../../../../test-kit/office/device.ts";
+import { type PasskeyHolder, passkeyHolder } from "../../../../test-kit/passkeys.ts";
+import { testFile } from "../../../../test-kit/records.ts";
+import { sessionOf } from "../../../../test-kit/staff.ts";
+import { words } from "../../../words/en/register-import.ts";
+
+const titleOf = (number: string): OldRecord => ({
+  number,
+  holders: [{ name: `Owner of ${number}`, share: [1, 1] }],
+  parcels: [{ number: `P${number}` }],
+});
+
+test("a whole import is canceled or corrected", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const site = server.url.replace("127.0.0.1", "localhost");
+  const [officer, senior, clerk, judge] = [passkeyHolder(), passkeyHolder(), passkeyHolder(), passkeyHolder()];
+  const county = countyAt(server);
+  const { admin } = county;
+  await populate(county, { ...createPeople(), officer, senior, clerk, judge });
+  const session = await sessionOf({ ...server, url: site }, "Carmen Vega", "registrar");
+  const desk = await openDevice(t, site, { width: "desktop", ...session });
+  const phone = await openDevice(t, site);
+  const { page } = desk;
+
+  /** Opens the set from the page that has filed it. Each official reads what every record's correction does. */
+  async function approveSet(officials: readonly PasskeyHolder[], lines: readonly RegExp[], picture: string) {
+    await follow(page, "Open the applications");
+    await heading(page, "Records of this import to approve");
+    await look(page, `${picture}-desk`);
+    const items = phone.page.locator(".together .found__one");
+    for (const official of officials) {
+      await phone.open(official, new URL(page.url()).pathname, await passOf(server, official));
+      await sees(phone.page, "confirm each record with your passkey");
+      const texts = await items.allInnerTexts();
+      assert.equal(texts.length, lines.length);
+      for (const [index, line] of lines.entries()) assert.match(texts[index] ?? "", line);
+      await look(phone.page, picture);
+      await press(phone.page, `Approve all ${lines.length}`);
+      await heading(phone.page, official === officials.at(-1) ? "Registered" : "You have approved");
+    }
+  }
+
+  await t.test("titles that should not have been imported", async () => {
+    await admin.importRecords("land", { source: "a".repeat(64), records: ["11", "12", "13"].map(titleOf) });
+    await admin.importRecords("land", { source: "b".repeat(64), records: [titleOf("14")] });
+    const { steps } = await admin.record("land", "13");
+    const parcels = [{ number: "P13", area: 400 }];
+    await admin.correctMistake("land", "13", { application: steps[0]?.application ?? 0, reason: "No area.", parcels });
+
+    await desk.open(undefined, "/registers/land/records/11");
+    await page.locator(".history__step").getByRole("link", { name: "Correct a mistake" }).click();
+    await page.getByLabel("The whole import should not have been made").check();
+    await sees(page, "This cancels 2 records");
+    await press(page, "File the cancellation of 2 records");
+    await sees(page, "Say what went wrong.");
+    await fill(page, "import-reason", "Another county's table.");
+    await look(page, "cancel-import-form");
+    await press(page, "File the cancellation of 2 records");
+    await heading(page, "2 records await approval");
+    await sees(page, /Record 13: Another correction of this record is pending/);
+    await look(page, "cancel-import-filed");
+
+    await approveSet([officer, senior], [/11.*Recorded in error/s, /12.*Recorded in error/s], "cancel-import-approval");
+    const records = await Promise.all(["11", "12", "13", "14"].map((number) => admin.record("land", number)));
+    assert.deepEqual(
+      records.map((record) => isCanceledRecord(record.steps)),
+      [true, true, false, false],
+    );
+  });
+
+  await t.test("dismissed orders that were imported as in force", async () => {
+    const orders = [
+      "number,Respondent,Ends,Outcome",
+      "1,Al Ash,11/25/2090,Active",
+      "2,Bo Elm,11/25/2090,Dismissed",
+      "3,Cy Oak,05/16/2090,Dismissed",
+    ];
+    const answer = (question: string, name: string): Promise<void> =>
+      page.getByRole("group", { name: question }).getByRole("button", { name, exact: true }).click();
+    async function preview(rows: readonly string[], dismissedMeans: string): Promise<void> {
+      await heading(page, words.title);
+      const file = testFile("orders.csv", new TextEncoder().encode(rows.join("\n")));
+      await page.locator("input[type=file]").first().setInputFiles(file);
+      await answer(words.questionTexts.state(""), "The column Outcome");
+      await answer(words.questionTexts["end-date"](""), "The column Ends");
+      await answer(words.questionTexts.meaning("Active"), "In force");
+      await answer(words.questionTexts.meaning("Dismissed"), dismissedMeans);
+    }
+    const readStates = (): Promise<string[]> =>
+      Promise.all(["1", "2", "3"].map(async (number) => (await admin.record("court-orders", number)).state));
+
+    await desk.open(undefined, "/registers/court-orders/import");
+    await preview(orders, "In force");
+    await press(page, words.submit(3));
+    await heading(page, words.imported(3));
+
+    await desk.open(undefined, "/registers/court-orders/records/2");
+    await page.locator(".history__step").getByRole("link", { name: "Correct a mistake" }).click();
+    await follow(page, "import it again");
+    await preview([...orders.with(3, "3,Cy Oakes,05/16/2090,Dismissed"), "4,Di Fir,05/16/2090,Active"], "Ended");
+    await sees(page, "2 records from an earlier import can be corrected");
+    await sees(page, "also imports 1 new record");
+    assert.doesNotMatch(await page.locator("main").innerText(), /--[a-z]/, "the page names no option of the command");
+    await fill(page, "correction-reason", "Dismissed was read as in force.");
+    await look(page, "correct-import-offer");
+    await press(page, "File 2 corrections");
+    await heading(page, "2 records await approval");
+    await heading(page, words.imported(1));
+    await look(page, "correct-import-filed");
+    assert.deepEqual(await readStates(), ["in force", "in force", "in force"]);
+
+    const lines = [/Ended, instead of In force/, /Ended, instead of In force.*Cy Oakes, instead of Cy Oak/s];
+    await approveSet([clerk, judge], lines, "correct-import-approval");
+    assert.deepEqual(await readStates(), ["in force", "ended", "ended"]);
+  });
+});
