@@ -124,7 +124,8 @@ export const words = {
     },
     corrections: { heading: "Records of this import to approve", text: "The agency has filed these together." },
     partOfImport:
-      "This was filed for a whole import. Each record has its own application, which decides only that record.",
+      "This was filed for a whole import, with one application for each record.",
+    onlyOne: (record: string): string => `This concerns only record ${record}, and not the rest of the import.`,
     confirmsEach: "Your device asks you to confirm each record with your passkey.",
     more: "More follow after these.",
     approveAll: (count: number): string => (count === 1 ? "Approve this one" : `Approve all ${count}`),

@@ -207,7 +207,7 @@ export const words = {
   correct: {
     heading: "Was an earlier import wrong?",
     text: (count: number): string =>
-      `${counted(count, "record")} from an earlier import can be corrected to match this table.`,
+      `${counted(count, "record")} from an earlier import can be corrected to match the rejected rows below.`,
     alsoImports: (count: number): string => `Filing also imports ${counted(count, "new record")} at once.`,
     otherRecords: "If these rows are other records with the same numbers, fill in “Text before each number” instead.",
     submit: (count: number): string => `File ${counted(count, "correction")}`,

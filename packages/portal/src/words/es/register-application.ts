@@ -127,7 +127,8 @@ export const words: typeof en = {
     },
     corrections: { heading: "Inscripciones de esta importación por aprobar", text: "La agencia las presentó juntas." },
     partOfImport:
-      "Se presentó para toda una importación. Cada inscripción tiene su propia solicitud, que solo decide sobre ella.",
+      "Se presentó para toda una importación, con una solicitud por cada inscripción.",
+    onlyOne: (record) => `Esto se refiere solo a la inscripción ${record}, y no al resto de la importación.`,
     confirmsEach: "Su dispositivo le pide confirmar cada inscripción con su llave de acceso.",
     more: "Después de estas siguen otras.",
     approveAll: (count) => (count === 1 ? "Aprobar esta" : `Aprobar las ${count}`),

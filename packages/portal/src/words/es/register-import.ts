@@ -219,7 +219,7 @@ export const words: typeof en = {
   correct: {
     heading: "¿Hubo un error en una importación anterior?",
     text: (count) =>
-      `Se ${count === 1 ? "puede" : "pueden"} corregir ${records(count)} de una importación anterior según esta tabla.`,
+      `Se ${count === 1 ? "puede" : "pueden"} corregir ${records(count)} de una importación anterior según las filas rechazadas de abajo.`,
     alsoImports: (count) =>
       `Al presentar, también importa de inmediato ${counted(count, "inscripción nueva", "inscripciones nuevas")}.`,
     otherRecords:

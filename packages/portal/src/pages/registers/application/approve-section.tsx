@@ -43,7 +43,7 @@ export function ApproveSection({
 }: ApproveSectionProps): VNode {
   const { busy, error, run } = useAction();
   const [question, setQuestion] = useState<string>();
-  const { rules } = applicationData;
+  const { application, rules } = applicationData;
   const { sign } = words;
   if (!canSignAt(rules.page)) return <WrongOriginNotice words={words.terms.elsewhere} passkeyOrigin={rules.page} />;
   const approve = (answer?: string): Promise<boolean> =>
@@ -79,6 +79,7 @@ export function ApproveSection({
     <section class="sign" aria-labelledby="sign">
       <h2 id="sign">{heading}</h2>
       <p>{text}</p>
+      {application.set !== undefined && <p>{words.relatedApplications.onlyOne(application.record)}</p>}
       {error && <FailureAlert words={words} error={error} />}
       <Button
         variant={viewerStatus === "yours" ? "big" : "outline"}

@@ -1,7 +1,7 @@
 /** For a correction's application: which entry it corrects or cancels, and why. Both are read from the signed step. */
 
 import { cancelsRecord, correctionReasonField, parseStepMeaning } from "@attestry/core/internal/register";
-import { valuesIn } from "@attestry/core/register";
+import { type Step, valuesIn } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../../shell.ts";
 import { describeChange, describeMistake } from "../describe-change.ts";
@@ -27,7 +27,6 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
   const canceledChanges = steps.find(
     ({ application }) => mistake.isCanceled && application === mistake.application,
   )?.changes;
-  const reason = valuesIn(step.change).find(({ name }) => name === correctionReasonField);
   return (
     <section aria-labelledby="correction">
       <h2 id="correction">{correction.heading}</h2>
@@ -35,7 +34,6 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
         {describeMistake(words, mistake, steps)} {cancelsRecord(step.name) && correction.cancelsRecord}{" "}
         {documents.length > 0 && correction.replacesDocuments} {correction.keepsOriginal}
       </p>
-      {mistake.set !== undefined && <p>{words.relatedApplications.partOfImport}</p>}
       {canceledChanges && (
         <ul class="history__changes">
           {canceledChanges.map((change, index) => (
@@ -48,9 +46,14 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
       <p>
         {formatTerm(words.terms.fields, correctionReasonField)}:{" "}
         <strong>
-          <bdi>{people.valueOf(reason?.digest) ?? words.terms.change.hidden}</bdi>
+          <bdi>{correctionReasonOf(step, people) ?? words.terms.change.hidden}</bdi>
         </strong>
       </p>
+      {mistake.set !== undefined && <p>{words.relatedApplications.partOfImport}</p>}
     </section>
   );
+}
+
+export function correctionReasonOf({ change }: Step, people: People): string | undefined {
+  return people.valueOf(valuesIn(change).find(({ name }) => name === correctionReasonField)?.digest);
 }

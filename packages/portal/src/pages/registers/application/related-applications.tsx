@@ -17,6 +17,7 @@ import { registers } from "../register-client.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { formatRecordState, formatTerm } from "../terms.ts";
 import { approveApplication } from "./approve-application.ts";
+import { correctionReasonOf } from "./correction-summary.tsx";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { type ApplicationData, listedChangesOf, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
 
@@ -66,6 +67,7 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
         await onSigned();
       }
     });
+  const shownReason = correctionReasonOf(step, peopleOf(applicationData));
   const { relatedApplications } = words;
   const { heading, text } = relatedApplications[isCorrectionName(step.name) ? "corrections" : "identification"];
   return (
@@ -76,7 +78,7 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
       </p>
       <ul class="found">
         {related.map((item) => (
-          <RelatedApplication key={item.application.application} words={words} applicationData={item} />
+          <RelatedApplication key={item.application.application} words={words} applicationData={item} shownReason={shownReason} />
         ))}
       </ul>
       {error && <FailureAlert words={words} error={error} />}
@@ -92,10 +94,16 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
   );
 }
 
+interface RelatedApplicationProps extends Omit<RelatedApplicationsProps, "onSigned"> {
+  /** The reason that the page shows already. A set that was filed in two attempts may have another one too. */
+  readonly shownReason: string | undefined;
+}
+
 /** What one application of the set changes. */
-function RelatedApplication({ words, applicationData }: Omit<RelatedApplicationsProps, "onSigned">): VNode {
+function RelatedApplication({ words, applicationData, shownReason }: RelatedApplicationProps): VNode {
   const { application, step, rules, record, ledgerEffect } = applicationData;
   const { terms } = words;
+  const people = peopleOf(applicationData);
   const isCorrection = isCorrectionName(step.name);
   const title = recordTitleOf(terms.profile, record, useShell().language);
   const newState = rules.steps[step.name]?.to;
@@ -115,10 +123,10 @@ function RelatedApplication({ words, applicationData }: Omit<RelatedApplications
       )}
       <ChangeList
         terms={terms}
-        people={peopleOf(applicationData)}
+        people={people}
         formerPeople={isCorrection ? peopleBefore(applicationData) : undefined}
         replacesKey={!isCorrection}
-        changes={listedChangesOf(step)}
+        changes={correctionReasonOf(step, people) === shownReason ? listedChangesOf(step) : step.change}
         recordBefore={record && recordStateOf(record)}
       />
       <LedgerEffectNotice words={words.ledgerEffect} effect={ledgerEffect} />

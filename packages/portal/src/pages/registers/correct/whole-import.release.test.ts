@@ -36,6 +36,7 @@ test("a whole import is canceled or corrected", async (t) => {
   async function approveSet(officials: readonly PasskeyHolder[], lines: readonly RegExp[], picture: string) {
     await follow(page, "Open the applications");
     await heading(page, "Records of this import to approve");
+    await sees(page, "and not the rest of the import");
     await look(page, `${picture}-desk`);
     const items = phone.page.locator(".together .found__one");
     for (const official of officials) {
@@ -119,7 +120,7 @@ test("a whole import is canceled or corrected", async (t) => {
     await look(page, "correct-import-filed");
     assert.deepEqual(await readStates(), ["in force", "in force", "in force"]);
 
-    const lines = [/Ended, instead of In force/, /Ended, instead of In force.*Cy Oakes, instead of Cy Oak/s];
+    const lines = [/Ended, instead of In force/, /Ended, instead of In force.*Cy Oakes/s];
     await approveSet([clerk, judge], lines, "correct-import-approval");
     assert.deepEqual(await readStates(), ["in force", "ended", "ended"]);
   });

@@ -157,6 +157,14 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
               }}
             />
           )}
+          {!isImporting && (
+            <CorrectionOffer
+              words={words}
+              report={report}
+              isDisabled={settings !== request.settings}
+              onCorrect={(correctionReason) => setRequest({ ...request, dryRun: false, correctionReason })}
+            />
+          )}
           <ImportFindings words={words} report={report} />
           {!isCorrecting && (
             <SampleRecords words={words} records={report.sample} register={isImporting ? register : undefined} />
@@ -171,14 +179,6 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
                 onClick={() => setRequest({ ...request, dryRun: false })}
               />
             </>
-          )}
-          {!isImporting && (
-            <CorrectionOffer
-              words={words}
-              report={report}
-              isDisabled={settings !== request.settings}
-              onCorrect={(correctionReason) => setRequest({ ...request, dryRun: false, correctionReason })}
-            />
           )}
         </>
       )}
