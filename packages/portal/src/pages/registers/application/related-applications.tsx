@@ -78,7 +78,12 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
       </p>
       <ul class="found">
         {related.map((item) => (
-          <RelatedApplication key={item.application.application} words={words} applicationData={item} shownReason={shownReason} />
+          <RelatedApplication
+            key={item.application.application}
+            words={words}
+            applicationData={item}
+            shownReason={shownReason}
+          />
         ))}
       </ul>
       {error && <FailureAlert words={words} error={error} />}

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OldRecord } from "@attestry/core/client";
 import { isCanceledRecord } from "@attestry/core/internal/register";
+import { limitPagesForTest } from "../../../../../platform/src/system/page-limits.ts";
 import { countyAt, createPeople, populate } from "../../../../../registers/test-kit/county.ts";
 import { passOf } from "../../../../../registers/test-kit/register.ts";
 import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
@@ -123,5 +124,18 @@ test("a whole import is canceled or corrected", async (t) => {
     const lines = [/Ended, instead of In force/, /Ended, instead of In force.*Cy Oakes/s];
     await approveSet([clerk, judge], lines, "correct-import-approval");
     assert.deepEqual(await readStates(), ["in force", "ended", "ended"]);
+  });
+
+  await t.test("a long set is approved one page at a time", async () => {
+    await admin.importRecords("land", { source: "c".repeat(64), records: ["21", "22", "23", "24", "25"].map(titleOf) });
+    const { set } = await admin.cancelImport("land", "21", { reason: "Imported twice." });
+    using _ = limitPagesForTest({ pageSize: 3 });
+
+    await phone.open(officer, `/registers/land/applications/${set}`, await passOf(server, officer));
+    await sees(phone.page, "More follow after these.");
+    await press(phone.page, "Approve all 3");
+    await press(phone.page, "Approve all 2");
+    await heading(phone.page, "You have approved");
+    assert.deepEqual((await admin.applications("land", { with: set ?? 0, party: officer.party })).applications, []);
   });
 });
