@@ -140,7 +140,7 @@ export interface ApplicationPage {
   readonly behind?: string;
 }
 
-/** Which applications to list */
+/** Which applications to list. A page of all `waiting` ones, or of those that await an official, has one of each `set` */
 export interface ApplicationQuery {
   /** A record's number: 1 to 128 characters, without NUL */
   readonly record?: string;

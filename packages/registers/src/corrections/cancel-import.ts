@@ -4,7 +4,7 @@ import type { CanceledImport, ImportCancellation } from "@attestry/core/client";
 import type { Hash } from "@attestry/core/register";
 import { definePageSize, yieldToRequests } from "@attestry/platform/internal/system";
 import { findRecordCancellation } from "../records/withdrawn-documents.ts";
-import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
+import { type ReadContext, type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { RegisterView } from "../views/register-view.ts";
 import { cancelStep } from "./cancel-step.ts";
 import { correctionError } from "./correction-error.ts";
@@ -20,9 +20,11 @@ export async function cancelImport(
   number: string,
   { after = "", ...request }: ImportCancellation,
 ): Promise<CanceledImport> {
-  const { register } = await view.requireVisibleRecord(number);
-  const [firstStep] = await context.reader.readSteps(register, number);
-  const source = firstStep?.origin === "import" ? firstStep.sources[0] : undefined;
+  const { register } = view.rules;
+  const [firstStep] = await readVisibleHistory(context, view, number);
+  if (firstStep === undefined) throw recordNotFoundError(register, number);
+
+  const source = firstStep.origin === "import" ? firstStep.sources[0] : undefined;
   if (source === undefined)
     throw correctionError(
       "no_source",

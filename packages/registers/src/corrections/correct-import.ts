@@ -1,9 +1,8 @@
 /** Imports the right table over a mistaken one: corrects the imported records that differ, and imports the other rows. */
 
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
-import { previewOutcome } from "@attestry/core/internal/register";
+import { correctionNameOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { withoutExpiredEntries } from "@attestry/core/register";
 import { readComparisons } from "../applications/compare-dates.ts";
 import { draftOpening, findRecordFault } from "../import/import-step.ts";
 import { findImportedState } from "../import/imported-states.ts";
@@ -63,13 +62,9 @@ function toMember(tableRow: OldRecord, application: number): SetMember {
     async findWanted(context, mistaken, draft) {
       const row = await checkRow(context, mistaken, tableRow);
       const restored = await withoutCancellation(context, mistaken);
-      return correctToRow(context, restored, row, await findDifferences(context, restored, row), draft);
-    },
-    async isSettledBy(context, mistaken, pending) {
-      const row = await checkRow(context, mistaken, tableRow);
-      const outcome = previewOutcome(mistaken.rules, pending, [mistaken.record], context.now());
-      const record = outcome && withoutExpiredEntries(outcome.record, context.now());
-      return record !== undefined && (await findDifferences(context, { ...mistaken, record }, row)).size === 0;
+      const parts = await findDifferences(context, restored, row);
+      if (restored !== mistaken && parts.has(":parcels")) checkMayRestoreWithParcels(restored);
+      return correctToRow(context, restored, row, parts, draft);
     },
   };
 }
@@ -96,4 +91,12 @@ async function withoutCancellation(context: ReadContext, mistaken: MistakenStep)
   const before = await replayUntil(context, record, (_, next) => next === cancellation.number);
   if (before === undefined) throw new TypeError("a canceled record has a version before its cancellation");
   return { ...mistaken, record: { ...record, state: before.state } };
+}
+
+function checkMayRestoreWithParcels({ rules, record }: MistakenStep): void {
+  if (rules.steps[correctionNameOf(record.state)]?.change.includes("set parcels")) return;
+  throw correctionError(
+    "value",
+    "The rules restore a canceled title only with the parcels that it had. Import the earlier table as a correction, have that approved, and then repeat this one.",
+  );
 }

@@ -6,8 +6,7 @@
 import { AttestryError, isAttestryError, tidyText } from "@attestry/core";
 import type { CanceledImport, FiledCorrections } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { isCorrectionName, parseStepMeaning } from "@attestry/core/internal/register";
+import { parseStepMeaning } from "@attestry/core/internal/register";
 import type { RecordState, Step } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { applyAsNotary, requireApplication } from "../applications/application-actions.ts";
@@ -19,6 +18,7 @@ import type { ReadContext, RegisterContext, WriteLock } from "../store/state/reg
 import type { RegisterView } from "../views/register-view.ts";
 import { correctionError } from "./correction-error.ts";
 import { draftCorrection, findMistakenStep, listValues } from "./file-correction.ts";
+import { findPendingCorrection, hasSameEffect, pendingError } from "./pending-correction.ts";
 
 export interface SetRequest {
   readonly register: string;
@@ -35,8 +35,6 @@ export interface SetMember {
   readonly application: number;
   /** The record as it should be. @throws MALFORMED_REQUEST with a `fault` */
   findWanted(context: ReadContext, mistaken: MistakenStep, draft: ChangeDraft): Promise<RecordState>;
-  /** Whether a pending correction does what is wanted. Default: it does. */
-  isSettledBy?(context: ReadContext, mistaken: MistakenStep, pending: Step): Promise<boolean>;
 }
 
 export type SetRefusal = CanceledImport["refused"][number];
@@ -99,11 +97,18 @@ async function fileMember(
   const mistaken = await findMistakenStep(tx, register, member.number, correction, !cancel);
   if (mistaken.history.some(({ origin }) => origin === "feed"))
     throw correctionError("fed", "This record follows the agency's own system. Correct it there.");
-  if (await isFiledAlready(tx, request, member, mistaken)) return "pending";
+
+  const pending = await findPendingCorrection(tx, mistaken.record);
+  if (pending !== undefined && setOf(pending.step, request) === undefined) throw pendingError(pending);
 
   const draft = createChangeDraft(tidyText);
   const wanted = await member.findWanted(tx, mistaken, draft);
   const step = await draftCorrection(tx, mistaken, wanted, { ...correction, set }, draft);
+  if (pending !== undefined) {
+    if (await hasSameEffect(tx, pending, step, draft)) return "pending";
+    throw pendingError(pending);
+  }
+
   await checkNoLedgerMismatch(tx, step);
 
   if (request.dryRun) {
@@ -115,24 +120,6 @@ async function fileMember(
   const { application } = await applyAsNotary(tx, step, await listValues(tx, mistaken.record, step, draft));
   if (application.state === "refused") throw correctionError("value", application.message);
   return application.number;
-}
-
-/** @throws MALFORMED_REQUEST if another correction is pending, since only one of the two could be registered */
-async function isFiledAlready(
-  context: ReadContext,
-  request: SetRequest,
-  member: SetMember,
-  mistaken: MistakenStep,
-): Promise<boolean> {
-  const waiting = await context.reader.listWaiting(request.register, [member.number]);
-  const pending = waiting.find(({ step }) => isCorrectionName(step.name) && step.version === mistaken.record.version);
-  if (pending === undefined) return false;
-
-  const { number, step } = pending;
-  if (setOf(step, request) !== undefined && (await member.isSettledBy?.(context, mistaken, step)) !== false)
-    return true;
-  const message = `Another correction of this record is pending (application ${number}). Approve or refuse that one first.`;
-  throw correctionError("pending", message, { application: number });
 }
 
 /** @throws the error, unless it concerns only this record */
@@ -151,6 +138,9 @@ export async function readVisibleHistory(
   view: RegisterView,
   number: string,
 ): Promise<readonly HistoryStep[]> {
-  const record = await view.requireVisibleRecord(number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-  return record === undefined ? [] : reader.readSteps(record.register, number);
+  const record = await view.readRecord(number);
+  if (record === undefined) return [];
+
+  const { grants, isHiddenBySeal } = await view.visibilityOf(record);
+  return grants.length === 0 || isHiddenBySeal ? [] : reader.readSteps(record.register, number);
 }

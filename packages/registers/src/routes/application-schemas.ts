@@ -260,7 +260,7 @@ export const orderSchema = defineResource("CourtOrder", "A court's order; `hash`
 
 export const applicationsQuery = defineResource(
   "ApplicationQuery",
-  "Which applications to list",
+  "Which applications to list. A page of all `waiting` ones, or of those that await an official, has one of each `set`",
   {
     record: Type.Optional(recordNumberSchema),
     party: Type.Optional({ ...hashSchema, description: "Key thumbprint: only applications that await this person" }),

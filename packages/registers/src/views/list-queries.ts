@@ -4,6 +4,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { ApplicationQuery, ApplicationSummary, RegisterNews } from "@attestry/core/client";
+import { parseStepMeaning } from "@attestry/core/internal/register";
 import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from "@attestry/core/register";
 import { definePageSize } from "@attestry/platform/internal/system";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
@@ -50,7 +51,17 @@ export async function listApplications(
   const isFiltered = isOwnOnly || q !== undefined || party !== undefined || relatedApplication !== undefined;
   const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
+  // Otherwise the corrections of a large import would bury everything else in a work queue.
+  const isWorkQueue =
+    [record, relatedNumber, q].every((filter) => filter === undefined) &&
+    !isOwnOnly &&
+    (party === undefined ? state === "waiting" : isOfficial(rules, { parties: [party] }));
+  const listedSets = new Set<number>();
+  const isSetListed = (set: number | undefined): boolean => isWorkQueue && set !== undefined && listedSets.has(set);
+
   const summarize = async (application: RegisterApplication): Promise<Shown<ApplicationSummary> | undefined> => {
+    if (isSetListed(parseStepMeaning(application.step).mistake?.set)) return undefined;
+    if (party !== undefined && signersOf(application.approvals).includes(party)) return undefined;
     if (relatedApplication !== undefined && !isInSameSet(rules, relatedApplication, application)) return undefined;
     if (
       isOwnOnly &&
@@ -73,17 +84,15 @@ export async function listApplications(
       : readPendingPages(context, rules.register, parties, before);
   for await (const page of pages) {
     const summaries = await mapSkippingDamaged(page, summarize, record);
-    for (const [index, { approvals, step }] of page.entries()) {
+    for (const [index, { step }] of page.entries()) {
       const summary = summaries[index];
       if (summary === undefined || (q !== undefined && !matchesSearchText(summary, q))) continue;
-      if (
-        party !== undefined &&
-        (signersOf(approvals).includes(party) || !(await canDecide(context, rules, step, party, summary.missing ?? [])))
-      )
-        continue;
+      if (isSetListed(summary.set)) continue;
+      if (party !== undefined && !(await canDecide(context, rules, step, party, summary.missing ?? []))) continue;
       if (results.length === pageSize())
         return { applications: results, next: (results.at(-1) as ApplicationSummary).application };
       results.push(summary);
+      if (summary.set !== undefined) listedSets.add(summary.set);
     }
   }
   return { applications: results };
