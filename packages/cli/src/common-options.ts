@@ -11,7 +11,7 @@ export const commonOptions: Readonly<Record<string, string>> = {
   "trust new": "--out --force --from --quorum --issuers --server --json",
   witness: "--data --port --host --tls-cert --tls-key --passphrase-file --log --name --json",
   "vault list": "--server --token-file --subject --record-class --case --text --from --to --limit --json",
-  "register import": "--server --token-file --dry-run --mapping --encoding --sheet --json",
+  "register import": "--server --token-file --dry-run --correct --mapping --encoding --sheet --json",
   "register find": "--server --token-file --holder --parcel --kind --from --to --json",
   "register apply":
     "--server --from --to --share --name --add --amount --text --end --set --instrument --key --dry-run --expect --json",

@@ -108,6 +108,10 @@ function addImport(command: Command): void {
     "--dry-run",
     "change nothing; show the records that it would create, and every row that cannot be imported",
   );
+  importCommand.option(
+    "--correct <reason>",
+    "an earlier import was wrong: file a correction for each record that differs",
+  );
   importCommand.option("--mapping <file>", "the column mapping, as --dry-run proposes it (JSON)");
   importCommand.option("--encoding <name>", "the file's encoding, if not Unicode: windows-1252, iso-8859-2, …");
   importCommand.option("--decimal <mark>", 'the decimal mark, "." or ",", if the table is ambiguous');
@@ -285,7 +289,10 @@ function addApplications(command: Command): void {
   approveCommand.option("--answer <text>", answerDescription);
   addReviewOptions(approveCommand);
   approveCommand.addOption(
-    new Option("--all", "also the applications that were filed with it to identify the same person").conflicts("lift"),
+    new Option(
+      "--all",
+      "also the applications that were filed with it to identify one person or to correct one import",
+    ).conflicts("lift"),
   );
   addExamplesHelp(approveCommand, {
     "attestry register approve land 18 --key buyer.pem --dry-run":

@@ -8,6 +8,7 @@ import { addExamplesHelp } from "../help.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import type { Output } from "../terminal/output.ts";
 import { readPair } from "./build-change.ts";
+import { cancelImport } from "./cancel-import.ts";
 import { describeApplication } from "./describe-application.ts";
 import { parseApplicationNumber, readDocuments, storeDocuments } from "./documents-commands.ts";
 import { printApplication } from "./print-application.ts";
@@ -16,6 +17,8 @@ import { addRecordCommand, createRoleClient, type RegisterOptions } from "./regi
 interface CorrectOptions extends RegisterOptions {
   readonly reason: string;
   readonly cancel?: boolean;
+  readonly wholeImport?: boolean;
+  readonly dryRun?: boolean;
   readonly set?: readonly string[];
   readonly name?: readonly string[];
   readonly instrument?: readonly string[];
@@ -35,6 +38,8 @@ export function addCorrect(parent: Command): void {
       "instrument",
     ]),
   );
+  command.option("--whole-import", "with --cancel: cancels every record that was imported from the same file");
+  command.option("--dry-run", "with --whole-import: file nothing; count the records, and list those that are refused");
   command.option("--set <field=value...>", "a field's right value; an empty value removes the field");
   command.option("--name <old=new...>", "the right spelling of the name of somebody on the record");
   command.option("--instrument <file...>", "the right documents, which replace all of the entry's");
@@ -42,6 +47,8 @@ export function addCorrect(parent: Command): void {
     "attestry register correct land 4711 17 --name 'Ana Vraga=Ana Varga' --reason 'mistyped from the deed'":
       "corrects an owner's name",
     "attestry register correct births 2026-14 52 --cancel --reason 'granted to the wrong person'": "cancels entry 52",
+    "attestry register correct land 4711 17 --cancel --whole-import --reason 'wrong file' --dry-run":
+      "counts the records that were imported with 4711",
   });
   setAction<CorrectOptions>(command, ({ output }, options, register, number, application) =>
     fileCorrection([register as string, number as string, parseApplicationNumber(application)], options, output),
@@ -53,12 +60,21 @@ async function fileCorrection(
   options: CorrectOptions,
   output: Output,
 ): Promise<ExitCode> {
-  const { reason, cancel, set = [], name = [], instrument = [] } = options;
+  const { reason, cancel, wholeImport, dryRun = false, set = [], name = [], instrument = [] } = options;
   checkText("--reason", reason);
+  if (wholeImport && !cancel)
+    throw new AttestryError(
+      "USAGE",
+      "--whole-import needs --cancel. To correct an import, run attestry register import with --correct.",
+    );
+  if (dryRun && !wholeImport) throw new AttestryError("USAGE", "--dry-run needs --cancel and --whole-import.");
+
   const files = readDocuments(instrument);
   const client = createRoleClient(options);
 
   const record = await client.record(register, number);
+  if (wholeImport) return cancelImport(client, record, application, { reason, dryRun }, output);
+
   const rightValues = {
     fields: Object.fromEntries(set.map((text) => readPair("--set", "FIELD=VALUE", text))),
     names: Object.fromEntries(name.map((text) => readNewName(record, text))),

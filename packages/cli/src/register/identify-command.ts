@@ -9,12 +9,12 @@ import {
   recordStateOf,
   withinRate,
 } from "@attestry/core/client";
+import { isSameSet } from "@attestry/core/internal/register";
 import { checkEffectMatches, listEffectInputs, stepOf } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
   isByName,
-  isSameIdentification,
   partyOf,
   type StepRequest,
   stepHash,
@@ -191,7 +191,7 @@ function describeParty({ name, party, holder, entries, place }: NamedParty): str
   return `${name}${isByName(party) ? "" : ` (key ${party.slice(0, 16)}…)`}, ${[...(holder ? ["holder"] : []), ...entries].join(" and ")}${place === undefined ? "" : ` (${place})`}`;
 }
 
-/** Approves an application, and those that an officer has lodged with it to identify the same person. */
+/** Approves an application, and the others of its set: an identification, or the corrections of an import. */
 export async function approveAll(
   register: string,
   number: number,
@@ -202,8 +202,11 @@ export async function approveAll(
   const { signer, client } = await connectParty(options, output);
   const rules = await fetchRules(client, register);
   const firstStep = stepOf(await client.application(register, number)).step;
-  if (!isSameIdentification(rules, firstStep, firstStep))
-    throw new AttestryError("USAGE", `--all is for identifications, and application ${number} is not one.`);
+  if (!isSameSet(rules, firstStep, firstStep))
+    throw new AttestryError(
+      "USAGE",
+      `--all is for identifications and for the corrections of a whole import. Approve application ${number} without it.`,
+    );
   const numbers: number[] = [];
   for (let cursor: number | undefined = Number.MAX_SAFE_INTEGER; cursor !== undefined; ) {
     const query: ApplicationQuery = { with: number, before: cursor };
@@ -215,10 +218,10 @@ export async function approveAll(
   const related: DescribedApplication[] = [];
   for (const relatedNumber of numbers.reverse()) {
     const described = await withinRate(() => describeApplication(client, register, relatedNumber, rules));
-    if (!isSameIdentification(rules, firstStep, described.step))
+    if (!isSameSet(rules, firstStep, described.step))
       throw new AttestryError(
         "VERIFY_DIGEST",
-        `Application ${relatedNumber} is not part of this identification. Nothing was signed.`,
+        `Application ${relatedNumber} is not part of this set. Nothing was signed.`,
       );
     checkNotWithheld(described.application);
     checkEffectMatches(described.application, described.ledgerEffect);

@@ -19,9 +19,10 @@ import {
 } from "@attestry/intake";
 import type { ExitCode } from "../command.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
-import { readBytes, readText, serverUrl } from "../settings/cli-settings.ts";
+import { checkText, readBytes, readText, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { createProgress, formatCount, formatNumber } from "../terminal/progress.ts";
+import { printSet } from "./cancel-import.ts";
 import { openDatabase } from "./geopackage-database.ts";
 import { doubtfulHeaderHint, printHeader, printRecords, printTable, toTableJson } from "./import-preview.ts";
 import { printQuestions } from "./import-questions.ts";
@@ -31,6 +32,7 @@ const largeFileBytes = 2 ** 20;
 
 export interface ImportOptions extends RegisterOptions {
   readonly dryRun?: boolean;
+  readonly correct?: string;
   readonly mapping?: string;
   readonly encoding?: string;
   readonly separator?: string;
@@ -49,6 +51,9 @@ export async function importTable(
   options: ImportOptions,
   output: Output,
 ): Promise<ExitCode> {
+  const { correct: correctionReason } = options;
+  if (correctionReason !== undefined) checkText("--correct", correctionReason);
+
   const { tables, explicitMapping, sourceFileHash } = await readInputFiles(path, options);
   const { table } = tables;
   const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
@@ -72,7 +77,7 @@ export async function importTable(
     progress.addFiles(sentCount - reportedCount);
     reportedCount = sentCount;
   };
-  const sending = sendRecords(client, register, planning, { source: sourceFileHash, dryRun, onSent });
+  const sending = sendRecords(client, register, planning, { source: sourceFileHash, dryRun, correctionReason, onSent });
   const { plan, outcome } = await sending.finally(progress.finish);
   const { leftOut, warnings } = plan;
   const notes = plan.notes.map((note) => formatReason(note));
@@ -96,6 +101,7 @@ export async function importTable(
   printRecords(acceptedRecords, output);
   printWarnings(warnings, output);
   printOutcome(outcome, table, dryRun, output);
+  if (outcome.corrections) printSet(register, "correction", outcome.corrections, dryRun, output);
   if (needsMapping && !dryRun) output.note("With --dry-run, the command prints a mapping to begin with.");
   for (const note of notes) output.note(sanitize(note));
   if (leftOut.length > 0) output.note(sanitize(`Unmapped columns were left out: ${leftOut.join(", ")}.`));

@@ -199,10 +199,12 @@ async function listApplications(register: string, options: WorkOptions, output: 
     objections = [],
     requests = [],
     officesTurn,
+    set,
   } of applications) {
     output.line(
       `${String(application).padStart(6)}  ${sanitize(`${record}: ${name}`)}, ${formatZonedTime(lodgedAt)}. ${sanitize(message)}`,
     );
+    if (set !== undefined) output.line("        One of a set for a whole import. Approve them together with --all.");
     if (about.length > 0) output.line(`        ${sanitize(about.join("  "))}`);
     for (const line of describeAwaitedApprovers(missing)) output.line(`        ${sanitize(line)}`);
     for (const warning of warnings) output.line(`        ${output.style("yellow", sanitize(warning.message))}`);

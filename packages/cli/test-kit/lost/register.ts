@@ -86,6 +86,11 @@ async function hasDocument(office: Office, application: number): Promise<boolean
   return documents.some(({ state }: Json) => state === "readable");
 }
 
+async function hasOneEach(office: Office, id: string): Promise<boolean> {
+  const titles = await Promise.all([id, `${id}-2`].map((number) => titleOf(office, number)));
+  return titles.every(({ applications }) => applications.length === 1);
+}
+
 export const registerScenarios: Readonly<Record<string, Scenario>> = {
   "register import": async (office, id) => ({
     args: `land ${table(office, id)}`,
@@ -140,6 +145,18 @@ export const registerScenarios: Readonly<Record<string, Scenario>> = {
       args: `land ${id} ${application} --set place=Elm --instrument ${office.write(id)} --reason mistyped`,
       isDone: (filed) => hasDocument(office, filed.application),
     };
+  },
+
+  async "register correct --whole-import"(office, id) {
+    await imported(office, id);
+    const [{ application }] = (await titleOf(office, id)).steps;
+    return { args: `land ${id} ${application} --cancel --reason wrong`, isDone: () => hasOneEach(office, id) };
+  },
+
+  async "register import --correct"(office, id) {
+    await imported(office, id);
+    const rightTable = office.write(`${id}-right.csv`, `number,holder,share\n${id},Ana,1\n${id}-2,Bo,1\n`);
+    return { args: `mistyped land ${rightTable}`, isDone: () => hasOneEach(office, id) };
   },
 
   async "register identify"(office, id) {
