@@ -96,7 +96,19 @@ export function PendingApplications({
       </p>
       <ul class="found">
         {awaitingApplications?.map(
-          ({ register, application, record, name, about, lodgedAt, requests, officesTurn, reason, reapproval }) => (
+          ({
+            register,
+            application,
+            record,
+            name,
+            about,
+            lodgedAt,
+            requests,
+            officesTurn,
+            reason,
+            reapproval,
+            set,
+          }) => (
             <li key={`${register} ${application}`} class="found__one">
               <h3>
                 <a href={applicationHref(register, application)}>
@@ -108,6 +120,7 @@ export function PendingApplications({
                 <a href={recordHref(register, record)}>{words.record(record)}</a>, {words.lodged}{" "}
                 <Time at={lodgedAt} isDateOnly />
               </p>
+              {set !== undefined && <p>{words.terms.correction.partOfImport}</p>}
               {hasOpenRequest({ requests }) && <p class="next">{words.terms.next.moreRequested}</p>}
               {reapproval && (
                 <p class="next">

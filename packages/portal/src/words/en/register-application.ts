@@ -123,7 +123,6 @@ export const words = {
       text: "An officer has submitted these together.",
     },
     corrections: { heading: "Records of this import to approve", text: "The agency has filed these together." },
-    partOfImport: "This was filed for a whole import, with one application for each record.",
     onlyOne: (record: string): string => `This concerns only record ${record}, and not the rest of the import.`,
     confirmsEach: "Your device asks you to confirm each record with your passkey.",
     more: "More follow after these.",

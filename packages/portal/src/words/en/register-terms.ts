@@ -160,6 +160,7 @@ export const terms = {
     heading: "The agency corrects its own mistake",
     cancelsRecord: "The whole record then counts as recorded in error.",
     replacesDocuments: "The documents below replace those of that entry.",
+    partOfImport: "This was filed for a whole import, with one application for each record.",
     keepsOriginal: "The record’s history keeps the original entry.",
   },
   /** What a registered step changed. */

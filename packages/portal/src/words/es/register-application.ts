@@ -126,7 +126,6 @@ export const words: typeof en = {
       text: "Un funcionario las presentó juntas.",
     },
     corrections: { heading: "Inscripciones de esta importación por aprobar", text: "La agencia las presentó juntas." },
-    partOfImport: "Se presentó para toda una importación, con una solicitud por cada inscripción.",
     onlyOne: (record) => `Esto se refiere solo a la inscripción ${record}, y no al resto de la importación.`,
     confirmsEach: "Su dispositivo le pide confirmar cada inscripción con su llave de acceso.",
     more: "Después de estas siguen otras.",

@@ -197,8 +197,10 @@ export const words: typeof en = {
   warningCount: (count) => counted(count, "aviso", "avisos"),
   row: ({ row, number }) => `Fila ${row}${number ? `, ${number}` : ""}:`,
   reasons,
-  notaryRefusal: ([sentence = "", code = "", field, problem = ""]) =>
-    problem in problems ? `el valor de ${field} ${problems[problem]}` : (refusals[code] ?? sentence),
+  notaryRefusal: ([sentence = "", code = "", field, problem = ""]) => {
+    if (code === "CORRECTION") return `no se puede corregir con esta tabla. El motivo, en inglés: ${sentence}`;
+    return problem in problems ? `el valor de ${field} ${problems[problem]}` : (refusals[code] ?? sentence);
+  },
   warnings: {
     crossed: "su contorno se cruza consigo mismo",
     deceased: "parece que un titular falleció; se importa tal como está escrito:",

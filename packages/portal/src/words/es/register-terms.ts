@@ -154,6 +154,7 @@ export const terms: typeof en = {
     heading: "La agencia corrige un error propio",
     cancelsRecord: "Toda la inscripción contará entonces como inscrita por error.",
     replacesDocuments: "Los documentos de abajo sustituyen a los de esa anotación.",
+    partOfImport: "Se presentó para toda una importación, con una solicitud por cada inscripción.",
     keepsOriginal: "El historial de la inscripción conserva la anotación original.",
   },
   stepChange: {

@@ -49,7 +49,7 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
           <bdi>{correctionReasonOf(step, people) ?? words.terms.change.hidden}</bdi>
         </strong>
       </p>
-      {mistake.set !== undefined && <p>{words.relatedApplications.partOfImport}</p>}
+      {mistake.set !== undefined && <p>{correction.partOfImport}</p>}
     </section>
   );
 }

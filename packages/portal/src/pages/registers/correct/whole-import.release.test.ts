@@ -131,11 +131,15 @@ test("a whole import is canceled or corrected", async (t) => {
     const { set } = await admin.cancelImport("land", "21", { reason: "Imported twice." });
     using _ = limitPagesForTest({ pageSize: 3 });
 
-    await phone.open(officer, `/registers/land/applications/${set}`, await passOf(server, officer));
+    await desk.open(undefined, "/registers/land/work");
+    await sees(page, "filed for a whole import");
+    await look(page, "cancel-import-work-queue");
+    await phone.open(officer, "/registers/mine", await passOf(server, officer));
+    await phone.page.locator(".found__one", { hasText: "filed for a whole import" }).getByRole("link").first().click();
     await sees(phone.page, "More follow after these.");
     await press(phone.page, "Approve all 3");
     await press(phone.page, "Approve all 2");
-    await heading(phone.page, "You have approved");
+    await phone.page.locator(".together").waitFor({ state: "detached" });
     assert.deepEqual((await admin.applications("land", { with: set ?? 0, party: officer.party })).applications, []);
   });
 });

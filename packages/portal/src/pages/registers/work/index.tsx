@@ -174,6 +174,7 @@ function ApplicationItem({ words, register, rules, application }: ApplicationIte
       <td>
         <SummaryLine texts={about} />
         <a href={recordHref(register, record)}>{words.record(record)}</a>
+        {application.set !== undefined && <p>{terms.correction.partOfImport}</p>}
       </td>
       <td data-label={words.columns.received}>
         <Time at={lodgedAt} isDateOnly />
