@@ -40,6 +40,7 @@ export const furtherStories: Readonly<Record<string, "all" | readonly string[]>>
   "packages/registers/src/applications/compare-dates.full.test.ts": "all",
   "packages/registers/src/rules/removed-officials.full.test.ts": "all",
   "packages/registers/src/casework.full.test.ts": ["only a deed's parties"],
+  "packages/registers/src/corrections/whole-import.full.test.ts": "all",
   "packages/registers/src/kinds/court/orders.full.test.ts": ["a court's orders"],
   "packages/registers/src/routes/next-request.full.test.ts": "all",
   "packages/registers/src/views/own-records.full.test.ts": "all",
