@@ -289,5 +289,5 @@ test("a whole import", async (t) => {
     assert.deepEqual(faultsOf(await correctFile("land", [row])), ["I1 sealed"]);
   });
 
-  await office.audit();
+  await t.test("the audit finds nothing", () => office.audit());
 });

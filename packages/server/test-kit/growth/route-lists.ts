@@ -14,6 +14,8 @@ export const listsEverything: readonly string[] = [
   "POST /v1/vault/sweep",
   "POST /v1/export",
   "GET /v1/registers/{register}/export",
+  // No index has the records of an import, so it reads the register page by page.
+  "cancel a whole import",
   // It compares all pending applications, since each viewer sees other texts of them. Decided applications are not read.
   "search the pending applications",
   // It lists one day, and the test records everything on one day.

@@ -55,6 +55,21 @@ export async function prepareApplicationWork(office: GrowingOffice): Promise<Wor
         const step = { record, name: "identify", change, instruments: [randomHash()] };
         assert.equal((await land.apply(step, owner, officer, senior)).state, "registered");
       },
+      async "file a correction"() {
+        const record = await uncounted(() => importTitle(office));
+        const application = (await counter.staff.record("land", record)).steps[0]?.application ?? 0;
+        await counter.staff.correctMistake("land", record, {
+          application,
+          reason: "Mistyped",
+          fields: { place: "Elm" },
+        });
+      },
+      async "cancel a whole import"() {
+        const number = `T${newNumber()}`;
+        const records = [{ number, holders: [{ name: office.newName(), share: [1, 1] as const }] }];
+        await counter.staff.importRecords("land", { records, source: randomHash() });
+        assert.equal((await counter.staff.cancelImport("land", number, { reason: "Wrong file" })).filed, 1);
+      },
       "list one's records": () => oldOwner.ownRecords("land"),
       "list one's applications": () => oldOwner.applications("land", { own: true }),
       "list what awaits one's approval": () => anybody.applications("land", { party: oldSale.buyer }),
