@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { startMailServer } from "../../../../../notary/test-kit/mail.ts";
 import { noPdfText, paper, startInstruments, textOf } from "../../../../../registers/test-kit/counter.ts";
@@ -208,6 +209,9 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
       await press(clerk, words.oldIndex.submit).then(() =>
         shows(clerk, words.oldIndex.done(imported, 2 - imported, 0)),
       );
+    const wholeImport = { reason: "The wrong index.", dryRun: true };
+    const staff = createRegisterClient({ url: server.url, token: server.token });
+    assert.equal((await staff.cancelImport("instruments", "1998000017", wholeImport)).filed, 2);
 
     // A later year, as a spreadsheet saved it, which cites a page of the first import.
     const later = "Documents of 2001\n\nDOCUMENT ID;CRFN;DOC. TYPE;RECORDED / FILED\nD;2.001000005E+09;SAT;01/22/2001";

@@ -24,6 +24,8 @@ interface ImportPreviewProps {
   readonly session: Session;
   readonly target: MappingTarget;
   readonly tables: readonly (IndexTable & TableDraft)[];
+  /** SHA-256 of the file of documents. It lets the office cancel the import as a whole. */
+  readonly source: string | undefined;
   readonly dates: DayOrder;
 }
 
@@ -33,6 +35,7 @@ export function ImportPreview({
   session,
   target,
   tables,
+  source,
   dates,
 }: ImportPreviewProps): VNode {
   const words = counterWords.oldIndex;
@@ -62,7 +65,10 @@ export function ImportPreview({
     setTotals(undefined);
     while (runningTotals.sentCount < records.length) {
       const batch = records.slice(runningTotals.sentCount, runningTotals.sentCount + batchSize);
-      const { imported, unchanged, refused } = await client.importRecords(target.name, { records: batch });
+      const { imported, unchanged, refused } = await client.importRecords(target.name, {
+        records: batch,
+        ...(source && { source }),
+      });
       runningTotals = {
         sentCount: runningTotals.sentCount + batch.length,
         imported: runningTotals.imported + imported,

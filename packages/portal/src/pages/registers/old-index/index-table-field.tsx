@@ -1,6 +1,6 @@
 /** Takes one table of an old index, and asks for its sheet or its encoding where the file leaves that open. */
 
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { isReason, readIndexTable, type Table } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -13,11 +13,17 @@ import type { CounterWords } from "../counter/counter-context.ts";
 import { CounterError } from "../counter/counter-error.tsx";
 import { formatImportReason } from "../import/format-reason.ts";
 
+export interface TableFile {
+  readonly table: Table;
+  /** SHA-256 of the file. */
+  readonly hash: string;
+}
+
 interface IndexTableFieldProps {
   readonly words: CounterWords;
   readonly name: keyof CounterWords["oldIndex"]["tables"];
   /** Is given undefined while a file is chosen that is not read. */
-  onTable(table: Table | undefined): void;
+  onTable(file: TableFile | undefined): void;
 }
 
 interface TableSource {
@@ -49,10 +55,11 @@ export function IndexTableField({ words: counterWords, name, onTable }: IndexTab
     onTable(undefined);
     const openDatabase = (): Promise<never> => Promise.reject(new AttestryError("USAGE_FILE", words.noTable));
     try {
-      const table = await readIndexTable(new Uint8Array(await file.arrayBuffer()), { openDatabase, ...options });
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      const table = await readIndexTable(bytes, { openDatabase, ...options });
       setSheets(table.sheets?.names ?? []);
       setSource({ file, ...options, sheet: table.sheets?.read });
-      onTable(table);
+      onTable({ table, hash: encodeHex(sha256(bytes)) });
     } catch (cause) {
       const { reason, choice, names } = isAttestryError(cause) ? cause.data : ({} as Record<string, unknown>);
       if (choice === "sheet") return setSheets(names as string[]);

@@ -1,5 +1,5 @@
 /** Imports an office's old index from its tables of documents, parties, parcels and references. */
-import { findChangedNumbers, type Table, toIndexSample } from "@attestry/intake";
+import { findChangedNumbers, toIndexSample } from "@attestry/intake";
 import {
   type Assignment,
   type DayOrder,
@@ -22,13 +22,12 @@ import { CounterFrame } from "../counter/counter-frame.tsx";
 import { createRegisterTarget, type MappingTarget, type MappingWords } from "../mapping/mapping-target.ts";
 import { describeUnanswered, TableMeanings, Unanswered } from "../mapping/table-meanings.tsx";
 import { ImportPreview } from "./import-preview.tsx";
-import { IndexTableField } from "./index-table-field.tsx";
+import { IndexTableField, type TableFile } from "./index-table-field.tsx";
 
 const tableNames = ["documents", "parties", "parcels", "references"] as const;
 type TableName = (typeof tableNames)[number];
 
-interface ChosenTable {
-  readonly table: Table;
+interface ChosenTable extends TableFile {
   readonly sample: TableSample;
   readonly assignments: readonly Assignment[];
   /** By column: whether to `restore` its numbers, or to `keep` them. */
@@ -90,13 +89,13 @@ function OldIndex(props: OldIndexProps): VNode {
     if (next !== undefined) setEarlier((previous) => ({ ...previous, [name]: next.assignments }));
     setChangeCount((count) => count + 1);
   }
-  function setTable(name: TableName, table: Table | undefined): void {
-    if (table === undefined) return void update(name, undefined);
-    const sample = toIndexSample(table);
+  function setTable(name: TableName, file: TableFile | undefined): void {
+    if (file === undefined) return void update(name, undefined);
+    const sample = toIndexSample(file.table);
     const first = name === "documents" ? undefined : (chosen.documents?.sample ?? sample);
     const guessed = guessAssignments(sample, { meanings: target.meanings, first, isCautious: true });
     const assignments = guessed.map((assignment) => withEarlierCodes(assignment, earlier[name] ?? []));
-    update(name, { table, sample, assignments, numbers: {} });
+    update(name, { ...file, sample, assignments, numbers: {} });
   }
   const tables = useMemo(
     () =>
@@ -178,6 +177,7 @@ function OldIndex(props: OldIndexProps): VNode {
           mapping={mapping}
           target={target}
           tables={tables}
+          source={chosen.documents?.hash}
           dates={dates}
         />
       )}
