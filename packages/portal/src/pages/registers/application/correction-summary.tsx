@@ -17,7 +17,7 @@ interface CorrectionSummaryProps {
 }
 
 export function CorrectionSummary({ words, applicationData, people }: CorrectionSummaryProps): VNode | null {
-  const { step, record } = applicationData;
+  const { step, rules, record } = applicationData;
   const { language } = useShell();
   const { mistake, documents } = parseStepMeaning(step);
   if (mistake === undefined) return null;
@@ -27,6 +27,8 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
   const canceledChanges = steps.find(
     ({ application }) => mistake.isCanceled && application === mistake.application,
   )?.changes;
+  // Somebody who may not see the record gets no comparison of its states.
+  const newState = record === undefined ? rules.steps[step.name]?.to : undefined;
   return (
     <section aria-labelledby="correction">
       <h2 id="correction">{correction.heading}</h2>
@@ -34,6 +36,11 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
         {describeMistake(words, mistake, steps)} {cancelsRecord(step.name) && correction.cancelsRecord}{" "}
         {documents.length > 0 && correction.replacesDocuments} {correction.keepsOriginal}
       </p>
+      {newState && (
+        <p>
+          {words.terms.change.after}: <strong>{formatTerm(words.terms.states, newState)}</strong>
+        </p>
+      )}
       {canceledChanges && (
         <ul class="history__changes">
           {canceledChanges.map((change, index) => (

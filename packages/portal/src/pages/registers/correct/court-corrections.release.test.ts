@@ -47,6 +47,7 @@ test("corrections with a judge", async (t) => {
       await phone.open(official, "/registers/mine", await passOf(server, official));
       await follow(phone.page, "Correction of a mistake");
       await sees(phone.page, "The order concerns another birth.");
+      await sees(phone.page, "Registered");
       await look(phone.page, "correct-replaced-approval");
       await Promise.all([phone.page.waitForResponse(/\/approvals$/), press(phone.page, "Approve with your passkey")]);
     }
