@@ -2,6 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { refuseSet } from "@attestry/core/internal/signing";
 import { parseRules } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -38,6 +39,7 @@ import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { formatCount } from "../terminal/progress.ts";
 import { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
 
 interface Options extends ReadingOptions {
@@ -317,11 +319,14 @@ function addRefuse(command: Command): void {
     "Refuses an application: as a registrar, or with your --key if your approval is required. Only the parties and the officers see the reason.",
   );
   refuseCommand.requiredOption("--reason <text>", "for the parties");
+  refuseCommand.addOption(
+    new Option("--all", "as a registrar: also the applications that were filed with it").conflicts("key"),
+  );
   addReviewOptions(refuseCommand);
   addExamplesHelp(refuseCommand, {
     'attestry register refuse land 18 --reason "the deed is not signed"': "refuses the application",
   });
-  setAction<Options & { readonly dryRun?: boolean; readonly expect?: string }>(
+  setAction<Options & { readonly all?: boolean; readonly dryRun?: boolean; readonly expect?: string }>(
     refuseCommand,
     async ({ output }, options, register, application) => {
       checkText("--reason", options.reason);
@@ -333,7 +338,13 @@ function addRefuse(command: Command): void {
           "USAGE",
           "--dry-run and --expect need --key, since a registrar's refusal is not signed.",
         );
-      printApplication(await createRoleClient(options).refuse(register as string, number, options.reason), output);
+
+      const client = createRoleClient(options);
+      if (options.all) {
+        const refused = await refuseSet(client, register as string, number, options.reason);
+        output.printJson({ refused });
+        output.line(`${formatCount(refused, "application")} refused.`);
+      } else printApplication(await client.refuse(register as string, number, options.reason), output);
       return 0;
     },
   );

@@ -1,8 +1,6 @@
 /** `attestry register identify`, `approve --all`: a person or bank gets one key for all their titles and liens. */
 import { AttestryError, type Signer } from "@attestry/core";
 import {
-  type ApplicationPage,
-  type ApplicationQuery,
   type ApplicationState,
   type NamedParty,
   type RegisterClient,
@@ -10,7 +8,7 @@ import {
   withinRate,
 } from "@attestry/core/client";
 import { isSameSet } from "@attestry/core/internal/register";
-import { checkEffectMatches, listEffectInputs, stepOf } from "@attestry/core/internal/signing";
+import { checkEffectMatches, listEffectInputs, listSet, stepOf } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
@@ -207,16 +205,10 @@ export async function approveAll(
       "USAGE",
       `--all is for identifications and for the corrections of a whole import. Approve application ${number} without it.`,
     );
-  const numbers: number[] = [];
-  for (let cursor: number | undefined = Number.MAX_SAFE_INTEGER; cursor !== undefined; ) {
-    const query: ApplicationQuery = { with: number, before: cursor };
-    const page: ApplicationPage = await withinRate(() => client.applications(register, query));
-    numbers.push(...page.applications.map(({ application }) => application));
-    cursor = page.next;
-  }
+  const numbers = await listSet(client, register, number);
   if (numbers.length === 0) throw new AttestryError("NOT_FOUND", `Nothing is pending with application ${number}.`);
   const related: DescribedApplication[] = [];
-  for (const relatedNumber of numbers.reverse()) {
+  for (const relatedNumber of numbers) {
     const described = await withinRate(() => describeApplication(client, register, relatedNumber, rules));
     if (!isSameSet(rules, firstStep, described.step))
       throw new AttestryError(

@@ -124,6 +124,7 @@ export const words = {
     },
     corrections: { heading: "Records of this import to approve", text: "The agency has filed these together." },
     onlyOne: (record: string): string => `This concerns only record ${record}, and not the rest of the import.`,
+    refuseAll: "Also refuse all other pending applications for this import",
     confirmsEach: "Your device asks you to confirm each record with your passkey.",
     more: "More follow after these.",
     approveAll: (count: number): string => (count === 1 ? "Approve this one" : `Approve all ${count}`),

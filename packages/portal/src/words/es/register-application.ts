@@ -127,6 +127,7 @@ export const words: typeof en = {
     },
     corrections: { heading: "Inscripciones de esta importación por aprobar", text: "La agencia las presentó juntas." },
     onlyOne: (record) => `Esto se refiere solo a la inscripción ${record}, y no al resto de la importación.`,
+    refuseAll: "Rechazar también las demás solicitudes pendientes de esta importación",
     confirmsEach: "Su dispositivo le pide confirmar cada inscripción con su llave de acceso.",
     more: "Después de estas siguen otras.",
     approveAll: (count) => (count === 1 ? "Aprobar esta" : `Aprobar las ${count}`),

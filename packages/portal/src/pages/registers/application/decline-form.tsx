@@ -2,8 +2,12 @@
  * Forms that take a reason: refusal by a registrar or a required approver, objection by others, withdrawal by the
  * applicant.
  */
+
+import { refuseSet } from "@attestry/core/internal/signing";
 import { type AnswerKind, answerHash, type RegisterParty, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Checkbox } from "../../../parts/checkbox.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { canSignAt, readOwnPasskeys, signWithPasskey } from "../../../passkeys.ts";
@@ -35,6 +39,7 @@ export function DeclineForm({
   onDone,
 }: DeclineFormProps): VNode | null {
   const { busy, error, run } = useAction();
+  const [refusesSet, setRefusesSet] = useState(false);
   const { application, step, rules } = applicationData;
   const ownParties = readOwnPasskeys().map(({ party }) => party);
   const isRegistrar = session !== undefined && hasPermission(session, "register:decide");
@@ -49,10 +54,12 @@ export function DeclineForm({
   else if (mayBeApprover || isRegistrar) kind = "refusal";
   if (!isRegistrar && !canSignAt(rules.page)) return null;
   const partyAction = hasObjected ? "takeBack" : kind;
-  const labels = words.decline[isRegistrar && kind === "refusal" ? "decision" : partyAction];
+  const isDecision = isRegistrar && kind === "refusal";
+  const labels = words.decline[isDecision ? "decision" : partyAction];
   const submit = async (reason: string): Promise<void> => {
     const applicationRef = [step.register, application.application] as const;
-    if (isRegistrar && kind === "refusal") await createRegistersClient(session).refuse(...applicationRef, reason);
+    if (isDecision && refusesSet) await refuseSet(createRegistersClient(session), ...applicationRef, reason);
+    else if (isDecision) await createRegistersClient(session).refuse(...applicationRef, reason);
     else {
       const hash = answerHash({ kind, about: stepHash(step), reason });
       const approval = await signWithPasskey(hash, new Set([...involvedParties, ...ownParties]));
@@ -69,6 +76,9 @@ export function DeclineForm({
       </summary>
       <div class="panel__body">
         <p>{labels.text}</p>
+        {isDecision && application.set !== undefined && (
+          <Checkbox label={words.relatedApplications.refuseAll} isChecked={refusesSet} onChange={setRefusesSet} />
+        )}
         {error && <FailureAlert words={words} error={error} />}
         <ReasonForm
           id={`reason-for-${partyAction}`}

@@ -1,8 +1,11 @@
 // A registrar cancels one import and corrects another, each with one action. Two officials approve each set.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import type { OldRecord } from "@attestry/core/client";
 import { isCanceledRecord } from "@attestry/core/internal/register";
+import { run, temporaryHome } from "../../../../../cli/test-kit/program.ts";
 import { limitPagesForTest } from "../../../../../platform/src/system/page-limits.ts";
 import { countyAt, createPeople, populate } from "../../../../../registers/test-kit/county.ts";
 import { passOf } from "../../../../../registers/test-kit/register.ts";
@@ -78,6 +81,30 @@ test("a whole import is canceled or corrected", async (t) => {
       records.map((record) => isCanceledRecord(record.steps)),
       [true, true, false, false],
     );
+  });
+
+  await t.test("a set that was filed by mistake is refused, in the portal or by command", async () => {
+    await admin.importRecords("land", { source: "e".repeat(64), records: ["91", "92", "93"].map(titleOf) });
+    const fileSet = async () => (await admin.cancelImport("land", "91", { reason: "A slip." })).set ?? 0;
+    const countPending = async (set: number) => (await admin.applications("land", { with: set })).applications.length;
+
+    const set = await fileSet();
+    assert.equal(await countPending(set), 3);
+    await desk.open(undefined, `/registers/land/applications/${set + 1}`);
+    await page.getByRole("heading", { name: "Refuse as the registrar" }).click();
+    await page.getByLabel("Also refuse all other").check();
+    await fill(page, "reason-for-refusal", "The import was right.");
+    await look(page, "cancel-import-refusal");
+    await press(page, "Refuse");
+    await sees(page, "The import was right.");
+    await heading(page, "Refused");
+    assert.equal(await countPending(set), 0);
+
+    const home = temporaryHome(t);
+    writeFileSync(join(home, "token"), server.token);
+    const refusal = ["register", "refuse", "land", `${await fileSet()}`, "--all", "--reason", "The import was right."];
+    const { stdout } = await run([...refusal, "--server", server.url, "--token-file", "token"], { home });
+    assert.match(stdout, /^3 applications refused/);
   });
 
   await t.test("dismissed orders that were imported as in force", async () => {
