@@ -8,6 +8,7 @@ import { type Action, type ChangePart, openCorrectionOffice, people } from "../.
 import { textOf } from "../../test-kit/counter.ts";
 import * as example from "../../test-kit/mistakes.ts";
 import { clientOf, passOf, tokenWith } from "../../test-kit/register.ts";
+import { daysAgo, vitalOfficeAt } from "../../test-kit/vital.ts";
 
 const { add, keyedTitle, keylessTitle, mortgage, sale } = example;
 const { buyer, stranger, mother, neighbour, officer, senior } = people;
@@ -178,6 +179,13 @@ test("what is sealed or erased", async (t) => {
       assert.doesNotMatch(JSON.stringify(shown), /SECRET-7/);
       assert.deepEqual(await admin.search("births", "SECRET-7"), []);
       await record.take({ step: "certify", by: people.mother });
+
+      // After a second replacement, the mistaken successor keeps its own filing date.
+      const vital = vitalOfficeAt(server, people);
+      await vital.registerBirth("SECRET-7", { name: "Ida Lund", "date-of-birth": daysAgo(9) });
+      const rightLink: ChangePart = (_, draft) => draft.addLink("replaced", twin.number, true);
+      await record.take({ step: "replace", change: [{ verb: "close" }, rightLink] });
+      assert.match(textOf(await vital.certify("SECRET-7")), /Registered on/);
     },
   );
 

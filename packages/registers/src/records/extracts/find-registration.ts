@@ -47,7 +47,8 @@ async function findReplacedRecord(context: ReadContext, record: RecordState): Pr
   const closedRecords = await context.reader.readIntactRecords(register, numbers);
   const sealedRecords = closedRecords.filter((candidate) => isSealed(rules, candidate));
   if (sealedRecords.length === 0) return undefined;
-  const digestsOf = ({ links }: RecordState): string[] => links.flatMap(({ digest }) => digest ?? []);
+  // A record is replaced again only after its earlier replacement was canceled, so its last hidden link counts.
+  const digestsOf = ({ links }: RecordState): string[] => links.flatMap(({ digest }) => digest ?? []).slice(-1);
   const findOpening = await (await context.loadSecrets()).decryptAll(sealedRecords.flatMap(digestsOf));
   const replacedBySuccessor = new Map(
     sealedRecords.flatMap((sealed) => digestsOf(sealed).map((digest) => [findOpening(digest)?.value, sealed] as const)),
