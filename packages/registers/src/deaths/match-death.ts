@@ -77,10 +77,9 @@ async function findMarks(context: ReadContext, register: string, target: string)
   const { searchIndex, reader } = context;
   const entries = searchIndex.find([[exactRange(linkKey(target))]], { maxCount: maxItems });
   const steps = (await searchIndex.readStepsAt(entries)).filter(({ parsedStep }) => parsedStep.register === register);
-  const births = await reader.readIntactRecords(
-    register,
-    steps.flatMap(({ parsedStep }) => recordsOf(parsedStep)),
-  );
+  const births = await reader.readIntactRecords(register, [
+    ...new Set(steps.flatMap(({ parsedStep }) => recordsOf(parsedStep))),
+  ]);
   const marks = await Array.fromAsync(births, async (birth) => {
     const firstIds = traceRestoredEntries(await reader.readSteps(register, birth.number));
     return birth.entries.flatMap(({ kind, id }) => {

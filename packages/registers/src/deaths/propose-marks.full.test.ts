@@ -66,6 +66,18 @@ for (const [step, rules] of [
     if (rules === undefined) assert.equal(links, undefined);
   });
 
+test("a mark that was made for the second time gets one proposal to cancel it", async (t) => {
+  const office = await openOffice(t);
+  await office.admin.importRecords("births", { records: [oldRecord("B1", identityOf("Ana Diaz"))] });
+  await office.registerDeath("D1", identityOf("Ana Diaz"));
+  for (const name of ["Ana Ruiz", "Ana Lund"]) {
+    await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
+    await office.take({ about: ["deaths", "D1", "correct"], set: { name } }, clerk, officer);
+    await office.approveAsBoth(await office.awaitProposals("correct-mistake B1"));
+    await office.take({ about: ["deaths", "D1", "correct"], set: { name: "Ana Diaz" } }, clerk, officer);
+  }
+});
+
 test("deaths propose marks, which a registrar confirms or dismisses", async (t) => {
   let office = await openOffice(t);
   const names = {
