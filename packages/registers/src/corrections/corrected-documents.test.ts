@@ -64,9 +64,9 @@ test("documents after a correction", async (t) => {
     const newCopy = await court.issueCopy("PO-1");
     assert.match(textOf(newCopy), /Dale Varga/);
     for (const exhibit of [original, newCopy, codeAddressOf(newCopy)])
-      assert.deepEqual((await judgeAsOfficer(server, exhibit)).behindSteps?.[0]?.order, {
-        service: "served",
-        servedOn: today,
+      assert.deepEqual((await judgeAsOfficer(server, exhibit)).standing, {
+        state: "in_force",
+        order: { service: "served", servedOn: today },
       });
 
     await correct(orders, "PO-1", "enter", { fields: { petitioner: "Marisol Quimby" } });
@@ -117,6 +117,24 @@ test("documents after a correction", async (t) => {
     assert.doesNotMatch(Buffer.from(proof).toString("latin1"), /slip of the pen/);
     assert.match(textOf(pdf), /Recorded in error, and canceled in version 3/);
     assert.doesNotMatch(textOf(pdf), /—|slip of the pen/);
+  });
+
+  await t.test("a canceled entry marks only the copies that were issued while it stood", async () => {
+    const mistakes = { extend: { "last-day": "2091-01-01" }, "correct-slip": { respondent: "Dale Vraga" } };
+    for (const [step, set] of Object.entries(mistakes)) {
+      const original = await court.enter(step, { "last-day": "2090-01-01" });
+      const copies = [await court.issueCopy(step)];
+      await court.take(step, step, { set });
+      copies.push(await admin.orderCopy(orders, step, "en", hashOfFile(original)));
+      await cancel(orders, step, step);
+      copies.push(await court.issueCopy(step));
+
+      const days = await Array.fromAsync(copies, async (copy) => {
+        const { behindSteps } = await judgeAsOfficer(server, codeAddressOf(copy));
+        return behindSteps?.[0]?.order?.correctedOn;
+      });
+      assert.deepEqual(days, [undefined, today, undefined], step);
+    }
   });
 
   await t.test("a canceled order was recorded in error, with all its documents", async () => {

@@ -2,6 +2,7 @@
 
 import { captionFields, orderSteps } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
+import { findCancellations } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { setsField } from "../../records/field-values.ts";
 
@@ -14,8 +15,22 @@ export function isCaptionSlip({ parsedStep: { name, change } }: HistoryStep): bo
   );
 }
 
-/** Oldest first. @param history all steps, including the canceled ones */
-export function listPrintedCorrections({ expires = "" }: Rules, history: readonly HistoryStep[]): HistoryStep[] {
-  const isPrinted = (step: HistoryStep): boolean => [...captionFields, expires].some((field) => setsField(step, field));
-  return history.filter((step) => isCaptionSlip(step) || (step.origin === "correction" && isPrinted(step)));
+/**
+ * The last correction that a copy lacks. A mistake that was made after the copy was issued does not concern it.
+ * @param history all steps, including the canceled ones
+ * @param issuedAfter the log entry of the order's last step when the copy was issued, if its code says that
+ */
+export function findMissingCorrection(
+  { expires = "" }: Rules,
+  history: readonly HistoryStep[],
+  issuedAfter: number | undefined,
+): HistoryStep | undefined {
+  const cancellations = findCancellations(history);
+  const correctsCopy = (step: HistoryStep): boolean =>
+    [...captionFields, expires].some((field) => setsField(step, field)) &&
+    history.some(({ number, entry }) => number === step.mistake?.application && entry <= (issuedAfter ?? entry));
+
+  return history
+    .filter(({ number, entry }) => entry > (issuedAfter ?? 0) && !cancellations.has(number))
+    .findLast((step) => isCaptionSlip(step) || correctsCopy(step));
 }

@@ -24,7 +24,6 @@ import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { checkNotWithdrawn, isUnderReview } from "../../records/audience/withdrawals.ts";
 import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import { type RegisterContext, requireRecord } from "../../store/state/register-context.ts";
-import { listPrintedCorrections } from "./copy-corrections.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
 import { computeOrderKey } from "./order-holder.ts";
 import { isAncillary, type OrderPaper, readCaption, readOrderOutcome } from "./order-status.ts";
@@ -63,10 +62,12 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
     throw new AttestryError("POLICY_ERASED", `${number} is expunged.`);
   await checkNotWithdrawn(context, record, true); // only those who see whole records get here
   const steps = await context.reader.readSteps(register, number);
-  const correctedAt = listPrintedCorrections(rules, steps).at(-1)?.entry;
   const { paper, hash, content } = await readOrderDocument(deps, record, steps, request);
   const scan = await pdfWorker.run("read", content);
-  const code = { hash, key: await computeOrderKey(context, register, hash, { number, correctedAt }) };
+  const code = {
+    hash,
+    key: await computeOrderKey(context, register, hash, { number, issuedAfter: steps.at(-1)?.entry }),
+  };
   const facts = {
     profile: await context.profiles.readParsed(register),
     number,

@@ -8,15 +8,14 @@ import type { HistoryStep } from "../../model/history-step.ts";
 import { documentKey, exactRange } from "../../store/index/index-keys.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
-import { listPrintedCorrections } from "./copy-corrections.ts";
 import { isAncillary } from "./order-status.ts";
 
 /** The order that a certified copy is of. */
 export interface CopiedOrder {
   /** One document may be filed in several orders. */
   readonly number: string;
-  /** The log entry of the last correction that the copy shows. */
-  readonly correctedAt?: number | undefined;
+  /** The log entry of the order's last step when the copy was issued. Codes up to version 0.6.0 have none. */
+  readonly issuedAfter?: number | undefined;
 }
 
 /**
@@ -32,8 +31,8 @@ export async function computeOrderKey(
   const secret = await context.readBlindingSecret();
   if (secret === undefined) throw new AttestryError("FATAL_CORRUPT", "The registers have steps, but no secret.");
   const text = ["order copy", register, hash, ...(order === undefined ? [] : [order.number])].join(" ");
-  const correction = order?.correctedAt === undefined ? "" : `\n${order.correctedAt}`;
-  return createHmac("sha256", secret).update(`${text}${correction}`).digest("hex").slice(0, 32);
+  const lastStep = order?.issuedAfter === undefined ? "" : `\n${order.issuedAfter}`;
+  return createHmac("sha256", secret).update(`${text}${lastStep}`).digest("hex").slice(0, 32);
 }
 
 /**
@@ -57,8 +56,8 @@ export async function findOrdersOfKey(
   for (const number of numbersOf(steps)) {
     // An error would tell somebody without the key that a hidden order exists.
     const history = await context.reader.readSteps(rules.register, number).catch(skipMismatch([]));
-    for (const correctedAt of [undefined, ...listPrintedCorrections(rules, history).map(({ entry }) => entry)])
-      if (await isKeyOf({ number, correctedAt })) return [{ number, correctedAt }];
+    for (const issuedAfter of [undefined, ...history.map(({ entry }) => entry)])
+      if (await isKeyOf({ number, issuedAfter })) return [{ number, issuedAfter }];
   }
 
   if (steps.length === 0 || !(await isKeyOf(undefined))) return [];

@@ -20,7 +20,7 @@ import { findWithdrawal, supportedStepOf } from "../../records/withdrawn-documen
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { describeWithdrawal, summarizeStep } from "../../views/document-step.ts";
 import type { RegisterView } from "../../views/register-view.ts";
-import { listPrintedCorrections } from "./copy-corrections.ts";
+import { findMissingCorrection } from "./copy-corrections.ts";
 import { type CopiedOrder, isHashPublished } from "./order-holder.ts";
 import { isAncillary, type OrderOutcome, readCaption, readOrderOutcome } from "./order-status.ts";
 
@@ -67,12 +67,11 @@ export async function showOrderPaper(
     const ended = review ? undefined : describeEnding(context, outcome);
     const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
     // Only a certified copy prints the register's values. A clerical correction concerns the documents before it.
-    const correction = listPrintedCorrections(rules, steps).findLast(
-      ({ entry }) => hasCopy && entry > Math.max(copy.correctedAt ?? 0, step.entry),
-    );
+    const correction = copy && findMissingCorrection(rules, steps, copy.issuedAfter);
+    const isOvertaken = correction !== undefined && correction.entry > step.entry;
     return {
       ...summary,
-      order: { ...outcome.status, ...(correction && { correctedOn: summarizeStep(context, correction).day }) },
+      order: { ...outcome.status, ...(isOvertaken && { correctedOn: summarizeStep(context, correction).day }) },
       ...(isAncillary(rules, history[paper.index] as HistoryStep) && { isAncillary: true }),
       ...(hasCopy && { caption: await readCaption(context, paper) }),
       ...(ended && { ended }),
