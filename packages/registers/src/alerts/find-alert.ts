@@ -15,7 +15,7 @@ import { allSignersOf, signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
 import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { anonymousViewer, withParties, withRemovals } from "../records/audience/viewer.ts";
-import { holdsOffice, isRecordParty, namesAnyParty } from "../records/audience/viewer-grants.ts";
+import { holdsOffice, isOfficial, isRecordParty, namesAnyParty } from "../records/audience/viewer-grants.ts";
 import { type NewsItem, noteEventsOf, type OvertakenNote } from "../store/register-store.ts";
 import { applyRemovals } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
@@ -103,7 +103,10 @@ async function findKeyAlert(facts: AlertFacts, event: NewsType, isFeedChange: bo
 
   if (event === "lodged") {
     if (mailbox.parties.includes(step.applicant) && signersOf(approvals).includes(step.applicant)) return undefined;
-    if (await awaitsViewer(view, application)) return alertWithPage("approval");
+    // An official approves a whole set at once, and is asked with its first application.
+    const { set = application.number } = parseStepMeaning(step).mistake ?? {};
+    const wasAsked = set !== application.number && isOfficial(view.rules, view.viewer);
+    if (!wasAsked && (await awaitsViewer(view, application))) return alertWithPage("approval");
     // People expect the step that follows their own, such as the registration of a birth, so they are not warned of it.
     if (view.rules.steps[step.name]?.from.every((state) => awaitsOffice(profile, state))) return undefined;
   }

@@ -192,3 +192,29 @@ test("alerts by mail", async (t) => {
     assert.match(JSON.stringify(await Array.fromAsync(auditData({ data }))), /subscription/);
   });
 });
+
+test("an official is asked once to approve a whole import's corrections, and an owner for each title", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data, { alerts: true });
+  const server = await startTestServer(t, { data });
+  const [{ admin, anybody }, { officer, senior, owner }] = [countyAt(server), createPeople()];
+  await admin.proposeOfficials("land", { officer: [officer.party], senior: [senior.party] });
+  const records = ["1", "2", "3"].map((number) => ({
+    number,
+    holders: [{ key: owner.party, share: [1, 1] as const }],
+  }));
+  await admin.importRecords("land", { records, source: "a".repeat(64) });
+  for (const [name, person] of Object.entries({ officer, owner })) {
+    await clientOf(server, person).followByMail("land", `${name}@example.org`);
+    await anybody.confirmMail(tokenIn(await smtp.mailTo(`${name}@example.org`, /#confirm=/)));
+  }
+
+  await admin.cancelImport("land", "1", { reason: "The wrong county." });
+  using db = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+  await eventually(
+    async () => db.prepare("SELECT id FROM deliveries WHERE sent_at = 0").all(),
+    (rows) => rows.length === 0,
+  );
+  const asked = smtp.received.filter(({ body }) => body.includes("awaits your approval")).map(({ to }) => String(to));
+  assert.deepEqual(asked.toSorted(), ["officer@example.org", ...records.map(() => "owner@example.org")]);
+});
