@@ -257,8 +257,13 @@ export function createRegisters(
     correctImport(register, options, correction, viewer) {
       const view = viewOf(register, viewer);
       return view.readWholeRecords(() =>
-        correctImport(context, view, options.records, { ...correction, dryRun: options.dryRun }, (records) =>
-          importRecords(context, protectedNames, register, { ...options, records }),
+        correctImport(
+          context,
+          protectedNames,
+          view,
+          options.records,
+          { ...correction, dryRun: options.dryRun },
+          (records) => importRecords(context, protectedNames, register, { ...options, records }),
         ),
       );
     },

@@ -4,6 +4,8 @@ import type { ImportAnswer, OldRecord } from "@attestry/core/client";
 import { correctionNameOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { readComparisons } from "../applications/compare-dates.ts";
+import type { ProtectedNames } from "../counter/protected-names.ts";
+import { protectAll } from "../import/import-records.ts";
 import { draftOpening, findRecordFault } from "../import/import-step.ts";
 import { findImportedState } from "../import/imported-states.ts";
 import type { MistakenStep } from "../model/corrected-history.ts";
@@ -19,6 +21,7 @@ import { findDifferences } from "./row-differences.ts";
 /** @param importRows gets the rows that are new, and those whose records are hidden or were not imported */
 export async function correctImport(
   context: RegisterContext,
+  protectedNames: ProtectedNames,
   view: RegisterView,
   rows: readonly OldRecord[],
   request: Omit<SetRequest, "register" | "cancel">,
@@ -26,10 +29,10 @@ export async function correctImport(
 ): Promise<ImportAnswer> {
   const members: SetMember[] = [];
   const otherRows: OldRecord[] = [];
-  for (const row of rows) {
+  for (const [index, row] of (await protectAll(context, protectedNames, view.rules.register, rows)).entries()) {
     const [first] = await readVisibleHistory(context, view, row.number);
     if (first?.origin === "import") members.push(toMember(row, first.number));
-    else otherRows.push(row);
+    else otherRows.push(rows[index] as OldRecord);
   }
 
   const setRequest = { ...request, register: view.rules.register, cancel: false };

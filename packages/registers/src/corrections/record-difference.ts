@@ -74,25 +74,29 @@ export function listEntryChanges(
 ): Change[] {
   const unmatched = [...current.entries];
   const newIds = new Map<string, string>();
-  const changes: Change[] = [];
+  const missing: RecordEntry[] = [];
   const unranked = wanted.entries.filter(({ rank }) => rank === undefined);
   for (const entry of [...charges(wanted), ...unranked]) {
-    const { id, rank: _, ...terms } = entry;
     const match = findMatch(unmatched, entry);
-    newIds.set(id, match?.id ?? idAt(changes.length));
-    if (match === undefined) changes.push({ verb: "add", ...terms });
-    else unmatched.splice(unmatched.indexOf(match), 1);
+    if (match === undefined) missing.push(entry);
+    else {
+      newIds.set(entry.id, match.id);
+      unmatched.splice(unmatched.indexOf(match), 1);
+    }
+  }
+
+  // Entries end first, so that a corrected charge gets the rank that the wrong one frees.
+  const changes = unmatched.map(({ id }): Change => ({ verb: "end", entry: id }));
+  for (const { id, rank: _, ...terms } of missing) {
+    newIds.set(id, idAt(changes.length));
+    changes.push({ verb: "add", ...terms });
   }
 
   const wantedOrder = charges(wanted).flatMap(({ id }) => newIds.get(id) ?? []);
   const keptOrder = charges(current).flatMap(({ id }) => (wantedOrder.includes(id) ? id : []));
   const isInOrder = keptOrder.every((id, index) => id === wantedOrder[index]);
 
-  return [
-    ...changes,
-    ...unmatched.map(({ id }): Change => ({ verb: "end", entry: id })),
-    ...(isInOrder ? [] : [{ verb: "set", ranks: wantedOrder } as const]),
-  ];
+  return isInOrder ? changes : [...changes, { verb: "set", ranks: wantedOrder }];
 }
 
 export function findMatch(candidates: readonly RecordEntry[], entry: RecordEntry): RecordEntry | undefined {

@@ -150,6 +150,14 @@ test("a whole import", async (t) => {
     assert.equal((await correctFile("land", rows)).unchanged, 4);
   });
 
+  await t.test("a title's only mortgage keeps the first rank when its amount is corrected", async () => {
+    const rowWith = (amount: number) =>
+      title("M1", { entries: [{ kind: "mortgage", name: "First Bank", amount, currency: "USD" }] });
+    await importFile("land", rowWith(50));
+    await approveSet("land", (await correctFile("land", [rowWith(5)])).corrections?.set);
+    assert.partialDeepStrictEqual((await admin.record("land", "M1")).entries, [{ amount: 5, rank: 1 }]);
+  });
+
   await t.test("a later change stays, and is never reverted to the table's value", async () => {
     const row = (number: string, area: number, place = "Elm") =>
       title(number, { parcels: [{ number: `P-${number}`, area }], fields: { place } });
@@ -290,4 +298,24 @@ test("a whole import", async (t) => {
   });
 
   await t.test("the audit finds nothing", () => office.audit());
+});
+
+test("the right table publishes no name that a recorder protects", async (t) => {
+  const { admin } = await openCorrectionOffice(t, ["instruments"]);
+  const deed = (number: string, fields = {}, name = "OAK, BEN"): OldRecord => ({
+    number,
+    holders: [],
+    entries: [{ kind: "grantor", name }],
+    fields: { kind: "deed", ...fields },
+  });
+  const shielded = deed("3", {}, "ZORN, AL");
+  await admin.importRecords("instruments", { records: [deed("1", { protected: "ZORN, AL" })] });
+  await admin.importRecords("instruments", { records: [deed("2"), shielded] });
+
+  const records = [deed("2", { book: "ZORN, AL" }), shielded];
+  const { corrections, unchanged, refused } = await admin.importRecords("instruments", {
+    records,
+    correct: { reason },
+  });
+  assert.deepEqual([corrections?.filed, unchanged, refused.map(({ number }) => number)], [0, 1, ["2"]]);
 });

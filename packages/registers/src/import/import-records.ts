@@ -121,7 +121,7 @@ export async function importRecords(
   });
 }
 
-async function protectAll(
+export async function protectAll(
   { ruleBook }: RegisterContext,
   protectedNames: ProtectedNames,
   register: string,
