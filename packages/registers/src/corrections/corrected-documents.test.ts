@@ -11,13 +11,15 @@ import {
 } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
-import { paper, textOf } from "../../test-kit/counter.ts";
+import { noPdfText, paper, textOf } from "../../test-kit/counter.ts";
 import { createPeople, populate } from "../../test-kit/county.ts";
 import { caption, codeAddressOf, judgeAsOfficer, openCourt, register as orders } from "../../test-kit/court.ts";
 import { clientOf, type Person, tokenWith } from "../../test-kit/register.ts";
 import { vitalOfficeAt } from "../../test-kit/vital.ts";
 
 const hashOfFile = (file: Uint8Array): string => encodeHex(sha256(file));
+
+const needsText = { skip: noPdfText };
 
 test("documents after a correction", async (t) => {
   const server = await startTestServer(t);
@@ -50,28 +52,32 @@ test("documents after a correction", async (t) => {
   const standingsOf = (original: Uint8Array, copy: Uint8Array) =>
     Promise.all([original, copy, codeAddressOf(copy)].map(standingOf));
 
-  await t.test("an order with a misspelled name stays in force and served, and shows the right name", async () => {
-    const original = await court.enter("PO-1", { respondent: "Dale Vraga" });
-    const code = codeAddressOf(await court.issueCopy("PO-1"));
-    await court.take("PO-1", "serve", { change: [{ verb: "add", kind: "service" }] }, clerk);
-    await correct(orders, "PO-1", "enter", { fields: { respondent: "Dale Varga" } });
+  await t.test(
+    "an order with a misspelled name stays in force and served, and shows the right name",
+    needsText,
+    async () => {
+      const original = await court.enter("PO-1", { respondent: "Dale Vraga" });
+      const code = codeAddressOf(await court.issueCopy("PO-1"));
+      await court.take("PO-1", "serve", { change: [{ verb: "add", kind: "service" }] }, clerk);
+      await correct(orders, "PO-1", "enter", { fields: { respondent: "Dale Varga" } });
 
-    const { standing, behindSteps } = await judgeAsOfficer(server, code);
-    const order = { service: "served", servedOn: today, correctedOn: today };
-    assert.deepEqual(standing, { state: "in_force", order });
-    assert.equal(behindSteps?.[0]?.caption?.find(({ name }) => name === "respondent")?.value, "Dale Varga");
+      const { standing, behindSteps } = await judgeAsOfficer(server, code);
+      const order = { service: "served", servedOn: today, correctedOn: today };
+      assert.deepEqual(standing, { state: "in_force", order });
+      assert.equal(behindSteps?.[0]?.caption?.find(({ name }) => name === "respondent")?.value, "Dale Varga");
 
-    const newCopy = await court.issueCopy("PO-1");
-    assert.match(textOf(newCopy), /Dale Varga/);
-    for (const exhibit of [original, newCopy, codeAddressOf(newCopy)])
-      assert.deepEqual((await judgeAsOfficer(server, exhibit)).standing, {
-        state: "in_force",
-        order: { service: "served", servedOn: today },
-      });
+      const newCopy = await court.issueCopy("PO-1");
+      assert.match(textOf(newCopy), /Dale Varga/);
+      for (const exhibit of [original, newCopy, codeAddressOf(newCopy)])
+        assert.deepEqual((await judgeAsOfficer(server, exhibit)).standing, {
+          state: "in_force",
+          order: { service: "served", servedOn: today },
+        });
 
-    await correct(orders, "PO-1", "enter", { fields: { petitioner: "Marisol Quimby" } });
-    assert.deepEqual((await judgeAsOfficer(server, newCopy)).standing, { state: "in_force", order });
-  });
+      await correct(orders, "PO-1", "enter", { fields: { petitioner: "Marisol Quimby" } });
+      assert.deepEqual((await judgeAsOfficer(server, newCopy)).standing, { state: "in_force", order });
+    },
+  );
 
   await t.test(
     "a judge's correction of the caption reaches earlier copies, but names nobody who was added",
@@ -97,7 +103,7 @@ test("documents after a correction", async (t) => {
     },
   );
 
-  await t.test("a canceled service, extension, stay or vacatur leaves no trace", async () => {
+  await t.test("a canceled service, extension, stay or vacatur leaves no trace", needsText, async () => {
     const original = await court.enter("PO-2", { "last-day": "2090-01-01" });
     const { standing } = await judgeAsOfficer(server, original);
     const mistakes: Record<string, Parameters<typeof court.take>[2]> = {
@@ -137,7 +143,7 @@ test("documents after a correction", async (t) => {
     }
   });
 
-  await t.test("a canceled order was recorded in error, with all its documents", async () => {
+  await t.test("a canceled order was recorded in error, with all its documents", needsText, async () => {
     const original = await court.enter("PO-3");
     const amendment = await court.take("PO-3", "vary", { set: { judge: "Hon. Bo Lee" } });
     const copy = await court.issueCopy("PO-3");
@@ -151,7 +157,7 @@ test("documents after a correction", async (t) => {
     assert.equal(await standingOf(pdf), "closed in error");
   });
 
-  await t.test("a wrong file is withdrawn from its order, and counts in its own", async () => {
+  await t.test("a wrong file is withdrawn from its order, and counts in its own", needsText, async () => {
     const [wrong, right] = [await court.enter("PO-4"), await paper("The right order")];
     const wrongCopy = await court.issueCopy("PO-4");
     const application = (await admin.record(orders, "PO-4")).steps[0]?.application ?? 0;

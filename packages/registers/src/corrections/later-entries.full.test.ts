@@ -5,7 +5,7 @@ import { type TestContext, test } from "node:test";
 import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
 import { type Action, type ChangePart, openCorrectionOffice, people } from "../../test-kit/correction-office.ts";
-import { textOf } from "../../test-kit/counter.ts";
+import { noPdfText, textOf } from "../../test-kit/counter.ts";
 import * as example from "../../test-kit/mistakes.ts";
 import { clientOf, passOf, tokenWith } from "../../test-kit/register.ts";
 import { daysAgo, vitalOfficeAt } from "../../test-kit/vital.ts";
@@ -152,6 +152,7 @@ test("what is sealed or erased", async (t) => {
 
   await t.test(
     "only a court reopens a birth that was replaced by mistake, and the successor stays secret",
+    { skip: noPdfText },
     async () => {
       const record = await office.open("births", example.birth);
       const hiddenLink: ChangePart = (_, draft) => draft.addLink("replaced", "SECRET-7", true);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
 import { isCanceledRecord } from "@attestry/core/internal/register";
 import { type ChangePart, openCorrectionOffice, people } from "../../test-kit/correction-office.ts";
-import { textOf } from "../../test-kit/counter.ts";
+import { noPdfText, textOf } from "../../test-kit/counter.ts";
 import { caption, codeAddressOf, judgeAsOfficer, openCourt, register as orders } from "../../test-kit/court.ts";
 import { type Person, tokenWith } from "../../test-kit/register.ts";
 
@@ -25,7 +25,7 @@ const order = (number: string, values: Partial<OldRecord> = {}): OldRecord => ({
   fields: { ...caption, ...values.fields },
 });
 
-test("a whole import", async (t) => {
+test("a whole import", { skip: noPdfText }, async (t) => {
   const office = await openCorrectionOffice(t, ["land", "births", orders]);
   const { admin, server, recordAt } = office;
   const token = await tokenWith(server, "registrar");

@@ -16,6 +16,9 @@ function originOf(...texts: string[]) {
 }
 
 const edit = (text: string, members: object): string => JSON.stringify({ ...JSON.parse(text), ...members });
+/** Registers that have these steps keep them, although today's templates lack them. */
+const undoStepsIn = (steps: object = {}) =>
+  Object.fromEntries(Object.entries(steps).filter(([name]) => ["withdraw-service", "unmark-deceased"].includes(name)));
 const ledger = { chainId: 1, contract: `0x${"1".repeat(40)}` };
 
 for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplateHistories())
@@ -31,17 +34,24 @@ for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplate
       const { text: updatedText = text, conflicts = [] } = originOf(text)?.pendingRules ?? {};
       const updated = parseRules(updatedText);
       assert.deepEqual(conflicts, []);
-      for (const member of ["steps", "entries", "fields", "visibility", "certificates", "expires"] as const)
+      assert.deepEqual({ ...updated.steps }, { ...today.steps, ...undoStepsIn(parseRules(text).steps) });
+      for (const member of ["entries", "fields", "visibility", "certificates", "expires"] as const)
         assert.deepEqual(updated[member], today[member], member);
       checkContinuity(parseRules(text), updated);
       assert.equal(originOf(text, updatedText)?.pendingRules, undefined, "it is offered once");
     }
+
+    const lastRules = parseRules(releasedRules[0]?.text ?? shipped.rules);
+    const updatedRules = { ...today, steps: { ...today.steps, ...undoStepsIn(lastRules.steps) } };
     for (const { text: released } of releasedProfiles) {
       const profile = parseProfile(
-        withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, today),
+        withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, updatedRules),
       );
-      checkProfile(profile, today);
-      assert.deepEqual(profile.steps, parseProfile(shipped.profile).steps);
+      checkProfile(profile, updatedRules);
+      assert.deepEqual(
+        { ...profile.steps },
+        { ...parseProfile(shipped.profile).steps, ...undoStepsIn(parseProfile(released).steps) },
+      );
       assert.deepEqual(profile.fees, parseProfile(released).fees, "an update charges nothing new");
     }
   });
