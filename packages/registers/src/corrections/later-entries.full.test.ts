@@ -166,6 +166,11 @@ test("what is sealed or erased", async (t) => {
         token: await tokenWith(server, "registrar"),
         pass: () => passOf(server, people.judge),
       });
+      const refused = await atCourt.correctMistake("births", record.number, cancellation);
+      await admin.refuse("births", refused.application, "The order is right.");
+      await assert.rejects(admin.application("births", refused.application), { code: "NOT_FOUND" });
+      assert.equal((await atCourt.application("births", refused.application)).state, "refused");
+
       const filed = await atCourt.correctMistake("births", record.number, cancellation);
       const waiting = await office.approve("births", filed, people.officer, people.senior);
       assert.deepEqual(waiting.missing, [{ as: "order" }]);

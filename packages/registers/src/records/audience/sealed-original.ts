@@ -15,7 +15,7 @@ import { deadline, hidesLink, isNameField, partyOf, type RecordState, readApprov
 import { correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { Viewer } from "../../model/viewer.ts";
-import type { RegisterApplication } from "../../store/state/application-state.ts";
+import { isPending, type RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { fieldsSetBy } from "../field-values.ts";
 import { toPlaceholderStep } from "./placeholder-step.ts";
@@ -115,10 +115,10 @@ export async function findSealedAccess(
   const seals = findSeals(context, record, history);
   const position = history.findIndex((candidate) => candidate.number === number);
   const isSecret = history.some((candidate) => candidate.number === number && isSecretStep(context, candidate));
-  // Only a court sees the record, and so only a court can ask its officers to cancel the replacement.
+  // Officials must see the cancellation of a replacement until they have decided it, although only a court sees the record.
   const { mistake } = parseStepMeaning(step);
   const lastSeal = history[seals.at(-1) ?? -1];
-  if (mistake?.isCanceled && mistake.application === lastSeal?.number) return undefined;
+  if (isPending(application) && mistake?.isCanceled && mistake.application === lastSeal?.number) return undefined;
 
   if (!isSecret && !precedesLastSeal(application, history, seals))
     return !isOwn && visibilityWithoutValues(context, viewer, record).isHiddenBySeal ? "hidden" : undefined;
