@@ -78,7 +78,7 @@ test("a mistake with later entries", async (t) => {
     const application = await record.take(mortgage);
     await record.take(second);
     const first = await record.correct({ application, entries: { [`${application}.0`]: { amount: 60 } } });
-    await record.correct({ application, entries: { [`${first}.0`]: { amount: 70 } } });
+    await record.correct({ application, entries: { [`${first}.1`]: { amount: 70 } } });
 
     const right = { ...mortgage, change: [{ ...add("mortgage", people.lender), amount: 70 } as Change] };
     assert.deepEqual(await record.describe(), await (await office.open("land", keyedTitle, right, second)).describe());
