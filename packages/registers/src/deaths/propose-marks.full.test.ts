@@ -63,7 +63,10 @@ for (const [step, rules] of [
     for (const person of rules ? [officer] : [officer, senior]) await office.approve("births", proposal, person);
     const { entries, links } = await office.admin.record("births", "B1");
     assert.deepEqual(entries, [laterMark]);
-    if (rules === undefined) assert.equal(links, undefined);
+    if (rules !== undefined) return;
+
+    assert.equal(links, undefined);
+    assert.deepEqual(await office.admin.linkedFrom("deaths", "D1"), { linkedFrom: [] });
   });
 
 test("a mark that was made for the second time gets one proposal to cancel it", async (t) => {

@@ -6,6 +6,7 @@ import { canHideRecords, confirmsFiles, normalizeRecordNumber } from "@attestry/
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
 import type { Shown, Viewer } from "../model/viewer.ts";
 import { seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { withoutCanceledLinks } from "../records/describe-record.ts";
 import { rankOf } from "../records/match-texts.ts";
 import { kindField } from "../records/mentions.ts";
 import { decryptMentions } from "../records/record-history.ts";
@@ -148,12 +149,14 @@ export async function findLinkingRecords(
     const view = createRegisterView(context, otherRegister, await viewerIn(otherRegister));
     const describe = (record: RecordState) =>
       view.describeRecord(record, async ({ grants, hidesNames }): Promise<LinkingRecord | undefined> => {
-        const link = record.links.find(
+        // The link would tie a restricted instrument to the people whom the other one names.
+        if (!isGranted(grants, "links") || hidesNames) return undefined;
+
+        const history = record.version === 1 ? [] : await reader.readSteps(otherRegister, record.number);
+        const link = withoutCanceledLinks(record, history).find(
           (candidate) => candidate.record === target || (otherRegister === register && candidate.record === number),
         );
-        if (link === undefined || !isGranted(grants, "links")) return undefined;
-        // The link would tie a restricted instrument to the people whom the other one names.
-        if (hidesNames) return undefined;
+        if (link === undefined) return undefined;
         const mentions = await decryptMentions(context, record, [], grants, new Set([kindField]));
         const recordKind = mentions.find(({ source }) => source === "field")?.text;
         return { register: otherRegister, record: record.number, kind: link.kind, ...(recordKind && { recordKind }) };
