@@ -48,7 +48,10 @@ test("two worlds: the papers of an adopted child are those of a child whose reco
       .map((part) => JSON.parse(Buffer.from(part, "base64url").toString()).slice(1));
     const { entryIndex: _, ...oldStatus } = await anybody.extractStatus(encodeHex(sha256(oldPaper)));
     return {
-      text: textOf(paper).replace(/&code=[0-9a-f]{12}/, ""), // it comes from a random salt
+      // The code comes from a random salt, and its width can move the other lines by a column.
+      text: textOf(paper)
+        .replace(/&code=[0-9a-f]{12}/, "")
+        .replace(/ +/g, " "),
       link,
       facts: parsePaper(fragment).facts,
       proof: { subject: statement.subject, extract: statement.extract, hasHistory: evidence?.history !== undefined },
