@@ -134,6 +134,8 @@ test("corrections", async (t) => {
     await assert.rejects(apply({ about: ["land", "2", "correct-mistake"] }, officer), { code: "MALFORMED_STEP" });
   });
 
-  await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  await t.test("the audit finds nothing", async () => {
+    await server.close();
+    assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  });
 });
