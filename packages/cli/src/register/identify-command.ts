@@ -8,7 +8,7 @@ import {
   withinRate,
 } from "@attestry/core/client";
 import { isSameSet } from "@attestry/core/internal/register";
-import { checkEffectMatches, listEffectInputs, listSet, stepOf } from "@attestry/core/internal/signing";
+import { approveEach, checkEffectMatches, listEffectInputs, listSet, stepOf } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
@@ -25,7 +25,7 @@ import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { describeOwnStep, hashInstruments, submitDraft } from "./apply.ts";
-import { checkNotWithheld, showApproval, signAndApprove } from "./approve.ts";
+import { checkNotWithheld, showApproval, signAndApprove, withAnswerHint } from "./approve.ts";
 import { type DescribedApplication, describeApplication, fetchRules } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { waitForIndex } from "./find-command.ts";
@@ -223,10 +223,17 @@ export async function approveAll(
   for (const described of related) showApproval(described, review);
   if (review.isDryRun) return review.finish({ applications: related.map(({ application }) => application) });
   const applications: ApplicationState[] = [];
-  for (const { application } of related)
-    applications.push(await withinRate(() => signAndApprove(client, application, signer)));
-  output.printJson({ applications });
-  return printStates(applications, output);
+  const errors = await approveEach(related, async ({ application }) => {
+    const state = await withinRate(() => signAndApprove(client, application, signer)).catch(
+      withAnswerHint(application),
+    );
+    applications.push(state);
+  });
+
+  output.printJson({ applications, unsigned: errors.map(({ code, message }) => ({ code, message })) });
+  const exitCode = printStates(applications, output);
+  for (const { message } of errors) output.line(`${output.style("red", "✗")} ${sanitize(message)}`);
+  return errors.length > 0 ? 1 : exitCode;
 }
 
 function printStates(applications: readonly ApplicationState[], output: Output): ExitCode {

@@ -1,3 +1,4 @@
+import { type AttestryError, isAttestryError } from "../errors.ts";
 import type { ApplicationPage } from "./api-types.ts";
 import { withinRate } from "./batched-notary.ts";
 import type { RegisterClient } from "./register-client.ts";
@@ -14,7 +15,24 @@ export async function listSet(client: RegisterClient, register: string, applicat
   return numbers.reverse();
 }
 
-/** Refuses all of those as a registrar, and resolves to their number. After an error, call it again. */
+/** Resolves to the errors of those that need an answer or were decided meanwhile, which do not hold up the others. */
+export async function approveEach<T>(
+  items: readonly T[],
+  approve: (item: T) => Promise<void>,
+): Promise<AttestryError[]> {
+  const errors: AttestryError[] = [];
+  for (const item of items) {
+    try {
+      await approve(item);
+    } catch (error) {
+      if (!isAttestryError(error) || !["POLICY_QUESTION", "CONFLICT_EXISTS"].includes(error.code)) throw error;
+      errors.push(error);
+    }
+  }
+  return errors;
+}
+
+/** Refuses all of a set as a registrar, and resolves to their number. After an error, call it again. */
 export async function refuseSet(
   client: RegisterClient,
   register: string,

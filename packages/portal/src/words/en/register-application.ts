@@ -416,6 +416,8 @@ export const words = {
     NOT_FOUND: "This passkey does not belong to a required approver.",
     POLICY_FORBIDDEN:
       "Only a required approver can refuse, only someone with a right in the record can object, and only the applicant can withdraw.",
+    POLICY_QUESTION:
+      "Some records have dates that need your answer. Open each record that remains, and approve it there.",
     USAGE: "Nothing was signed. Your device did not ask you, or you declined.",
     CONFLICT_EXISTS: "This was decided in the meantime. Reload the page.",
     VERIFY_SIGNATURE: "The system did not accept the signature. Reload the page, and check what it shows.",

@@ -418,6 +418,8 @@ export const words: typeof en = {
     NOT_FOUND: "Esta llave de acceso no es de nadie que deba aprobar aquí.",
     POLICY_FORBIDDEN:
       "Solo puede rechazar a quien se le pide la aprobación, oponerse quien tiene un derecho en la inscripción, y retirar quien hizo la solicitud.",
+    POLICY_QUESTION:
+      "Algunas inscripciones tienen fechas que requieren su respuesta. Abra cada una de las que quedan y apruébela allí.",
     USAGE: "No se firmó nada. Su dispositivo no le preguntó, o usted no quiso.",
     CONFLICT_EXISTS: "Esto se decidió mientras tanto. Cargue la página de nuevo.",
     VERIFY_SIGNATURE: "El sistema no aceptó la firma. Cargue la página de nuevo y compare lo que muestra.",

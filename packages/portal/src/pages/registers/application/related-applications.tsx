@@ -2,6 +2,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { cancelsRecord, isCorrectionName, isSameSet } from "@attestry/core/internal/register";
+import { approveEach } from "@attestry/core/internal/signing";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
@@ -61,7 +62,8 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
         .flatMap(({ party }) => party ?? []);
       const involvedParties = new Set([step.applicant, ...Object.values(rules.officials).flat(), ...namedParties]);
       try {
-        for (const item of related) await approveApplication(item, involvedParties);
+        const [firstError] = await approveEach(related, (item) => approveApplication(item, involvedParties));
+        if (firstError !== undefined) throw firstError;
       } finally {
         setApprovalRounds(approvalRounds + 1);
         await onSigned();

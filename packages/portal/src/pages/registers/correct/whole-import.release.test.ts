@@ -25,7 +25,7 @@ const titleOf = (number: string): OldRecord => ({
 
 test("a whole import is canceled or corrected", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const server = await startPortal(t);
+  const server = await startPortal(t, { registers: ["land", "births", "court-orders", "marriages"] });
   const site = server.url.replace("127.0.0.1", "localhost");
   const [officer, senior, clerk, judge] = [passkeyHolder(), passkeyHolder(), passkeyHolder(), passkeyHolder()];
   const county = countyAt(server);
@@ -151,6 +151,29 @@ test("a whole import is canceled or corrected", async (t) => {
     const lines = [/Ended, instead of In force/, /Ended, instead of In force.*Cy Oakes/s];
     await approveSet([clerk, judge], lines, "correct-import-approval");
     assert.deepEqual(await readStates(), ["in force", "ended", "ended"]);
+  });
+
+  await t.test("a record whose dates need an answer does not hold up the rest of its set", async () => {
+    const marriagesOn = (day: string): OldRecord[] =>
+      ["1948-01-01", "1941-01-01"].map((born, index) => ({
+        number: `M${index + 1}`,
+        holders: [],
+        fields: { "second-spouse-born": born, "date-of-marriage": day },
+      }));
+    await admin.proposeOfficials("marriages", { officer: [officer.party], clerk: [clerk.party] });
+    await admin.importRecords("marriages", { records: marriagesOn("1965-01-02") });
+    const correct = { reason: "Day and month were swapped." };
+    const { corrections } = await admin.importRecords("marriages", { records: marriagesOn("1965-02-01"), correct });
+    const set = corrections?.set ?? 0;
+
+    await phone.open(officer, `/registers/marriages/applications/${set + 1}`, await passOf(server, officer));
+    await press(phone.page, "Approve all 2");
+    await sees(phone.page, "dates that need your answer");
+    const { applications } = await admin.applications("marriages", { with: set, party: officer.party });
+    assert.deepEqual(
+      applications.map(({ record }) => record),
+      ["M1"],
+    );
   });
 
   await t.test("a long set is approved one page at a time", async () => {
