@@ -342,6 +342,7 @@ function addRefuse(command: Command): void {
       const client = createRoleClient(options);
       if (options.all) {
         const refused = await refuseSet(client, register as string, number, options.reason);
+        if (refused === 0) throw new AttestryError("NOT_FOUND", `Nothing is pending with application ${number}.`);
         output.printJson({ refused });
         output.line(`${formatCount(refused, "application")} refused.`);
       } else printApplication(await client.refuse(register as string, number, options.reason), output);

@@ -103,8 +103,9 @@ test("a whole import is canceled or corrected", async (t) => {
     const home = temporaryHome(t);
     writeFileSync(join(home, "token"), server.token);
     const refusal = ["register", "refuse", "land", `${await fileSet()}`, "--all", "--reason", "The import was right."];
-    const { stdout } = await run([...refusal, "--server", server.url, "--token-file", "token"], { home });
-    assert.match(stdout, /^3 applications refused/);
+    const refuseAll = () => run([...refusal, "--server", server.url, "--token-file", "token"], { home });
+    assert.match((await refuseAll()).stdout, /^3 applications refused/);
+    assert.match((await refuseAll()).stderr, /Nothing is pending with application/);
   });
 
   await t.test("dismissed orders that were imported as in force", async () => {
