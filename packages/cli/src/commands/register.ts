@@ -294,7 +294,7 @@ function addApplications(command: Command): void {
     new Option(
       "--all",
       "also the applications that were filed with it to identify one person or to correct one import",
-    ).conflicts(["lift", "answer"]),
+    ).conflicts("lift"),
   );
   addExamplesHelp(approveCommand, {
     "attestry register approve land 18 --key buyer.pem --dry-run":

@@ -40,6 +40,5 @@ test("a record whose dates need an answer does not hold up the rest of its set",
   );
 
   const answer = ["--answer", "The parents consented.", "--key", "officer.pem"];
-  assert.match((await register("approve", "5", "--all", ...answer)).stderr, /--all.*--answer|--answer.*--all/);
   assert.equal((await register("approve", "5", ...answer)).code, 0);
 });
