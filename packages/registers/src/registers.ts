@@ -233,7 +233,7 @@ export interface RegisterOperations extends OwnRecordService {
   unfollow: WebhookAlerts["unfollow"];
 
   /** @param file SHA-256 of an extract */
-  extractStatus(file: string, viewer: Viewer): Promise<Shown<VersionStatus> & ExtractStatus>;
+  extractStatus(file: string, viewer: Viewer): Promise<Shown<ExtractStatus>>;
   /** @param factsHash SHA-256 of the signed facts in an extract's QR code */
   versionStatus(
     register: string,

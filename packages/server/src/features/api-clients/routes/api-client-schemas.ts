@@ -143,6 +143,7 @@ export const verdictSchema = Type.Object(
         by: optionalText,
         instrument: Type.Optional(Type.String({ description: "The recorded release, or court order" })),
         note: Type.Optional(Type.String({ description: "The words of the signer who withdrew it" })),
+        isMistake: Type.Optional(Type.Boolean({ description: "The agency recorded it in error" })),
         lastDay: optionalText,
         cause: Type.Optional(Type.String({ description: "Why it is unknown" })),
         isOnRecord: Type.Optional(
