@@ -1,6 +1,6 @@
 /** Derives a walk from a rule file and its profile, so that a new template is covered without a line of its own. */
 
-import { listProfileFields, type Profile } from "@attestry/core/internal/register";
+import { listProfileFields, ordinaryStepsOf, type Profile } from "@attestry/core/internal/register";
 import type { Rules, StepRule } from "@attestry/core/register";
 import { holderOf, type Move, type Walk, type Who } from "./moves.ts";
 
@@ -65,8 +65,8 @@ export function deriveWalk(rules: Rules, profile: Profile): Walk {
   const table = `number,${columns.join()}\n#1,${columns.map((field) => sampleOf(rules, field)).join()}`;
   const records = [blank(1, old, columns)];
   const rank = ({ to }: StepRule): number =>
-    to === undefined ? 0 : Object.values(rules.steps).some(({ from }) => from.includes(to)) ? 1 : 2;
-  const steps = Object.entries(rules.steps).filter(([, rule]) => !isKeepers(rule));
+    to === undefined ? 0 : ordinaryStepsOf(rules).some(([, { from }]) => from.includes(to)) ? 1 : 2;
+  const steps = ordinaryStepsOf(rules).filter(([, rule]) => !isKeepers(rule));
   const left = new Map(steps.sort(([, a], [, b]) => rank(a) - rank(b)));
   const moves: Move[] = [];
   for (;;) {

@@ -221,7 +221,7 @@ export async function inherit(day: Day): Promise<void> {
   const form = "/registers/land/apply?record=4712&step=inherit";
   await desk.open(people.officer, form);
   await apply(desk);
-  await sees(desk.page, "An applicant cannot also approve as an officer.");
+  await sees(desk.page, "You cannot approve as an official if you applied for the change");
   await sees(desk.page, "No one can give this approval: The registrar.");
   await look(desk.page, "one-officer-form");
   await press(desk.page, "Apply");

@@ -1,7 +1,7 @@
 /** Performs the moves of `walks.ts` by command or in the browser, and checks after each that the register shows it. */
 import assert from "node:assert/strict";
 import type { RegisterRecord } from "@attestry/core/client";
-import { hasCounter, parseProfile } from "@attestry/core/internal/register";
+import { hasCounter, ordinaryStepsOf, parseProfile } from "@attestry/core/internal/register";
 import { parseRules, type RegisterParty, type StepRule } from "@attestry/core/register";
 import { loadTemplates } from "../../../registers/src/store/state/templates.ts";
 import { paper } from "../../../registers/test-kit/counter.ts";
@@ -85,7 +85,7 @@ export async function walk(office: Office, way: Way, walks: readonly Walk[]): Pr
     for (const { register, later } of walks) for (const move of later) await take(register, move);
     await way.rest?.();
     const all = walks.flatMap(({ register }) =>
-      Object.keys(rulesOf(register).steps).map((step) => `${register} ${step}`),
+      ordinaryStepsOf(rulesOf(register)).map(([step]) => `${register} ${step}`),
     );
     assert.deepEqual(
       all.filter((step) => !done.has(step)),
