@@ -5,7 +5,7 @@
 import { findVerb } from "./change-verbs.ts";
 import { checkSuccession } from "./check-succession.ts";
 import { withoutExpiredEntries } from "./current-record.ts";
-import { findRenamedParties } from "./find-losers.ts";
+import { findRenamedParties, mayRename } from "./find-losers.ts";
 import { checkHolders, isJointHoldingBroken, moveShare, replaceHolder, totalShareOf } from "./holders.ts";
 import { charges, isByName, type RecordEntry, type RecordState, type RegisterParty } from "./record-state.ts";
 import { refuseStep } from "./refusal-reasons.ts";
@@ -228,8 +228,7 @@ export function applyStep(input: StepContext): StepOutcome {
   const recordsBefore = [...(record === undefined ? [] : [record]), ...context.closingRecords];
   const endedEntries = findEndedEntries(context, recordsBefore);
   if (!changesOnlyBlockingEntries(input, endedEntries)) draft.base = draft.version;
-  const mayRename = rule.needs.flat().some((role) => role === "losers" || role === "order");
-  if (!mayRename && findRenamedParties({ before: recordsBefore, record: draft }).length > 0)
+  if (!mayRename(rule) && findRenamedParties({ before: recordsBefore, record: draft }).length > 0)
     refuseStep("CHANGE", `The step "${step.name}" does not change the name of somebody who is on the record.`);
   const { opened, closed } = checkSuccession({ ...context, recordsBefore });
   return { before: recordsBefore, record: draft, closed, opened, ended: endedEntries };

@@ -13,7 +13,7 @@ import {
   type RecordState,
   type RegisterParty,
 } from "./record-state.ts";
-import type { Rules } from "./register-rules.ts";
+import type { Rules, StepRule } from "./register-rules.ts";
 import { compareFractions } from "./share.ts";
 import type { StepOutcome } from "./step-outcome.ts";
 
@@ -67,6 +67,17 @@ function findRenamedInSuccessors({ before, opened }: StepOutcome): RegisterParty
       }),
     ),
   );
+}
+
+/** An assignment leaves the debt and its rank as they are, so only its holder gives anything up. */
+export function findLosersOfStep({ checks }: StepRule, outcome: StepOutcome, rules: Rules): Set<RegisterParty> {
+  if (!checks.includes("assigns")) return findLosers(outcome, rules);
+  return new Set(outcome.ended.flatMap(({ party }) => party ?? []));
+}
+
+/** Only a step that its losers or a court approve may change the name of somebody who is on the record. */
+export function mayRename({ needs }: StepRule): boolean {
+  return needs.flat().some((role) => role === "losers" || role === "order");
 }
 
 /** Parties whose name the step changes. They count as worse off: their right would look like somebody else's. */

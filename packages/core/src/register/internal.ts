@@ -53,7 +53,7 @@ export {
   stateOfWord,
 } from "./feed-steps.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
-export { findLosers } from "./find-losers.ts";
+export { findLosers, mayRename } from "./find-losers.ts";
 export { isHidingStep } from "./hiding-steps.ts";
 export { beginsLedgerExposure, canWithholdRecords } from "./ledger-exposure.ts";
 export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";

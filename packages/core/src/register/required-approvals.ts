@@ -1,7 +1,7 @@
 /** Finds who must approve a step, and which of these approvals are missing. */
 
 import { findOrder, isSignedByCourt, type SealedOrder } from "./court-order.ts";
-import { findLosers, findTransferees } from "./find-losers.ts";
+import { findLosersOfStep, findTransferees } from "./find-losers.ts";
 import type { RegisterParty } from "./record-state.ts";
 import type { Need, Rules, StepRule } from "./register-rules.ts";
 import type { AppliedStep } from "./step-outcome.ts";
@@ -45,10 +45,7 @@ export function createApprovalContext(
   return {
     ...context,
     signers: new Set(approvals),
-    // An assignment leaves the debt and its rank as they are, so only its holder gives anything up.
-    losers: context.rule.checks.includes("assigns")
-      ? new Set(outcome.ended.flatMap(({ party }) => party ?? []))
-      : findLosers(outcome, rules),
+    losers: findLosersOfStep(context.rule, outcome, rules),
     transferees: findTransferees(outcome),
     courtOrder,
     isOrdered: (courtOrder !== undefined && !isOnLedger) || isSignedByCourt(approvals, rules),

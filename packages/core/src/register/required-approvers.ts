@@ -1,6 +1,6 @@
 /** Finds who must approve a step because of a right in its records, whether or not anybody has signed. */
 import { applyStep } from "./apply-change.ts";
-import { findLosers } from "./find-losers.ts";
+import { findLosersOfStep } from "./find-losers.ts";
 import type { RecordEntry, RecordState, RegisterParty } from "./record-state.ts";
 import { unlessRefused } from "./refusal-reasons.ts";
 import { blocksStep, type Rules } from "./register-rules.ts";
@@ -38,6 +38,6 @@ export function findRequiredApprovers(rules: Rules, step: Step, records: readonl
     ...(needs.has("holder") ? outcome.ended : []),
     ...outcome.before.flatMap(({ entries }) => entries.filter(needsApproval)),
   ];
-  const losers = needs.has("losers") ? findLosers(outcome, rules) : [];
+  const losers = needs.has("losers") ? findLosersOfStep(rule, outcome, rules) : [];
   return new Set([...losers, ...rights.flatMap(({ party }) => party ?? [])]);
 }

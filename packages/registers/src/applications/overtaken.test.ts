@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationState } from "@attestry/core/client";
+import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
 import { auditData } from "../../../server/src/app/audit/audit-data.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { type Action, openCorrectionOffice, people as signers } from "../../test-kit/correction-office.ts";
 import { paper } from "../../test-kit/counter.ts";
 import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
 import { openCourt } from "../../test-kit/court.ts";
@@ -173,6 +174,66 @@ test("applications that overlap", async (t) => {
     await assert.rejects(filing, { code: "MALFORMED_STEP", message: /order of the charges/ });
   });
 
-  await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  await t.test("the audit finds nothing", async () => {
+    await server.close();
+    assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  });
+});
+
+test("what the first application changes about a party does not stop the second", async (t) => {
+  const office = await openCorrectionOffice(t, ["land"]);
+  const { buyer, lender, clerk, officer, senior } = signers;
+  const row = {
+    holders: [{ name: "Pat Paper", share: [1, 1] as const }],
+    entries: [{ kind: "mortgage", name: "Old" }],
+  };
+
+  /** Files both, registers the first, and has the second approved again. Resolves to the title. */
+  async function registerBoth(first: Action, second: Action) {
+    const title = await office.open("land", { step: "take-over", row });
+    const [earlier, later] = [await title.lodge(first), await title.lodge(second)];
+    await office.approve("land", earlier, officer, senior);
+
+    const overtaken = await office.admin.application("land", later.application);
+    assert.equal((await office.approve("land", overtaken, second.by ?? clerk, officer, senior)).state, "registered");
+    return title.read();
+  }
+
+  await t.test("two liens each give their claimant's name", async () => {
+    const entry = { kind: "lien", party: lender.party, amount: 5, currency: "USD" };
+    const lienFor = (text: string, name: string): Action => ({
+      step: "file-lien",
+      by: lender,
+      change: [(_, draft) => draft.addEntry(entry, { name, text }, false)],
+    });
+    const { number, entries } = await registerBoth(lienFor("roof", "Acme"), lienFor("walls", "Acme Inc."));
+    assert.partialDeepStrictEqual(entries, [
+      { name: "Acme", text: "roof" },
+      { name: "Acme", text: "walls" },
+    ]);
+
+    const { url, token } = office.server;
+    const erasure = { holders: ["Acme Inc."], order: "7".repeat(64), reason: "A court order." };
+    assert.equal((await createRegisterDataClient({ url, token }).erase("land", number, erasure)).erased, 1);
+  });
+
+  await t.test("a mortgage is assigned on paper while the owner gets a key", async () => {
+    const identify: Action = {
+      step: "identify",
+      by: buyer,
+      change: [
+        ({ holders }, draft) => draft.moveShare({ party: holders[0]?.party ?? "" }, buyer.party, [1, 1], undefined),
+      ],
+    };
+    const assign: Action = {
+      step: "assign-on-paper",
+      change: [
+        { verb: "add", kind: "mortgage", party: lender.party },
+        ({ entries }) => ({ verb: "end", entry: entries[0]?.id ?? "" }),
+      ],
+    };
+    assert.partialDeepStrictEqual((await registerBoth(identify, assign)).entries, [{ party: lender.party, rank: 1 }]);
+  });
+
+  await t.test("the audit finds nothing", () => office.audit());
 });

@@ -11,6 +11,7 @@ import {
   findRequiredApprovers,
   isCorrectionName,
   isExpunged,
+  mayRename,
   neededRolesOf,
   orderSteps,
 } from "@attestry/core/internal/register";
@@ -19,6 +20,9 @@ import {
   type Decision,
   deadline,
   encodeStep,
+  isNameField,
+  nameFieldOf,
+  partiesOf,
   type RecordState,
   type RefusalReason,
   type RegisterParty,
@@ -183,7 +187,10 @@ async function rewriteStep(
   // Signers who may not see a record must not learn its version.
   const canSeeRecords = await wasExamined(context, rules, application);
   // A correction was worked out from one version of its record, so it must be filed again for another.
-  const step = canSeeRecords && !isCorrectionName(draft.name) ? await withCurrentVersions(evaluator, draft) : draft;
+  const mayUpdate = canSeeRecords && !isCorrectionName(draft.name);
+  const step = mayUpdate
+    ? await withCurrentVersions(evaluator, await withoutKnownNames(evaluator, rules, draft))
+    : draft;
 
   return (await addCommitment(context, evaluator, { rules, step, canSeeRecords })).step;
 }
@@ -193,6 +200,16 @@ function arrivalAfterRewriting({ now }: ReadContext, { steps, holidays }: Rules,
   const { days = 0, notice = 0 } = steps[name] ?? {};
   const hasTimeLeft = deadline(now(), minReapprovalDays, holidays) <= deadline(at.time, days, holidays);
   return notice === 0 && hasTimeLeft ? at : { number: at.number, time: now() };
+}
+
+/** Two applications may each introduce the same person. The name from the one that was registered first stays. */
+async function withoutKnownNames({ readRecord }: Evaluator, { steps }: Rules, step: Step): Promise<Step> {
+  const record = await readRecord(step.record);
+  const rule = steps[step.name];
+  if (record === undefined || record.version === step.version || rule === undefined || mayRename(rule)) return step;
+
+  const knownNames = new Set(partiesOf(record).values().map(nameFieldOf));
+  return { ...step, change: step.change.filter((item) => item.verb !== "set" || !knownNames.has(item.field ?? "")) };
 }
 
 async function withCurrentVersions({ readRecord }: Evaluator, step: Step): Promise<Step> {
@@ -210,8 +227,10 @@ async function withCurrentVersions({ readRecord }: Evaluator, step: Step): Promi
 /** Whether the steps differ at most in what a rewriting changes. */
 export function isSameRequest(first: Step, second: Step): boolean {
   const requestOf = ({ record, name, applicant, instruments, change }: Step): string => {
-    const unversioned = change.map((item) => (item.verb === "close" ? { ...item, version: undefined } : item));
-    return JSON.stringify([record, name, applicant, instruments, changeHash(unversioned)]);
+    const lasting = change
+      .filter((item) => item.verb !== "set" || !isNameField(item.field ?? ""))
+      .map((item) => (item.verb === "close" ? { ...item, version: undefined } : item));
+    return JSON.stringify([record, name, applicant, instruments, changeHash(lasting)]);
   };
   return requestOf(first) === requestOf(second);
 }

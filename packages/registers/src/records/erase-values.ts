@@ -83,7 +83,9 @@ async function findDigestsToErase(
   const { reader } = context;
   const steps = await reader.readSteps(register, number);
   const changes = steps.flatMap(({ parsedStep }) => parsedStep.change);
-  const allHashes = [...hashesIn(changes)];
+  // An overtaken application may have supplied a name that its rewritten step no longer has.
+  const applications = await Array.fromAsync(steps, (step) => reader.readApplication(register, step.number));
+  const allHashes = [...hashesIn(changes).union(new Set(applications.flatMap((one) => one?.supplied ?? [])))];
   const importedHashes = steps.flatMap(({ isImported, parsedStep }) =>
     isImported ? importedHashesOf(parsedStep.change) : [],
   );

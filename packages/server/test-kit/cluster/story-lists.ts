@@ -81,6 +81,7 @@ export const leftOutCases: Readonly<Record<string, Readonly<Record<string, strin
     "a repeated night changes nothing": "It deletes a cache that only the notary which took the night has.",
   },
   "packages/server/src/features/pairing/pairing.test.ts": { "pairing again never ends": copiesFolder },
+  "packages/registers/src/applications/overtaken.test.ts": { "the audit finds nothing": opensSqlite },
   "packages/registers/src/corrections/file-correction.test.ts": { "the audit finds nothing": opensSqlite },
   "packages/registers/src/corrections/whole-import.full.test.ts": { "the audit finds nothing": opensSqlite },
   "packages/registers/src/applications/application-actions.test.ts": {
