@@ -168,6 +168,18 @@ test("applications that overlap", async (t) => {
     assert.equal((await read("land", loan)).reason, "IMPOSSIBLE");
   });
 
+  await t.test("the seller can still release an easement", async () => {
+    const holders = [{ key: owner.party, share: [1, 1] as const }];
+    await admin.importRecords("land", {
+      records: [{ number: "15", holders, entries: [{ kind: "easement", key: owner.party }] }],
+    });
+    const change = (await admin.record("land", "15")).entries.map(({ id }): Change => ({ verb: "end", entry: id }));
+    const selling = await apply({ about: ["land", "15", "transfer"], change: sale(owner, buyer) }, owner, buyer);
+    const release = await apply({ about: ["land", "15", "discharge"], change }, owner);
+    await approve("land", selling, officer);
+    assert.equal((await approve("land", release, owner, officer)).state, "registered");
+  });
+
   await t.test("a lien cannot take a better rank under the cover of a name", async () => {
     const cover = { verb: "set", field: "name", digest: "1".repeat(64), ranks: ["1.0"] } as const;
     const filing = apply({ about: ["land", "1", "file-lien"], change: [...lien(stranger), cover] }, stranger);

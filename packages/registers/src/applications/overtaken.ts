@@ -71,7 +71,7 @@ export async function reviseIfOvertaken(
   const newStep = await rewriteStep(context, evaluator, rules, application);
   const newDecision = await evaluator.evaluate(newStep, toApprovalInput(unsigned));
   const isPossible = newDecision.decision !== "refuse" || isUnsigned(newDecision);
-  if (isPossible && !(await hasLostOwner(context, rules, application)))
+  if (isPossible && !(await hasLostOwner(context, rules, application, newStep)))
     return { ...unsigned, step: newStep, bytes: encodeStep(newStep) };
 
   return isPending(application) && application.code !== "IMPOSSIBLE" ? { ...unsigned, code: "IMPOSSIBLE" } : undefined;
@@ -160,8 +160,16 @@ async function wasExamined(context: ReadContext, rules: Rules, application: Regi
   return createEvaluator(context, rules).mayExamine(step, [...applicant, ...(stored ? allSignersOf(stored) : [])]);
 }
 
-/** Whether an owner who had to approve has sold since. That owner's mortgage, for example, does not pass to the buyer. */
-async function hasLostOwner(context: ReadContext, rules: Rules, application: RegisterApplication): Promise<boolean> {
+/**
+ * Whether an owner who had to approve has sold since, and the step would fall on the present owners. The seller's mortgage,
+ * for example, does not pass to the buyer, but the seller can still release an easement.
+ */
+async function hasLostOwner(
+  context: ReadContext,
+  rules: Rules,
+  application: RegisterApplication,
+  newStep: Step,
+): Promise<boolean> {
   const { register, step } = application;
   if (rules.held.length === 0) return false;
 
@@ -170,8 +178,10 @@ async function hasLostOwner(context: ReadContext, rules: Rules, application: Reg
   const holdersOf = (versions: readonly RecordState[]): Set<RegisterParty> =>
     new Set(versions.flatMap(({ holders }) => holders.map(({ party }) => party)));
 
-  const formerOwners = holdersOf(signedRecords).difference(holdersOf(records));
-  return !formerOwners.isDisjointFrom(findRequiredApprovers(rules, step, signedRecords));
+  const owners = holdersOf(records);
+  const formerOwners = holdersOf(signedRecords).difference(owners);
+  if (formerOwners.isDisjointFrom(findRequiredApprovers(rules, step, signedRecords))) return false;
+  return !owners.isDisjointFrom(findRequiredApprovers(rules, newStep, records));
 }
 
 /** The same change, for the current rules and the current versions of its records. */
