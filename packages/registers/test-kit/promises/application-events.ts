@@ -143,9 +143,10 @@ async function lodge(world: World, form: Form, applicant: Signer, hasDocument: b
     grantors: [],
     deadline: world.day + periodOf(world, rule),
   };
-  const needed = findMissing(world, application).flatMap(({ role, anyOf }) =>
-    ["losers", "owner", "party"].includes(role) ? anyOf : [],
-  );
+  // An owner who only gives up an entry or its rank can still do that after a sale.
+  const givesUpEntry = request.end !== undefined || request.ranks !== undefined;
+  const roles = givesUpEntry ? ["owner"] : ["losers", "owner", "party"];
+  const needed = findMissing(world, application).flatMap(({ role, anyOf }) => (roles.includes(role) ? anyOf : []));
   application.grantors = record.owners.filter((owner) => needed.includes(owner));
   application.isMistake = !makesSense(world, application);
   noteApproval(world, application, applicant);
