@@ -5,7 +5,7 @@
 import { AttestryError } from "@attestry/core";
 import type { ApplicationQuery, ApplicationSummary, RegisterNews } from "@attestry/core/client";
 import { parseStepMeaning } from "@attestry/core/internal/register";
-import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty } from "@attestry/core/register";
+import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty, type Rules } from "@attestry/core/register";
 import { definePageSize } from "@attestry/platform/internal/system";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
@@ -33,8 +33,9 @@ const pageSize = definePageSize(50);
 export async function listApplications(
   context: ReadContext,
   view: RegisterView,
-  { record, party, state, before, with: relatedNumber, own: isOwnOnly = false, q }: ApplicationQuery,
+  query: ApplicationQuery,
 ): Promise<ApplicationPage> {
+  const { record, party, state, before, with: relatedNumber, own: isOwnOnly = false, q } = query;
   const { viewer, grants } = view;
   const rules = await withoutRemovedOfficials(context, view.rules);
   const results: Shown<ApplicationSummary>[] = [];
@@ -51,16 +52,13 @@ export async function listApplications(
   const isFiltered = isOwnOnly || q !== undefined || party !== undefined || relatedApplication !== undefined;
   const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
-  // Otherwise the corrections of a large import would bury everything else in a work queue.
-  const isWorkQueue =
-    [record, relatedNumber, q].every((filter) => filter === undefined) &&
-    !isOwnOnly &&
-    (party === undefined ? state === "waiting" : isOfficial(rules, { parties: [party] }));
-  const listedSets = new Set<number>();
-  const isSetListed = (set: number | undefined): boolean => isWorkQueue && set !== undefined && listedSets.has(set);
+
+  // A work queue lists each set once. Otherwise the corrections of a large import would bury everything else.
+  const listedSets = new Set<number | undefined>();
+  const listsSetsOnce = isWorkQueue(rules, query);
 
   const summarize = async (application: RegisterApplication): Promise<Shown<ApplicationSummary> | undefined> => {
-    if (isSetListed(parseStepMeaning(application.step).mistake?.set)) return undefined;
+    if (listedSets.has(parseStepMeaning(application.step).mistake?.set)) return undefined;
     if (party !== undefined && signersOf(application.approvals).includes(party)) return undefined;
     if (relatedApplication !== undefined && !isInSameSet(rules, relatedApplication, application)) return undefined;
     if (
@@ -87,15 +85,21 @@ export async function listApplications(
     for (const [index, { step }] of page.entries()) {
       const summary = summaries[index];
       if (summary === undefined || (q !== undefined && !matchesSearchText(summary, q))) continue;
-      if (isSetListed(summary.set)) continue;
+      if (listedSets.has(summary.set)) continue;
       if (party !== undefined && !(await canDecide(context, rules, step, party, summary.missing ?? []))) continue;
       if (results.length === pageSize())
         return { applications: results, next: (results.at(-1) as ApplicationSummary).application };
       results.push(summary);
-      if (summary.set !== undefined) listedSets.add(summary.set);
+      if (listsSetsOnce && summary.set !== undefined) listedSets.add(summary.set);
     }
   }
   return { applications: results };
+}
+
+/** Whether the query asks for everything that waits for the office, or for one official. */
+function isWorkQueue(rules: Rules, { record, party, state, with: related, own, q }: ApplicationQuery): boolean {
+  if (own || [record, related, q].some((filter) => filter !== undefined)) return false;
+  return party === undefined ? state === "waiting" : isOfficial(rules, { parties: [party] });
 }
 
 async function* readPages(
