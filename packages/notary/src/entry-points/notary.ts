@@ -20,3 +20,4 @@ export {
   type RestrictedMode,
   type RestrictedModeWatch,
 } from "../notary/restricted-mode/restricted-mode.ts";
+export type { TaskGate, TaskNeeds } from "../notary/task-gate.ts";

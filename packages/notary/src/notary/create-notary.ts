@@ -56,9 +56,10 @@ import {
   loadPendingRestores,
   type PendingRestores,
 } from "./restricted-mode/pending-restores.ts";
-import { createRestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
+import { createRestrictedModeWatch, type RestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
 import { startSequencing } from "./sequencing.ts";
 import { addStatusGauges } from "./status-gauges.ts";
+import { createTaskGate } from "./task-gate.ts";
 import { createVersionChecks } from "./version-check.ts";
 
 /**
@@ -124,11 +125,24 @@ async function assembleNotary(
       "It serves proofs, and registers nothing (docs/operate/move.md#to-another-machine-or-database).",
     );
   const signingDeps = { signer: signer.receiptSigner, keyChanges: signer.keyChanges, mismatches, logger };
-  const { serveOnly, peerTimes: times } = options;
+  const { serveOnly, closedSince, peerTimes: times } = options;
   const canRegister = (): boolean => continuity.refusal === undefined;
   const peers = await joinPeers(storage, { ...signingDeps, canTakeDuties: canRegister, serveOnly, times }, resources);
   const isolation = await loadIsolation(folder.folder, peers);
   isRehearsal = () => isolation.getCode() === "rehearsal";
+  let restrictedMode: RestrictedModeWatch | undefined; // created once the witnesses have answered
+  const gate = createTaskGate({
+    listConditions: () => [
+      serveOnly && "serve-only",
+      retirementReason !== undefined && "retired",
+      canRegister() ? restrictedMode?.current()?.reason : "behind",
+      pause.isUndecided() && "undecided",
+      isolation.isIsolated() && "isolated",
+      isolation.getCode() === "replaced" && "replaced",
+    ],
+    hasDuty: (duty) => peers?.hasDuty(duty) ?? true,
+    refresh: async ({ completeLog }) => (completeLog ? freshness.checkBehind() : restrictedMode?.check()),
+  });
   const runBy = new Map(options.runBy); // pairings add to it
   const sizeByLedger = new Map<LedgerConfig, number>();
   const anchoring = await createAnchoring({
@@ -287,6 +301,7 @@ async function assembleNotary(
   );
   const readinessChecks: (() => Promise<void>)[] = [];
   let partnerNames: readonly string[] = [];
+  restrictedMode = createRestrictedModeWatch({ freshness, restores, awaitLedgersQueried, now, closedSince, logger });
   const ownedResources = resources.move();
   return {
     ...prover,
@@ -337,14 +352,8 @@ async function assembleNotary(
       return freshness.behindReason;
     },
     checkBehind: freshness.checkBehind,
-    restrictedMode: createRestrictedModeWatch({
-      freshness,
-      restores,
-      awaitLedgersQueried,
-      now,
-      closedSince: options.closedSince,
-      logger,
-    }),
+    gate,
+    restrictedMode,
     pause,
     isolation,
     get missingHead(): Notary["missingHead"] {

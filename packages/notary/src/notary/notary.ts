@@ -35,6 +35,7 @@ import type { RegistrationResult } from "./register-statements.ts";
 import type { Isolation } from "./restricted-mode/isolation.ts";
 import type { LogPause } from "./restricted-mode/log-pause.ts";
 import type { RestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
+import type { TaskGate } from "./task-gate.ts";
 import type { WitnessStatus } from "./witness/witness-client.ts";
 import type { WitnessFetch } from "./witness/witness-requests.ts";
 
@@ -183,6 +184,8 @@ export interface Notary
   readonly behind: string | undefined;
   /** Waits for `awaitAsked` and reads a shared database's newest head, then returns `behind`. Never rejects. */
   checkBehind(): Promise<string | undefined>;
+  /** Decides whether this copy may run a background task. */
+  readonly gate: TaskGate;
   /** Whether this copy may lack withdrawals, and so serves only proofs and verdicts. */
   readonly restrictedMode: RestrictedModeWatch;
   /** Whether the log takes no entry, since its next index may have been given out before a restore. */
