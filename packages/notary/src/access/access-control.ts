@@ -92,8 +92,6 @@ export interface AccessControlDeps extends PublicAddress {
   readonly collections: readonly Collection<object, AccessSources>[];
   readonly adminToken: string;
   readonly readLegacyMarker?: LegacyMarkerReader;
-  /** Whether the notary was started with `--serve-only`, because its data may be an older copy. */
-  readonly serveOnly?: boolean | undefined;
   readonly passphrase?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -106,8 +104,8 @@ export interface AccessControlDeps extends PublicAddress {
  *   FATAL_VERSION, UNAVAILABLE_STORAGE
  */
 export async function loadAccessControl(deps: AccessControlDeps): Promise<AccessControl> {
-  const { folder, notary, adminToken, passphrase, serveOnly = false, now, publicUrl, logger } = deps;
-  const { storage, peers } = notary;
+  const { folder, notary, adminToken, passphrase, now, publicUrl, logger } = deps;
+  const { storage, peers, gate } = notary;
   const { isShared } = storage;
   const config = await readSignInConfig(folder.portal);
   const providers = await Promise.all(
@@ -115,7 +113,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
   );
   const notaryIssuer = await loadNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
   const keys = await readNotaryKeys(folder);
-  if (peers !== undefined && !serveOnly) await checkNotaryKeyCurrent(peers.notes, notaryIssuer, keys);
+  if (peers && gate.mayRun({ activeCopy: true })) await checkNotaryKeyCurrent(peers.notes, notaryIssuer, keys);
   await using cleanup = new AsyncDisposableStack();
   const tablesOf = createTablesOpener(cleanup.use(new AsyncDisposableStack()), () => storage, { readOnly: false });
   const store = createAccessStore((await tablesOf(accessSchema)) as Tables<AccessTables>);
@@ -203,7 +201,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
   // The leader completes the actions of a notary that has died, since that notary may never start again.
   peers?.onHeartbeat(async () => {
     await getHistory();
-    if (peers.hasDuty(leaderDuty)) await actions.recover(isAbandoned);
+    if (gate.mayRun({ duty: leaderDuty })) await actions.recover(isAbandoned);
   });
   const adminFile = { path: folder.adminToken, token: adminToken };
   const adminTokens = await loadAdminTokens({

@@ -149,6 +149,7 @@ async function assembleNotary(
     ...signingDeps,
     storage,
     peers,
+    gate,
     isolation,
     upgrade,
     origin: signer.origin,
@@ -161,12 +162,12 @@ async function assembleNotary(
     checkSeenHead: continuity.check,
     onLedgerAhead: ({ size }) => addLossMark(folder.folder, size, sequencer.head.time),
     onLedgerAnswer: (config, treeSize) => sizeByLedger.set(config, treeSize),
-    isBehind: () => !canRegister(),
   });
   resources.defer(() => anchoring.close());
   const witnesses = createCurrentWitnesses(options, {
     folder: folder.folder,
     peers,
+    gate,
     isolation,
     store,
     signer,
@@ -204,7 +205,6 @@ async function assembleNotary(
   const listPublicRegisters = (): Promise<readonly string[]> => listRegisters();
   let listIssuers: MapRootsOptions["listIssuers"] = async () => issuers.list();
   const listers = { listPublicRegisters, listIssuers: () => listIssuers() };
-  const isLeader = (): boolean => peers?.hasDuty(leaderDuty) ?? true;
   const roots = createMapRoots({
     signer,
     sequencer,
@@ -212,7 +212,7 @@ async function assembleNotary(
     freshness,
     ...listers,
     waitForCosignatures: awaitCosignedHead,
-    isLeader,
+    isLeader: () => gate.mayRun({ duty: leaderDuty }),
     now,
     logger,
   });

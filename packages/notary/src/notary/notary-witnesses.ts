@@ -12,6 +12,7 @@ import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import type { NotaryOptions, PartnerWitnesses, Sighting, WitnessOption } from "./notary.ts";
 import { leaderDuty, type Peers } from "./peers/peers.ts";
 import type { Isolation } from "./restricted-mode/isolation.ts";
+import type { TaskGate } from "./task-gate.ts";
 import { createWitnessComparer } from "./witness/compare-with-witnesses.ts";
 import { createCosignedWriter } from "./witness/merge-cosignatures.ts";
 import { createPaceStore } from "./witness/pace-store.ts";
@@ -24,6 +25,7 @@ interface WitnessDeps {
   readonly signer: HeadSigner;
   readonly store: LogStore;
   readonly peers: Peers | undefined;
+  readonly gate: TaskGate;
   readonly isolation: Isolation;
   readonly logger: Logger;
   readonly continuity: ContinuityCheck;
@@ -64,7 +66,7 @@ const startTimeoutMs = 2000;
 const partnerIntervalMs = 60_000;
 
 export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps): CurrentWitnesses {
-  const { folder, store, peers, isolation, logger, continuity, consistencyPath } = deps;
+  const { folder, store, peers, gate, isolation, logger, continuity, consistencyPath } = deps;
   const keyChanges = deps.signer.keyChanges.map(({ bytes }) => bytes);
   const paceStore = createPaceStore(folder, peers?.notes);
   const save = createCosignedWriter(store, () => current.trust.witnesses);
@@ -112,8 +114,7 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
             ...shared,
             targets: pacedTargets,
             paceStore,
-            isSender: () =>
-              !isolation.isIsolated() && continuity.refusal === undefined && (peers?.hasDuty(leaderDuty) ?? true),
+            isSender: () => gate.mayRun({ completeLog: true, outsideAccess: true, duty: leaderDuty }),
             // A proof uses the first stored checkpoint after its entry, so no checkpoint may be stored without the
             // quorum.
             getHead: () => (client === undefined ? getHead() : client.cosignedHead),

@@ -51,7 +51,7 @@ export async function startFeatures(
   startupProgress: Pick<StartupProgress, "reportProgress">,
 ): Promise<Features> {
   const { folder, agency, notary, notices, now, logger } = base;
-  const { host = "127.0.0.1", serveOnly, passphrase, publicUrl, clock, database } = options;
+  const { host = "127.0.0.1", passphrase, publicUrl, clock, database } = options;
   const adminToken = await loadOrCreateAdminToken(folder.adminToken);
   const movedCredentials = await copyAccess(
     notary.storage,
@@ -64,7 +64,6 @@ export async function startFeatures(
     adminToken,
     readLegacyMarker: readLegacyNotaryMarker,
     passphrase,
-    serveOnly,
     now,
     publicUrl,
     logger,
@@ -141,7 +140,7 @@ export async function startFeatures(
     chosenTemplates: options.registers,
     ledgerRegisters: options.ledgerRegisters,
     // A notary that only serves changes no rules, so it ends no pending application.
-    endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
+    endPendingApplications: options.endPendingApplications === true || !notary.gate.mayRun({ activeCopy: true }),
     alertNetworks: options.alertNetworks,
     createFeedFacts: (deriveSecret) =>
       extensions.find(({ createFeedFacts }) => createFeedFacts)?.createFeedFacts?.({ notary, access }, deriveSecret),
@@ -169,7 +168,7 @@ export async function startFeatures(
   });
   if (registers !== undefined) cleanup.defer(registers.close);
   if (registers?.papers !== undefined) vault.papers.setOwner(registers.papers);
-  const mayWrite = async (): Promise<boolean> => !serveOnly && (await notary.checkBehind()) === undefined;
+  const mayWrite = (): Promise<boolean> => notary.gate.confirmMayRun({ completeLog: true });
   const ownersUpgrade = await findOwnersUpgrade({
     vault: await vaultComponents.promise,
     registers: registers?.keeper.context,

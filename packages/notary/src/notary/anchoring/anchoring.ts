@@ -41,8 +41,6 @@ export interface AnchoringOptions
     Omit<LedgerWorkerOptions, "config" | "store" | "isOpen" | "signal"> {
   readonly ledgers: readonly LedgerConfig[];
   readonly upgrade: AnchorUpgrade | undefined;
-  /** Whether the log may be an older copy. */
-  isBehind(): boolean;
   /** Called for damaged anchors. */
   readonly mismatches?: MismatchTracker;
 }
@@ -196,7 +194,7 @@ function createAnchoringFromStore(
 
   /** The folder keeps its `anchors.db` until the ledgers' answers show that the database is not an older copy. */
   async function finishUpgrade(): Promise<void> {
-    if (signal.aborted || options.isBehind()) return;
+    if (signal.aborted || !options.gate.mayRun({ completeLog: true })) return;
     await options.upgrade
       ?.finish(options.storage, options.readHead().size)
       .catch((err: unknown) => logger.error({ err }, "anchors.db stays in the data folder until the next start"));

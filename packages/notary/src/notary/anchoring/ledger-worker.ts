@@ -22,6 +22,7 @@ import type { SeenHead } from "../../log/continuity.ts";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 import type { Peers } from "../peers/peers.ts";
 import type { Isolation } from "../restricted-mode/isolation.ts";
+import type { TaskGate } from "../task-gate.ts";
 import type { LedgerConfig, LedgerDetails, OpenLedger } from "./ledger-config.ts";
 import { type LedgerHealthWatch, watchHealth } from "./ledger-health.ts";
 import { watchOverdue } from "./watch-overdue.ts";
@@ -32,6 +33,7 @@ export interface LedgerWorkerOptions {
   readonly origin: string;
   /** The other notaries of a shared database. Only one at a time anchors on each ledger. */
   readonly peers?: Peers | undefined;
+  readonly gate: TaskGate;
   /** An isolated copy only reads a ledger that is outside its folder. */
   readonly isolation?: Isolation | undefined;
   /** The newest durable head. */
@@ -84,7 +86,7 @@ const maxFundedDays = 365;
 const monthMs = 30 * 86_400_000;
 
 export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
-  const { config, origin, signer, readHead, peers, signal, logger } = options;
+  const { config, origin, signer, readHead, peers, gate, signal, logger } = options;
   const isolation = config.isLocal !== true && options.isolation?.isIsolated() ? options.isolation : undefined;
   const firstQuery = Promise.withResolvers<void>();
   let openLedger: OpenLedger | undefined;
@@ -131,7 +133,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       const duty = dutyOf(ledger);
       anchorer = await createAnchorer({
         ledger: refuseAnchorsBefore(options.keyChanges.at(-1), ledger),
-        ...((peers ?? isolation) && { hasTurn: () => !isolation?.isIsolated() && (peers?.hasDuty(duty) ?? true) }),
+        ...((peers ?? isolation) && { hasTurn: () => gate.mayRun({ outsideAccess: !config.isLocal, duty }) }),
         kind: config.kind,
         store: options.store,
         origin,
@@ -149,7 +151,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       health = watchHealth(ledger, signal);
       openLedger = connection;
       peers?.offerDuty(duty);
-      peers?.publish(duty, () => (peers.hasDuty(duty) ? anchorer?.status().problem : undefined));
+      peers?.publish(duty, () => (gate.mayRun({ duty }) ? anchorer?.status().problem : undefined));
       void compareWithRetry(ledger);
     } catch (error) {
       await connection.close?.();

@@ -95,7 +95,7 @@ export async function findAccessUpgrade(deps: AccessUpgradeDeps): Promise<(() =>
   if (!hasUnshared && !hasUnhashedTokens && !hasAccessToMove(storage)) return undefined;
   return async () => {
     try {
-      if ((await notary.checkBehind()) !== undefined) return;
+      if (!(await notary.gate.confirmMayRun({ completeLog: true }))) return;
       await backfillTokenHashes(deps);
       if (storage.isShared) await logSharedActions(await readHistory(), sources.notaryState, actions, now());
       await removeMovedAccess(notary);
@@ -217,9 +217,9 @@ async function logSharedActions(
  * Removes the file, unless the database may be an older copy: the rows would be lost when the newest copy is restored.
  * @throws UNAVAILABLE_STORAGE
  */
-export async function removeMovedAccess(notary: Pick<Notary, "storage" | "status" | "checkBehind">): Promise<void> {
+export async function removeMovedAccess(notary: Pick<Notary, "storage" | "status" | "gate">): Promise<void> {
   const { storage } = notary;
-  if (!hasAccessToMove(storage) || (await notary.checkBehind()) !== undefined) return;
+  if (!hasAccessToMove(storage) || !(await notary.gate.confirmMayRun({ completeLog: true }))) return;
   await syncHighWaterMark(storage.folder.folder, notary.status.head.size);
   removeSchemaFile(storage, accessSchema);
 }
