@@ -9,7 +9,7 @@ import type { PublicMail } from "@attestry/notary/internal/notices";
 import { leaderDuty } from "@attestry/notary/internal/peers";
 import { openStorage } from "@attestry/platform/internal/db";
 import type { Logger } from "pino";
-import { createWebhookAlerts } from "./alerts/alert-webhooks.ts";
+import { alertNeeds, createWebhookAlerts } from "./alerts/alert-webhooks.ts";
 import { createEndedAlertsTask } from "./alerts/ended-alerts.ts";
 import { createFollowedNames } from "./alerts/followed-names.ts";
 import { createMailAlerts } from "./alerts/mail-alerts.ts";
@@ -125,6 +125,7 @@ export async function openRegisters({
   await using resources = new AsyncDisposableStack();
   const store = await openRegisterStore(storage).finally(() => storage.close());
   resources.defer(() => store.close());
+  const { peers, gate } = notary;
   const notaryParty = partyOf(issuer.publicKey);
   const secretsKey = createSecretsKey(location, store);
   const blindingPath = location.folder.registersBlinding;
@@ -230,8 +231,7 @@ export async function openRegisters({
     allowedNetworks: alertNetworks,
     baseUrl: () => baseUrl,
     mailAlerts,
-    restrictedMode: notary.restrictedMode,
-    isIsolated: notary.isolation.isIsolated,
+    gate,
     logger,
   });
   // Closed in reverse order: first the parts that start transactions, then the transactions, then the alerts that they
@@ -249,10 +249,8 @@ export async function openRegisters({
   if (!endPendingApplications)
     await checkSettings(context, { passkeyOrigin: passkeyOriginOf(publicUrl), ledgerRegisters });
   await reevaluateAll();
-  const { peers } = notary;
-  const isLeader = (): boolean => peers?.hasDuty(leaderDuty) !== false;
   const scheduleOnLeader = (name: string, intervalMs: number, task: () => unknown): void =>
-    resources.defer(runEvery(name, intervalMs, () => isLeader() && task(), { logger }).stop);
+    resources.defer(runEvery(name, intervalMs, () => gate.mayRun({ duty: leaderDuty }) && task(), { logger }).stop);
   scheduleOnLeader("processing applications", reevaluateIntervalMs, reevaluateAll);
   const revokeExpired = createExpiryTask(context, store);
   await revokeExpired().catch((error: unknown) => logger.error({ err: error }, "expired papers could not be revoked"));
@@ -261,7 +259,7 @@ export async function openRegisters({
   const deathMatcher = createDeathMatcher(context, store);
   scheduleOnLeader("matching deaths with births", deathsIntervalMs, () => deathMatcher.run(notary.status.head.size));
   resources.defer(deathMatcher.close);
-  const maySend = async (): Promise<boolean> => isLeader() && (await notary.restrictedMode.check()) === undefined;
+  const maySend = (): Promise<boolean> => gate.confirmMayRun({ ...alertNeeds, duty: leaderDuty });
   const tellSubscribers = createEndedAlertsTask({ context, store, mail, maySend, logger });
   resources.defer(
     runEvery("telling subscribers of ended alerts", endedAlertsIntervalMs, tellSubscribers, { logger }).stop,

@@ -5,6 +5,7 @@ import { waitFor } from "@attestry/core/internal/every";
 import { type Logger, pino } from "pino";
 import type { Notary } from "../../notary/src/notary/notary.ts";
 import type { Peers } from "../../notary/src/notary/peers/peers.ts";
+import { createTestGate } from "../../notary/test-kit/task-gate.ts";
 import type { ServerOptions } from "../src/app/server.ts";
 import { startBaseServices } from "../src/app/start-base-services.ts";
 import { type Features, startFeatures } from "../src/app/start-features.ts";
@@ -32,13 +33,12 @@ export function override<T extends object>(real: T, members: NoInfer<Partial<T>>
 
 /** The notary as one of several that share a database. */
 export function withPeers(notary: Notary, isLeader: () => boolean): Notary {
-  const peers: Pick<Peers, "hasDuty" | "publish" | "readPublished" | "sendHeartbeat"> = {
-    hasDuty: isLeader,
+  const peers: Pick<Peers, "publish" | "readPublished" | "sendHeartbeat"> = {
     publish() {},
     readPublished: () => [],
     async sendHeartbeat() {},
   };
-  return override(notary, { peers: peers as Peers });
+  return override(notary, { peers: peers as Peers, gate: createTestGate([], isLeader) });
 }
 
 export interface LogRecorder {

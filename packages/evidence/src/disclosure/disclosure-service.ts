@@ -62,7 +62,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
     hashSecret(JSON.stringify([ownerKeyOf(principal), request])).slice(0, 20);
   let isStarted = false;
   async function sweep(): Promise<void> {
-    if (!isStarted || notary.peers?.hasDuty(leaderDuty) === false) return;
+    if (!isStarted || !notary.gate.mayRun({ activeCopy: true, duty: leaderDuty })) return;
     await disclosures.sweep(jobs.has);
     await archiveStore.removeExpired();
   }

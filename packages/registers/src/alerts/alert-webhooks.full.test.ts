@@ -1,4 +1,5 @@
 // A title's followers learn of an application while it can still be stopped: through a feed, and through a webhook.
+
 import assert from "node:assert/strict";
 import { createHmac, randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -13,17 +14,21 @@ import type { Change } from "@attestry/core/register";
 import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
 import type { Mismatch } from "../../../notary/src/log/map/mismatches.ts";
 import { describeStoredItem } from "../../../notary/src/log/map/stored-item.ts";
+import type { CopyCondition } from "../../../notary/src/notary/task-gate.ts";
+import { createTestGate } from "../../../notary/test-kit/task-gate.ts";
 import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
 import { isPublicAddress } from "../../../platform/src/http/public-address.ts";
 import { auditData } from "../../../server/src/app/audit/audit-data.ts";
 import { repair } from "../../../server/src/app/repair/repair.ts";
 import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { eventually } from "../../../server/test-kit/bare-features.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { edit } from "../../../server/test-kit/tampering.ts";
 import { createPerson, startRegister } from "../../test-kit/register.ts";
 import { blindingSubject } from "../store/state/blinding.ts";
 import { stateContentType } from "../store/state/register-facts.ts";
 import { defaultStrangerLimits } from "../store/state/stranger-quota.ts";
+import { alertNeeds } from "./alert-webhooks.ts";
 
 interface Heard {
   readonly headers: IncomingHttpHeaders;
@@ -100,6 +105,29 @@ test("a follower is notified when an application is lodged and when it is signed
     body: JSON.stringify({ secret: "whsec_AAAA" }),
   });
   assert.equal(later.status, 404, "only who follows can end it");
+});
+
+test("an alert waits while the copy is isolated, or its registers are closed", async (t) => {
+  const { url, next, heard } = await listen(t, { status: 200 });
+  const { server, anybody, apply, ownTitle } = await startRegister(t, { alertNetworks: ["127.0.0.1"] });
+  const [owner, thief] = [createPerson(), createPerson()];
+  await ownTitle("1", owner);
+  await anybody.follow("land", url, "1");
+  const conditions: CopyCondition[] = ["isolated"];
+  const asked = t.mock.method(server.notary.gate, "confirmMayRun", createTestGate(conditions).confirmMayRun);
+  const countLooks = (): number => asked.mock.calls.filter(({ arguments: [needs] }) => needs === alertNeeds).length;
+
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: thief.party }, share: [1, 1] }];
+  await apply({ record: "1", name: "transfer", change }, thief);
+  for (const condition of ["isolated", "acts-to-repeat"] as const) {
+    conditions[0] = condition;
+    const enough = countLooks() + 2;
+    await eventually("the sender has looked twice", () => countLooks() >= enough || heard.length > 0);
+    assert.deepEqual(heard, [], condition);
+  }
+
+  conditions.pop();
+  assert.match((await next()).body, /"lodged"/);
 });
 
 test("a follower is notified even if an earlier follower unsubscribes at that moment", {

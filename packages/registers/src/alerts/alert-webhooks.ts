@@ -9,7 +9,7 @@ import { AttestryError, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import { startOutbox } from "@attestry/core/internal/outbox";
-import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
+import type { TaskGate, TaskNeeds } from "@attestry/notary/internal/notary";
 import {
   encodeWebhookSecret,
   maxRetryDelaySeconds,
@@ -72,11 +72,12 @@ export interface WebhookAlertsDeps {
   readonly baseUrl: () => string;
   /** Delivers the alerts of the same queue that go by mail. */
   readonly mailAlerts: Pick<MailAlerts, "deliver">;
-  /** Alerts wait while the copy is closed: their records may have been sealed since, or their subscriptions ended. */
-  readonly restrictedMode: Pick<RestrictedModeWatch, "check">;
-  isIsolated(): boolean;
+  readonly gate: TaskGate;
   readonly logger: Logger;
 }
+
+/** Alerts go to the public. A closed copy may not know that their records were sealed, or their subscriptions ended. */
+export const alertNeeds: TaskNeeds = { openOffice: true, outsideAccess: true };
 
 /** A subscription is ended once an alert has failed this many times and is `retryPeriodSeconds` old. */
 const minAttempts = 10;
@@ -95,8 +96,7 @@ export function createWebhookAlerts({
   allowedNetworks,
   baseUrl,
   mailAlerts,
-  restrictedMode,
-  isIsolated,
+  gate,
   logger,
 }: WebhookAlertsDeps): WebhookAlerts {
   const { reader, issuer, now } = context;
@@ -187,7 +187,7 @@ export function createWebhookAlerts({
 
   /** Reserves each due delivery, so that no other notary makes it. One that is due after the longest pause was edited. */
   async function* claimDueDeliveries(maxCount: number): AsyncGenerator<ReservedDelivery> {
-    if (isIsolated() || (await restrictedMode.check()) !== undefined) return;
+    if (!(await gate.confirmMayRun(alertNeeds))) return;
     void maintenanceTask.run();
     const deliveries = await listDueDeliveries(store, now(), maxCount, maxRetryDelaySeconds + reservationSeconds);
     const reservedUntil = now() + reservationSeconds;

@@ -18,7 +18,7 @@ export interface EndedAlertsDeps {
   readonly context: RegisterContext;
   readonly store: RegisterStore;
   readonly mail: PublicMail | undefined;
-  /** False while another notary has the duty, or this copy is closed. */
+  /** False while another notary has the duty, or this copy is closed or isolated. */
   readonly maySend: () => Promise<boolean>;
   readonly logger: Logger;
 }

@@ -1,10 +1,13 @@
 // A program's webhook: which events it gets, what counts as delivered, and when events wait.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { localPrincipal } from "../../../../notary/src/access/roles.ts";
 import { createSealedStore } from "../../../../notary/src/log/state/sealed-collection.ts";
+import { createTaskGate } from "../../../../notary/src/notary/task-gate.ts";
+import { createTestGate } from "../../../../notary/test-kit/task-gate.ts";
 import { serve } from "../../../../notary/test-kit/tsa.ts";
 import { toIsoTime } from "../../../../platform/src/system/iso-time.ts";
 import { eventually, openBareFeatures, override, recordLog, withPeers } from "../../../test-kit/bare-features.ts";
@@ -122,16 +125,15 @@ test("a webhook", async (t) => {
       assert.deepEqual(await program.received(1), entries);
     });
 
-  for (const reason of ["does not lead", "may be behind"])
-    await it(`gets nothing from a notary that ${reason}`, async (f) => {
+  for (const reason of ["no-duty", "serve-only", "behind", "restored", "isolated"] as const)
+    await it(`gets nothing while the gate refuses with ${reason}`, async (f) => {
       let [isFit, looks] = [false, 0];
-      const look = (): boolean => ++looks > 0 && isFit;
-      const { notary } = f.deps;
-      const behind = { reason: "behind", since: 0, error: new AttestryError("UNAVAILABLE_LOG") } as const;
-      const restrictedMode = { ...notary.restrictedMode, current: () => (look() ? undefined : behind) };
-      await f.restart({
-        notary: reason === "does not lead" ? withPeers(notary, look) : override(notary, { restrictedMode }),
+      const gate = createTaskGate({
+        listConditions: () => (isFit || reason === "no-duty" ? [] : [reason]),
+        hasDuty: () => isFit || reason !== "no-duty",
+        refresh: async () => ++looks,
       });
+      await f.restart({ notary: override(f.deps.notary, { gate }) });
       const program = await f.subscribe();
       const entries = await program.register();
       const enough = looks + 3;
@@ -144,6 +146,13 @@ test("a webhook", async (t) => {
       f.webhooks.wake();
       assert.deepEqual(await program.received(1), entries);
     });
+
+  await it("gets its events while only the registers are closed", async (f) => {
+    await f.restart({ notary: override(f.deps.notary, { gate: createTestGate(["acts-to-repeat"]) }) });
+    const program = await f.subscribe();
+    const entries = await program.register();
+    assert.deepEqual(await program.received(1), entries);
+  });
 
   await it("sends no further event once its notary has lost the lead", async (f) => {
     let isLeader = true;

@@ -13,7 +13,7 @@ import {
 } from "@attestry/notary/internal/access";
 import type { AccessControl } from "@attestry/notary/internal/access-store";
 import { createDerivedStore, createSealedStore } from "@attestry/notary/internal/collections";
-import { isClosedToGrants, type Notary } from "@attestry/notary/internal/notary";
+import type { Notary, TaskNeeds } from "@attestry/notary/internal/notary";
 import { leaderDuty } from "@attestry/notary/internal/peers";
 import {
   encodeWebhookSecret,
@@ -62,6 +62,8 @@ export interface WebhooksDeps {
 type WebhookRow = AccessRow<"webhooks">;
 type WebhookProgress = Omit<AccessRow<"webhook_progress">, "seal">;
 
+/** Events show nothing of a register, so they need not wait for an open office. A token may have been revoked, though. */
+const deliveryNeeds: TaskNeeds = { confirmedAccess: true, outsideAccess: true, duty: leaderDuty };
 /** The time between polls for anchors, and for what other notaries have registered. */
 const pollIntervalMs = 5000;
 /** The progress is saved at least after this many events, which is the most that a crash makes come again. */
@@ -117,8 +119,6 @@ export function createApiClientWebhooks({
     await progressStore.remove({ id });
   }
 
-  const isLeader = (): boolean => notary.peers?.hasDuty(leaderDuty) ?? true;
-
   /** Sends a feed's next events. Returns the new position, and the status of the attempt that failed. */
   async function sendFeedEvents(
     hook: WebhookRow,
@@ -134,7 +134,7 @@ export function createApiClientWebhooks({
       const entry = await notary.entry(index);
       const event = await feed.eventOf(entry);
       if (event === undefined || !subscribedTypes.includes(event.type)) continue;
-      if (!isLeader()) return { nextIndex: index };
+      if (!notary.gate.mayRun(deliveryNeeds)) return { nextIndex: index };
       // The index alone would not do: after a restore, other entries take the places of the lost ones.
       const delivery = postEvent(hook, `${feed.name}_${index}_${encodeHex(entry.leafHash.subarray(0, 8))}`, event);
       const status = await delivery.catch(fallbackIf(hasCode("POLICY_FORBIDDEN"), 0));
@@ -160,7 +160,8 @@ export function createApiClientWebhooks({
         break;
       }
       // A notary that was frozen must not put its old progress over that of the new leader.
-      const isCurrent = (await webhookStore.read({ program: hook.program }))?.url === hook.url && isLeader();
+      const storedHook = await webhookStore.read({ program: hook.program });
+      const isCurrent = storedHook?.url === hook.url && notary.gate.mayRun({ duty: leaderDuty });
       if (isCurrent && progress.failed_with === 410) await unsubscribe(createAbsentPrincipal(hook.program, "token"));
       else if (isCurrent) await saveProgress(progress);
       isFailed = isCurrent && progress.failed_at !== null;
@@ -171,7 +172,7 @@ export function createApiClientWebhooks({
   }
 
   async function* takeDueHooks(maxCount: number): AsyncGenerator<WebhookRow> {
-    if (!isLeader() || notary.isolation.isIsolated() || isClosedToGrants(notary.restrictedMode.current())) return;
+    if (!(await notary.gate.confirmMayRun(deliveryNeeds))) return;
     let remaining = maxCount;
     for (const hook of await webhookStore.list()) {
       if (remaining === 0 || (retries.get(hook.id)?.dueAt ?? 0) > now()) continue;

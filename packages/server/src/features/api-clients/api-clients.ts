@@ -13,7 +13,7 @@ export interface ApiClients {
   readonly signing: ApiClientSigning;
   readonly guardRequestKey: RequestKeyGuard;
   readonly webhooks: ApiClientWebhooks;
-  /** Call it once the notary may register. Never rejects; a failure is logged. */
+  /** Call it once no restore awaits its decision. Never rejects; a failure is logged. */
   start(): Promise<void>;
   close(): Promise<void>;
 }
@@ -39,7 +39,8 @@ export function createApiClients(deps: ApiClientsDeps): ApiClients {
     signing: createApiClientSigning(notary, now),
     guardRequestKey: createRequestKeyGuard(access, now),
     webhooks,
-    start() {
+    async start() {
+      if (!notary.gate.mayRun({ activeCopy: true })) return;
       webhooks.wake();
       starting = keys
         .rotateStaleKeys()
