@@ -23,7 +23,7 @@ export interface ServerExtension<Code extends string = string> extends Pick<Feat
 }
 
 export interface ExtensionDeps {
-  readonly options: { readonly serveOnly?: boolean | undefined; readonly feedsFolder?: string | undefined };
+  readonly options: { readonly feedsFolder?: string | undefined };
   readonly folder: DataFolder;
   readonly notary: Notary;
   readonly access: AccessControl;
@@ -46,7 +46,7 @@ export interface OpenExtension<Code extends string = string> {
   readonly checks: Readonly<Record<string, () => Promise<Finding<Code>[]>>>;
   /** The status shows it as `guardAlarm`. */
   hasPendingAlarm?(): boolean;
-  /** Begins its own work, once the notary may write. */
+  /** Begins its own work, once no restore awaits its decision. Each task then asks `notary.gate`. */
   start?(): void;
   /** Runs before a restore is confirmed. Must be safe to repeat. */
   noteRestore?(): Promise<void>;

@@ -1,8 +1,8 @@
 /** Opens a notary's vault over its data folder or its database. */
 
-import { runEvery } from "@attestry/core/internal/every";
+import { runEvery, type Schedule } from "@attestry/core/internal/every";
 import { type NotaryIssuer, registerKeyReplacements } from "@attestry/notary/internal/access";
-import type { Notary } from "@attestry/notary/internal/notary";
+import type { Notary, TaskNeeds } from "@attestry/notary/internal/notary";
 import { leaderDuty } from "@attestry/notary/internal/peers";
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import { openStorage, type Storage } from "@attestry/platform/internal/db";
@@ -27,8 +27,8 @@ export type VaultLocation = KeysLocation;
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
-  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin"> &
-    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds" | "addReadinessCheck" | "behind" | "isolation">>;
+  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin" | "gate"> &
+    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds" | "addReadinessCheck">>;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set so far. */
   readonly loggedClasses?: () => RecordClasses;
@@ -52,7 +52,7 @@ export async function openVault({
   upgrade,
   ...location
 }: OpenVaultOptions): Promise<Vault> {
-  const { peers } = notary;
+  const { peers, gate } = notary;
   const { vaultConfig } = location.folder;
   const configuredClasses = readVaultConfig(vaultConfig).recordClasses;
   const recordClasses =
@@ -114,18 +114,17 @@ export async function openVault({
   const earlierIssuers = await registerKeyReplacements({ folder: location.folder, notary, issuer, logger });
   cleanup.move(); // from here on, the vault is responsible for closing the parts
   if (sharedKeys !== undefined) notary.addReadinessCheck?.(sharedKeys.checkReady);
-  const sweep = async (): Promise<void> => {
-    // What this copy's catalog lacks may be the newest files of another copy that uses the same store.
-    if (storeConfig !== undefined && (notary.behind !== undefined || notary.isolation?.getCode() === "replaced"))
-      return;
-    if (peers?.hasDuty(leaderDuty) !== false) logger.debug(await vault.sweep(), "vault swept");
-  };
-  const sweepJob = runEvery("cleaning up the vault", 24 * 3_600_000, sweep, { logger });
+
+  const scheduleOnLeader = (name: string, intervalMs: number, task: () => unknown, needs?: TaskNeeds): Schedule =>
+    runEvery(name, intervalMs, () => gate.mayRun({ ...needs, duty: leaderDuty }) && task(), { logger });
+  // What this copy's catalog lacks may be the newest files of another copy that uses the same store.
+  const sweepNeeds = storeConfig && { completeLog: true, notReplaced: true };
+  const sweep = async (): Promise<void> => logger.debug(await vault.sweep(), "vault swept");
+  const sweepJob = scheduleOnLeader("cleaning up the vault", 24 * 3_600_000, sweep, sweepNeeds);
   sweepJob.wake(60_000);
-  const dispose = () => peers?.hasDuty(leaderDuty) !== false && vault.disposeApproved();
-  const disposalJob = runEvery("erasing what was approved for disposal", 3_600_000, dispose, { logger });
-  const finish = () => peers?.hasDuty(leaderDuty) !== false && vault.finishLoggedEvents();
-  const finishJob = runEvery("completing interrupted custody events", 2000, finish, { logger });
+  const disposalJob = scheduleOnLeader("erasing what was approved for disposal", 3_600_000, vault.disposeApproved);
+  const finishJob = scheduleOnLeader("completing interrupted custody events", 2000, vault.finishLoggedEvents);
+
   return {
     ...vault,
     earlierIssuers,

@@ -16,7 +16,7 @@ import { createKeyedLock } from "@attestry/core/lock";
 import { retry } from "@attestry/core/retry";
 import type { Principal } from "@attestry/notary/internal/access";
 import { type AccessControl, createSharedValues } from "@attestry/notary/internal/access-store";
-import { isClosedToGrants, type Notary } from "@attestry/notary/internal/notary";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { Notices } from "@attestry/notary/internal/notices";
 import type { Lease } from "@attestry/notary/internal/peers";
 import { definePageSize, toIsoTime, withTimeout } from "@attestry/platform/internal/system";
@@ -89,7 +89,7 @@ export interface FeedsDeps {
   /** The folder that holds the feeds' folders. Only the operator chooses it. */
   readonly folder: string | undefined;
   readonly cacheFolder: string;
-  readonly notary: Pick<Notary, "peers" | "status" | "restrictedMode" | "timeZone">;
+  readonly notary: Pick<Notary, "gate" | "peers" | "status" | "restrictedMode" | "timeZone">;
   readonly access: Pick<AccessControl, "actions" | "sources" | "notaryIssuer">;
   readonly notices: Pick<Notices, "send" | "formatTime">;
   readonly registers: Registers;
@@ -261,9 +261,9 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   }
 
   async function runDue(): Promise<void> {
-    if (deps.folder === undefined || notary.peers?.hasDuty(feedDuty) === false) return;
+    if (deps.folder === undefined) return;
     // Lost nights must be back before the registers open: they withhold records, and clerks must shield theirs again.
-    if (isClosedToGrants(await notary.restrictedMode.check())) return;
+    if (!(await notary.gate.confirmMayRun({ confirmedAccess: true, duty: feedDuty }))) return;
     for (const feed of await store.listFeeds())
       if ((await findApproved(feed, targetOf(feed))) !== undefined)
         await look(feed.name, false).catch((error: unknown) => warn(feed.name, error));
@@ -373,7 +373,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
       for (const feed of feeds ?? []) await noteRestoreOf(feed, ids);
     },
     start() {
-      if (stopping.signal.aborted) return;
+      if (stopping.signal.aborted || !notary.gate.mayRun({ activeCopy: true })) return;
       if (deps.folder !== undefined) notary.peers?.offerDuty(feedDuty);
       const looks = runEvery("looking for exports", lookIntervalMs, runDue, { logger });
       const reviews = runEvery("reviewing feeds' alarms", reviewIntervalMs, reviewAll, { logger });

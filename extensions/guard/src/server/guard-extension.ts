@@ -9,8 +9,8 @@ export const guardExtension: ServerExtension<GuardCode> = {
   collections: [],
   codes: guardCodes,
 
-  async open({ options, folder, ...deps }) {
-    const guards = await loadGuards({ ...deps, summariesPath: folder.guardReports, serveOnly: options.serveOnly });
+  async open({ folder, ...deps }) {
+    const guards = await loadGuards({ ...deps, summariesPath: folder.guardReports });
 
     return {
       routes: { guards: [(scope) => guardRoutes(scope, guards)] },

@@ -71,8 +71,6 @@ export interface GuardsDeps {
   readonly notary: Notary;
   readonly access: Pick<AccessControl, "actions" | "notaryIssuer">;
   readonly notices: Pick<Notices, "send" | "formatTime">;
-  /** Whether the notary only serves reads. It then registers nothing, so guards that fall silent raise no alarm. */
-  readonly serveOnly?: boolean | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Pick<Logger, "error">;
@@ -187,7 +185,7 @@ export async function loadGuards(deps: GuardsDeps): Promise<Guards> {
 
   async function checkForSilence(): Promise<void> {
     await summaries.refresh();
-    if (deps.serveOnly === true || peers?.hasDuty(leaderDuty) === false || now() < startedAt + graceSeconds) return;
+    if (!notary.gate.mayRun({ activeCopy: true, duty: leaderDuty }) || now() < startedAt + graceSeconds) return;
     for (const [id, guard] of await readGuards()) {
       const summary = summaries.byGuardId.get(id);
       const [firstUnreported] = await listScanIndexesAfter(notary, guard, summary?.entry);

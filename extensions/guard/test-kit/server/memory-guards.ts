@@ -1,4 +1,5 @@
 /** The notary's side of guards over a log, actions and a clock in memory. */
+
 import { hash } from "node:crypto";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
@@ -15,6 +16,7 @@ import type { FoundEntry } from "../../../../packages/notary/src/log/find-entrie
 import type { Notary } from "../../../../packages/notary/src/notary/notary.ts";
 import type { Peers } from "../../../../packages/notary/src/notary/peers/peers.ts";
 import type { SealedNotes } from "../../../../packages/notary/src/notary/peers/sealed-notes.ts";
+import { createTestGate } from "../../../../packages/notary/test-kit/task-gate.ts";
 import { createIssuer, type Issuer, temporaryFolder } from "../../../../packages/server/test-kit/notary.ts";
 import { type Guards, type GuardsDeps, loadGuards } from "../../src/server/guards.ts";
 import { type InventedScan, inventGuard } from "./guard.ts";
@@ -102,12 +104,12 @@ export function createGuardWorld(t: TestContext): GuardWorld {
     const tasks: (() => Promise<unknown>)[] = [];
     const peers: Partial<Peers> = {
       notes,
-      hasDuty: () => isLeading === true,
       onHeartbeat: (task) => void tasks.push(task),
     };
+    const gate = createTestGate(serveOnly ? ["serve-only"] : [], () => isLeading !== false);
     const guards = await loadGuards({
       summariesPath: isLeading === undefined ? world.path : join(folder, `${started++}.json`),
-      notary: { ...notary, metrics: { registry }, peers: isLeading === undefined ? undefined : peers } as Notary,
+      notary: { ...notary, gate, metrics: { registry }, peers: isLeading === undefined ? undefined : peers } as Notary,
       access: { actions: actions as ActionLog, notaryIssuer },
       notices: {
         async send(notice) {
@@ -116,7 +118,6 @@ export function createGuardWorld(t: TestContext): GuardWorld {
         },
         formatTime: String,
       },
-      serveOnly,
       now: () => world.now,
       logger: { error: (error: unknown) => void world.errors.push(error) } as GuardsDeps["logger"],
     });

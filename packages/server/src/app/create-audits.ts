@@ -29,6 +29,7 @@ export function createScheduledAudits(
     logger,
     intervalSeconds: options.auditEvery,
     peers: notary.peers,
+    gate: notary.gate,
     onEnded: alarms.onAuditEnded,
   });
   addAuditMetrics(notary.metrics.registry, () => auditing.state().last);

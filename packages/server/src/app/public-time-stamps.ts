@@ -15,7 +15,6 @@ export interface PublicTimeStampOptions {
   readonly publicAuthorities?: readonly PublicAuthority[] | undefined;
   /** Whether they are asked, until an administrator chooses otherwise. */
   readonly publicTimeStamps?: boolean | undefined;
-  readonly serveOnly?: boolean | undefined;
 }
 
 export interface PublicTimeStamps {
@@ -30,7 +29,7 @@ export interface PublicTimeStamps {
 }
 
 export async function loadPublicTimeStamps(
-  { publicAuthorities = [], publicTimeStamps = false, serveOnly = false }: PublicTimeStampOptions,
+  { publicAuthorities = [], publicTimeStamps = false }: PublicTimeStampOptions,
   { notary, actions, logger }: { readonly notary: Notary; readonly actions: ActionLog; readonly logger: Logger },
 ): Promise<PublicTimeStamps> {
   const configs = publicAuthorities.map(configurePublicAuthority);
@@ -45,7 +44,7 @@ export async function loadPublicTimeStamps(
       const isOn = choice === undefined ? publicTimeStamps : choice.facts["on"] === true;
       // Only a change is logged, so any logged choice shows that the authorities were turned on at some time.
       const trusted = isOn || choice !== undefined ? configs : [];
-      notary.chooseAuthorities({ trusted, areAsked: isOn && isStarted && !serveOnly });
+      notary.chooseAuthorities({ trusted, areAsked: isOn && isStarted && notary.gate.mayRun({ activeCopy: true }) });
       return isOn;
     });
 

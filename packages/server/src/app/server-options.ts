@@ -14,10 +14,7 @@ import type { MissingFile } from "./checks/process-checks.ts";
 import type { CheckTimes, CheckWatch } from "./checks/watch-checks.ts";
 import type { PublicTimeStampOptions } from "./public-time-stamps.ts";
 
-export interface ServerOptions
-  extends Omit<NotaryOptions, "agency" | "signPdf">,
-    AppSettings,
-    Omit<PublicTimeStampOptions, "serveOnly"> {
+export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">, AppSettings, PublicTimeStampOptions {
   /** The address to listen on. Default 127.0.0.1. */
   readonly host?: string;
   /** Default 8080; 0 picks a free port. */

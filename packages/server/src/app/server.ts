@@ -55,7 +55,7 @@ export function startServer(options: ServerOptions): Promise<RunningServer> {
 }
 
 async function startOnce(options: ServerOptions, succession: Succession): Promise<ServerRun> {
-  const { host = "127.0.0.1", port = 8080, serveOnly, publicUrl, stopTimeout = 10_000 } = options;
+  const { host = "127.0.0.1", port = 8080, publicUrl, stopTimeout = 10_000 } = options;
   const isLoopbackHost = isLoopback(host);
   checkPassphrase(options, host);
   checkFipsProvider();
@@ -64,7 +64,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   let registers: Registers | undefined;
   const baseServices = await startBaseServices(options, cleanup, (name) => registers?.isPublic(name) === true);
   const { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, logger } = baseServices;
-  const { peers, isolation } = notary;
+  const { peers, gate, isolation } = notary;
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (isLoopbackHost && !isProxied ? undefined : defaultRateLimits);
   const { securityLog: _log, backups: _plan, registers: _chosen, ...appSettings } = options; // the app takes them opened
@@ -135,15 +135,14 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     .then(notary.readGaps)
     .catch((err: unknown) => logger.error({ err }, "the state of restores cannot be read"));
   // A notary that awaits the decision on its restore registers nothing. So its own work waits too.
-  const isWaiting = notary.pause.isUndecided();
-  const setAddress = async (): Promise<readonly string[]> =>
-    serveOnly ? [] : ((await registers?.setListenUrl(url)) ?? []);
+  const isWaiting = !gate.mayRun({ decidedRestore: true });
+  const activeRegisters = gate.mayRun({ activeCopy: true }) ? registers : undefined;
+  const setAddress = async (): Promise<readonly string[]> => (await activeRegisters?.setListenUrl(url)) ?? [];
   const addressWarnings = isWaiting ? [] : await setAddress();
-  const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
   const warnings = [
     ...noteWarnings,
     ...addressWarnings,
-    ...ledgerWarnings,
+    ...findLedgerWarnings(activeRegisters, options.ledgerRegisters),
     ...access.warnings,
     ...(await findWarnings(baseServices, options)),
   ];
@@ -154,15 +153,11 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const ledger = hostingLedger?.isLocal
     ? registerHost
     : registerHost?.then((opened) => isolation.ended.then(() => opened));
-  const connectLedger = (): unknown => serveOnly || registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
+  const connectLedger = (): unknown => activeRegisters?.connectLedger(options.ledgerRegisters ?? [], ledger);
   const startWriting = async (): Promise<void> => {
     await upgrade?.();
-    await Promise.all([
-      access.start(),
-      serveOnly || apiClients.start(),
-      serveOnly || features.disclosureService.start(),
-    ]);
-    if (!serveOnly) for (const extension of features.extensions) extension.start?.();
+    await Promise.all([access.start(), apiClients.start(), features.disclosureService.start()]);
+    for (const extension of features.extensions) extension.start?.();
   };
   if (isWaiting)
     notary.pause.onDecided(async () => {

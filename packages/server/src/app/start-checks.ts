@@ -77,9 +77,8 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     const guardAlarm = extensions.some((extension) => extension.hasPendingAlarm?.());
     const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm };
     const processItems = await run(processChecks, describeProcess(options, deps, now));
-    // A copy that only serves, or awaits the decision on its restore, connects to no ledger.
-    const registerLedgerItems =
-      options.serveOnly || notary.pause.isUndecided() ? [] : await run(registerLedgerChecks, deps.registers);
+    const connectsToLedger = notary.gate.mayRun({ activeCopy: true, decidedRestore: true });
+    const registerLedgerItems = connectsToLedger ? await run(registerLedgerChecks, deps.registers) : [];
     const hasNamedNodes = registerLedgerItems.some(({ code }) => code === "register-ledger-degraded");
     return [
       ...costly.items,
@@ -106,9 +105,8 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     notices,
     path: folder.toldFindings,
     peers: notary.peers,
-    // A copy that only serves, or is isolated, must not hide the silence of the notary that it was copied from.
-    pingUrl: options.serveOnly ? undefined : options.pingUrl,
-    mayPing: () => !notary.isolation.isIsolated(),
+    gate: notary.gate,
+    pingUrl: options.pingUrl,
     times: options.checkTimes,
     registry: notary.metrics.registry,
     now: deps.now,

@@ -1,4 +1,5 @@
 // Scheduled audits, on a real data folder and in a real process. The test controls the clock and the timers.
+
 import assert from "node:assert/strict";
 import type { ChildProcess } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
@@ -9,6 +10,7 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { type Logger, pino } from "pino";
 import { Registry } from "prom-client";
+import { createTestGate } from "../../../../notary/test-kit/task-gate.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import { addAuditMetrics } from "./audit-metrics.ts";
 import { type Auditing, createAuditing } from "./auditing.ts";
@@ -59,6 +61,7 @@ async function prepare(t: TestContext): Promise<Scene> {
         task,
         reportPath,
         actions,
+        gate: createTestGate(),
         unfinishedAudits,
         now: () => now,
         logger,

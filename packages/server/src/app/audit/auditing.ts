@@ -15,6 +15,7 @@ import {
   type Principal,
   type RecordedAction,
 } from "@attestry/notary/internal/access";
+import type { TaskGate } from "@attestry/notary/internal/notary";
 import { leaderDuty, openNote, type Peers } from "@attestry/notary/internal/peers";
 import { lowerPriority, replacePrivateFile } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
@@ -48,6 +49,7 @@ export interface AuditingDeps {
   /** File of the last report. */
   readonly reportPath: string;
   readonly actions: Pick<ActionLog, "record">;
+  readonly gate: TaskGate;
   readonly unfinishedAudits: UnfinishedAudits;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -267,7 +269,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
   peers?.publish("audit", () => running);
   peers?.onHeartbeat(async () => {
     await syncLastReport(peers).finally(
-      () => peers.hasDuty(leaderDuty) && findRunningAudit() === undefined && startIfDue(0),
+      () => deps.gate.mayRun({ duty: leaderDuty }) && findRunningAudit() === undefined && startIfDue(0),
     );
   });
   // An audit whose notary stopped is started again, unless that audit or a later one has finished.

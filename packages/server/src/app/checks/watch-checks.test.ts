@@ -5,6 +5,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { Registry } from "prom-client";
+import { createTestGate } from "../../../../notary/test-kit/task-gate.ts";
 import { toIsoTime } from "../../../../platform/src/system/iso-time.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { checkExpiry, daySeconds } from "./expiry.ts";
@@ -24,6 +25,7 @@ function createOffice(t: TestContext) {
         send: async ({ line }) => void lines.push(line.trim()),
       },
       path: join(temporaryFolder(t), "told.json"),
+      gate: createTestGate(),
       registry: new Registry(),
       now: () => clock.now,
       logger: { warn() {}, error() {} },
@@ -108,6 +110,7 @@ test("the notaries of a database tell each thing once, whoever leads", async (t)
   const depsOf = (host: string) =>
     ({
       host,
+      gate: createTestGate([], () => leader === host),
       peers: {
         notes: {
           read: async (name: string) => stored.get(name),
@@ -115,7 +118,6 @@ test("the notaries of a database tell each thing once, whoever leads", async (t)
         },
         publish: (_topic: string, read: () => unknown) => published.set(host, read),
         readPublished: () => [...published].filter(([name]) => name !== host).map(([, read]) => read()),
-        hasDuty: () => leader === host,
         status: () => ({ leader: { name: leader } }),
       },
     }) as unknown as Partial<CheckWatchDeps>;
@@ -160,6 +162,12 @@ test("the outside service is pinged, unless a failure cannot be told; its secret
     [3, "notices"],
     "a ping that is held back is not green",
   );
+
+  for (const condition of ["serve-only", "retired", "isolated"] as const) {
+    const pingUrl = `http://127.0.0.1:${(service.address() as AddressInfo).port}/s3cret`;
+    await start({}, { pingUrl, gate: createTestGate([condition]) }).run();
+    assert.equal(pings, 3, `a copy that is ${condition} must not hide the silence of the office's notary`);
+  }
 
   const overTls = start({}, { pingUrl: `https://127.0.0.1:${(service.address() as AddressInfo).port}/s3cret` });
   await overTls.run();

@@ -3,6 +3,7 @@ import { hostname } from "node:os";
 import { runEvery } from "@attestry/core/internal/every";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import { addLabeledGauge } from "@attestry/notary/internal/metrics";
+import type { TaskGate, TaskNeeds } from "@attestry/notary/internal/notary";
 import type { Notices } from "@attestry/notary/internal/notices";
 import { leaderDuty, type Peers } from "@attestry/notary/internal/peers";
 import { toIsoTime, withTimeout } from "@attestry/platform/internal/system";
@@ -38,12 +39,11 @@ export interface CheckWatchDeps {
   readonly notices: Pick<Notices, "send" | "formatTime" | "listChannels">;
   /** The file of what was told. */
   readonly path: string;
-  readonly peers?: Pick<Peers, "notes" | "publish" | "readPublished" | "hasDuty" | "status"> | undefined;
+  readonly peers?: Pick<Peers, "notes" | "publish" | "readPublished" | "status"> | undefined;
   /** This machine's name among the notaries of a database. */
   readonly host?: string;
   readonly pingUrl?: string | undefined;
-  /** Default: always. */
-  readonly mayPing?: () => boolean;
+  readonly gate: TaskGate;
   readonly times?: CheckTimes | undefined;
   readonly registry: Registry;
   /** Seconds of Unix time. */
@@ -59,6 +59,8 @@ interface PublishedItems {
 }
 
 const defaultTimes: CheckTimes = { firstDelayMs: 60_000, intervalMs: 300_000 };
+/** A copy that only serves, or is isolated, must not hide the silence of the notary that it was copied from. */
+const pingNeeds: TaskNeeds = { activeCopy: true, outsideAccess: true };
 const pingTimeoutMs = 10_000;
 const maxStartDelayMs = 5000;
 /** Checks of one machine. What the others find is the same for all notaries of a database, and is told once. */
@@ -80,7 +82,7 @@ const unpublishedChecks = new Set(["devices"]);
 const levelByResult = { pass: 0, unknown: 1, warn: 2, fail: 3 } as const;
 
 export function watchChecks(deps: CheckWatchDeps): CheckWatch {
-  const { notices, peers, host = hostname(), pingUrl, times = defaultTimes, now, logger } = deps;
+  const { notices, peers, gate, host = hostname(), pingUrl, times = defaultTimes, now, logger } = deps;
   const toldFindings = loadToldFindings(deps.path, peers?.notes, logger);
   let latest: CheckItem[] | undefined;
   let quickItems: CheckItem[] = [];
@@ -89,7 +91,7 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
   let hasRun = false;
 
   // Without a known leader each notary speaks for itself, so that no edit of the database can silence them all.
-  const isLeader = (): boolean => peers === undefined || peers.hasDuty(leaderDuty) || !peers.status().leader;
+  const isLeader = (): boolean => gate.mayRun({ duty: leaderDuty }) || !peers?.status().leader;
   // Another version may know other codes.
   const readPeers = (): PublishedItems[] =>
     (peers?.readPublished<PublishedItems | null>("checks") ?? []).flatMap((peer) =>
@@ -149,8 +151,7 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
     const failures = items.filter(({ result }) => result === "fail");
     const isUntold = hasChannel ? failures.some(({ check }) => check === "notices") : failures.length > 0;
     if (isUntold) pingItems = pingItems.filter(({ result }) => result !== "pass");
-    else if (pingUrl !== undefined && deps.mayPing?.() !== false)
-      pingItems = [toCheckItem("ping", await ping(pingUrl))];
+    else if (pingUrl !== undefined && gate.mayRun(pingNeeds)) pingItems = [toCheckItem("ping", await ping(pingUrl))];
   }
 
   const help = "The worst result of each check: 0 passes, 1 is not known, 2 warns, 3 fails.";

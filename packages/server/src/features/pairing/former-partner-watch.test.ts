@@ -1,5 +1,6 @@
 import type { RecordedAction } from "../../../../notary/src/access/action-event.ts";
 import type { Offer } from "../../../../notary/src/notary/witness/pairing/pairing-protocol.ts";
+import { createTestGate } from "../../../../notary/test-kit/task-gate.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import {
   active,
@@ -42,7 +43,7 @@ async function visit({ visits = [rewritten], earlier = [], later = [], ...given 
   const read = async () => stateOf([...earlier, pairing, ...later], { formerRecords: deriveFormerRecords(actions) });
   let log: ServedLog = {};
   const watch = createFormerPartnerWatch({
-    notary: stub({ restrictedMode: { current: () => (given.isClosed ? {} : undefined) } }),
+    notary: stub({ gate: createTestGate(given.isClosed ? ["acts-to-repeat"] : []) }),
     store: stub({ read, recordFormer: async (_actor, action, _pairing, details) => record(action, details) }),
     memory: given.memory ?? memory,
     fetch: (url, init) => serve(log)(url, init),

@@ -34,7 +34,7 @@ export interface FormerPartnerWatch {
 }
 
 export interface FormerPartnerWatchDeps {
-  readonly notary: Pick<Notary, "restrictedMode">;
+  readonly notary: Pick<Notary, "gate">;
   readonly store: PairingStore;
   readonly memory: WitnessMemory;
   readonly fetch: WitnessFetch;
@@ -58,7 +58,7 @@ export function createFormerPartnerWatch({ notary, store, memory, fetch }: Forme
       fallbackIf(isAttestryError, "unknown" as const),
     );
     if (typeof result === "string") return result === "noted" ? "differs" : result;
-    const isOpen = notary.restrictedMode.current() === undefined;
+    const isOpen = notary.gate.mayRun({ openOffice: true });
     if (isOpen && isNews(result, (await store.read()).formerRecords.get(pairing.id))) {
       const action = result.condition === "rewritten" ? "partner-log-rewritten" : "partner-log-differs";
       await store.recordFormer(pairingPrincipal, action, pairing, { ...result, cosigned });

@@ -6,7 +6,6 @@ import { createLock } from "@attestry/core/lock";
 import type { Principal } from "@attestry/notary/internal/access";
 import type { AccessControl } from "@attestry/notary/internal/access-store";
 import type { Notary } from "@attestry/notary/internal/notary";
-import { leaderDuty } from "@attestry/notary/internal/peers";
 import { type WitnessService, witnessNameOf, witnessPrefix } from "@attestry/notary/internal/witness";
 import type { PrivateNetworks } from "@attestry/platform/internal/http";
 import { toIsoTime } from "@attestry/platform/internal/system";
@@ -95,13 +94,7 @@ export async function loadPairings({
     appliedVersion = version;
   }
 
-  async function probe(stopSignal: AbortSignal): Promise<void> {
-    try {
-      if (notary.peers?.hasDuty(leaderDuty) ?? true) await watch.probeConfirmed(stopSignal);
-    } finally {
-      await syncLock.run(sync);
-    }
-  }
+  const probe = (signal: AbortSignal): Promise<void> => watch.probeConfirmed(signal).finally(() => syncLock.run(sync));
 
   const never = Number.POSITIVE_INFINITY;
   const probeJob = runEvery("waiting for a partner's first cosignature", never, probe, { logger });

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ErrorCode } from "@attestry/core";
 import { AttestryError } from "@attestry/core";
+import { createTestGate } from "../../../../notary/test-kit/task-gate.ts";
 import { stub, testCases } from "../../../test-kit/cases.ts";
 import {
   active,
@@ -34,7 +35,7 @@ function setUp(given: Case) {
   const writes: Pairing[] = [];
   const ask = async () => given.error && Promise.reject<void>(new AttestryError(given.error));
   const deps = stub<PartnerWatchDeps>({
-    notary: { probeWitness: ask, restrictedMode: { current: () => (given.isClosed ? {} : undefined) } },
+    notary: { probeWitness: ask, gate: createTestGate(given.isClosed ? ["acts-to-repeat"] : []) },
     store: { read: async () => state, put: async (_actor, _previous, next) => void writes.push(next) },
     messages: { sendEnd: ask },
     memory: given.memory ?? memory,

@@ -2,6 +2,7 @@
 import { emptyRoot, isAttestryError, parseVerifierKey } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Notary, WitnessOption } from "@attestry/notary/internal/notary";
+import { leaderDuty } from "@attestry/notary/internal/peers";
 import {
   resolveCurrentLogKeys,
   visitFormerPartner,
@@ -66,7 +67,7 @@ export interface PartnerWatch {
 }
 
 export interface PartnerWatchDeps {
-  readonly notary: Pick<Notary, "probeWitness" | "restrictedMode">;
+  readonly notary: Pick<Notary, "probeWitness" | "gate">;
   readonly store: PairingStore;
   readonly memory: WitnessMemory;
   readonly messages: PairingMessages;
@@ -91,7 +92,6 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
   const visitById = new Map<string, PartnerHealth>();
   const probeById = new Map<string, PartnerHealth>();
   const toldEndIds = new Set<string>();
-  const isOpen = (): boolean => notary.restrictedMode.current() === undefined;
 
   /** Returns the error's code and message if the other office fails. */
   async function tryRequest(request: Promise<void>): Promise<{ code: string; message: string } | undefined> {
@@ -140,8 +140,9 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
 
   return {
     async probeConfirmed(stopSignal) {
+      if (!notary.gate.mayRun({ openOffice: true, duty: leaderDuty })) return;
       const confirmed = (await store.read()).pairings.filter(isInForce).filter(({ state }) => state === "confirmed");
-      for (const pairing of isOpen() ? confirmed : []) {
+      for (const pairing of confirmed) {
         const signal = AbortSignal.any([stopSignal, AbortSignal.timeout(requestTimeoutMs)]);
         const error = await tryRequest(notary.probeWitness(toWitnessOption(pairing, fetch), signal));
         if (error === undefined)
@@ -164,7 +165,7 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
       // Both signed checkpoints go into this office's own log, so the alarm and its evidence outlast any later change.
       for (const [index, pairing] of visited.entries()) {
         const served = notes[index];
-        if (served === undefined || !isOpen()) continue;
+        if (served === undefined || !notary.gate.mayRun({ openOffice: true })) continue;
         const cosigned = (await findLastCosigned(pairing.partner.origin, state, memory))?.head?.note ?? null;
         await store.put(pairingPrincipal, pairing, { ...pairing, rewrittenAt: now() }, { served, cosigned });
       }
