@@ -1,7 +1,7 @@
 /**
  * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (import-cycles.ts),
  * on an import against the order of packages (package-order.ts), on an error that is dropped unseen
- * (swallowed-errors.ts), and on code that evades the compiler or the formatter (unchecked-forms.ts).
+ * (swallowed-errors.ts), and on code that evades the compiler, the formatter or the task gate (unchecked-forms.ts).
  */
 
 import { existsSync, globSync, readFileSync } from "node:fs";

@@ -15,6 +15,8 @@ const cases: [source: string, forms: string[]][] = [
   ["export const count: Counter = () => 1;", []],
   ["export const count = () => (): number => 1;", []],
   ["export const count = () => () => 1;", ["untyped-export"]],
+  ["notary.peers?.hasDuty(leaderDuty);", ["direct-duty-check"]],
+  ["notary.gate.mayRun({ duty: leaderDuty });", []],
   ["export const schema = Type.String();", []],
 ];
 

@@ -1,4 +1,4 @@
-/** Finds forms of code that evade the compiler or the formatter, and for which the linter has no rule. */
+/** Finds forms of code that evade the compiler, the formatter or the task gate, and for which the linter has no rule. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ESTree, parseSync, Visitor } from "rolldown/utils";
@@ -7,7 +7,11 @@ export const adviceByForm = {
   "literal-spread": "spreads an object literal; write its members out",
   "written-route-type": "gives a route a written type; let its schemas give the types",
   "untyped-export": "exports a function without a return type",
+  "direct-duty-check": "asks the peers for a duty; declare the task's needs, and ask notary.gate",
 } as const;
+
+/** The gate's wiring, the backups' own coordination, and tests. */
+const dutyCheckFilePattern = /(^|[\\/])(create-notary|share-backups|.*\.test)\.ts$/;
 
 export interface UncheckedForm {
   readonly file: string;
@@ -30,11 +34,10 @@ export function findUncheckedForms(file: string, text: string): UncheckedForm[] 
       if (spread.argument.type === "ObjectExpression") report(spread, "literal-spread");
     },
     CallExpression({ callee, typeArguments }) {
-      if (
-        typeArguments &&
-        /^(app|scope|pages)\.(get|head|post|put|patch|delete|route)$/.test(text.slice(callee.start, callee.end))
-      )
+      const name = text.slice(callee.start, callee.end);
+      if (typeArguments && /^(app|scope|pages)\.(get|head|post|put|patch|delete|route)$/.test(name))
         report(callee, "written-route-type");
+      if (/peers\??\.hasDuty$/.test(name) && !dutyCheckFilePattern.test(file)) report(callee, "direct-duty-check");
     },
     ExportNamedDeclaration({ declaration }) {
       if (declaration?.type === "FunctionDeclaration" && !declaration.returnType) report(declaration, "untyped-export");
