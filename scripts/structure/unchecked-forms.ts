@@ -10,8 +10,8 @@ export const adviceByForm = {
   "direct-duty-check": "asks the peers for a duty; declare the task's needs, and ask notary.gate",
 } as const;
 
-/** The gate's wiring, the backups' own coordination, and tests. */
-const dutyCheckFilePattern = /(^|[\\/])(create-notary|share-backups|.*\.test)\.ts$/;
+/** The gate's wiring, and tests. */
+const dutyCheckFilePattern = /(^|[\\/])(create-notary|.*\.test)\.ts$/;
 
 export interface UncheckedForm {
   readonly file: string;

@@ -2,6 +2,7 @@
 import { waitFor } from "../async/schedule.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
+import { isRehearsalOrigin } from "../log-keys/successor.ts";
 import type { LastNumber, LastNumberQuestion, RestoreReview, StatusAnswer } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, getList, postJson } from "./json-requests.ts";
@@ -22,7 +23,10 @@ export interface RestoreClient {
    * @throws UNAVAILABLE_LOG from a copy that is behind
    */
   confirm(scope: "access" | "all"): Promise<RestoreReview>;
-  /** Says that no other copy of the notary runs, so that this one may use the backup, partners, ledgers and mail. */
+  /**
+   * Says that no other copy of the notary runs, so that this one may use the backup, partners, ledgers and mail. A
+   * rehearsal also gets a new name. @throws as `decide`
+   */
   takeOver(): Promise<RestoreReview>;
   /** The registers whose last number can still be given. Without it, a register leaves a safe gap. */
   lastNumbers(): Promise<LastNumberQuestion[]>;
@@ -53,16 +57,24 @@ export function createRestoreClient(options: HttpOptions): RestoreClient {
     throw new AttestryError("UNAVAILABLE_LOG", `No successor log could be begun. ${problem}`);
   }
 
+  async function decide(): Promise<string> {
+    const { origin } = await postJson<{ readonly origin: string }>(send, "/v1/restore/decision", {});
+    if (!(await waitFor(() => runsAs(origin), switchTimeoutMs)))
+      throw new AttestryError("UNAVAILABLE_SERVER", "The server has not started again. Its own log says why.");
+    return origin;
+  }
+
+  async function takeOver(): Promise<RestoreReview> {
+    const answer = await postJson<RestoreReview>(send, "/v1/restore/takeover", {});
+    const { origin } = await getJson<StatusAnswer>(sendAnonymously, "/v1/status", []);
+    return isRehearsalOrigin(origin) ? decide().then(review) : answer;
+  }
+
   return {
     review,
-    async decide() {
-      const { origin } = await postJson<{ readonly origin: string }>(send, "/v1/restore/decision", {});
-      if (!(await waitFor(() => runsAs(origin), switchTimeoutMs)))
-        throw new AttestryError("UNAVAILABLE_SERVER", "The server has not started again. Its own log says why.");
-      return origin;
-    },
+    decide,
     confirm: (scope) => postJson(send, "/v1/restore/confirmation", { scope }),
-    takeOver: () => postJson(send, "/v1/restore/takeover", {}),
+    takeOver,
     lastNumbers: () => getList(send, "/v1/restore/numbers", "questions"),
     giveLastNumber: async (answer) => void (await postJson(send, "/v1/restore/numbers", answer)),
   };

@@ -1,3 +1,4 @@
 /** `@attestry/core/internal/log-keys`: the histories of logs' keys, for our own packages. It promises nothing. */
 export { generationsOf } from "./key-history.ts";
 export { derivePredecessorKeys } from "./predecessor-keys.ts";
+export { isRehearsalOrigin } from "./successor.ts";

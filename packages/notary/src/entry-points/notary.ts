@@ -15,9 +15,8 @@ export {
   openRestoreNotes,
   type PendingRestores,
 } from "../notary/restricted-mode/pending-restores.ts";
-export {
-  isClosedToGrants,
-  type RestrictedMode,
-  type RestrictedModeWatch,
+export type {
+  RestrictedMode,
+  RestrictedModeWatch,
 } from "../notary/restricted-mode/restricted-mode.ts";
 export type { TaskGate, TaskNeeds } from "../notary/task-gate.ts";

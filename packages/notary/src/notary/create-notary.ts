@@ -1,6 +1,7 @@
 /** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
 
 import { emptyTrust, type Trust, thumbprintUri } from "@attestry/core";
+import { isRehearsalOrigin } from "@attestry/core/internal/log-keys";
 import { createDataFolder, type DataFolder } from "@attestry/platform/internal/data-folder";
 import {
   isRehearsalFolder,
@@ -102,7 +103,7 @@ async function assembleNotary(
   let restores: PendingRestores | undefined; // loaded once the log's state can be read
   const pause = createLogPause({
     folder: folder.folder,
-    needsNewName: () => isolation.getCode() === "rehearsal" && isolation.getState().isolated?.origin === signer.origin,
+    needsNewName: () => isRehearsal() !== isRehearsalOrigin(signer.origin),
     listRestores: () => restores?.list(),
     isNextIndexTaken: () => continuity.refusal === undefined && getLogSize() < (continuity.missingHead?.size ?? 0),
   });

@@ -25,9 +25,13 @@ export function writeLastBackupTime(folder: string, time: string | undefined): P
 
 /** When each file that cannot be made again was last changed, in seconds of Unix time. A change calls for a new backup. */
 export function readChangeTimes(folder: string): Record<string, number> {
-  const paths = globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder });
+  const paths = globSync(["keys/log.changes", "keys/log-es256.pem", "keys/*.keyring", "renewals/*.db"], {
+    cwd: folder,
+  });
   const timeOf = (path: string): number => statSync(join(folder, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  return Object.fromEntries(paths.map((path) => [path, Math.floor(timeOf(path) / 1000)]));
+  // A change after the backup may have the same whole second as the backup.
+  const toSeconds = (time: number): number => (time > timeOf(lastBackupFileName) ? Math.ceil : Math.floor)(time / 1000);
+  return Object.fromEntries(paths.map((path) => [path, toSeconds(timeOf(path))]));
 }
 
 /** The time of the last backup, in seconds of Unix time; undefined if none is known. */

@@ -49,7 +49,7 @@ export interface Wallets {
 
 export interface WalletsDeps extends CertifiedSignerDeps {
   readonly issuer: NotaryIssuer;
-  readonly notary: Pick<Notary, "checkBehind" | "timeZone">;
+  readonly notary: Pick<Notary, "agency" | "checkBehind" | "timeZone">;
   readonly registers: Registers;
   /** The notary's own root certificates, by the name in them. */
   readonly ownRoots: SharedValues;
@@ -107,6 +107,8 @@ export function createWallets(deps: WalletsDeps): Wallets {
     createNonce: () => tickets.create("nonce", {}),
 
     async createOffer(baseUrl, register, number, viewer) {
+      if (notary.agency?.isRehearsal)
+        throw new AttestryError("UNAVAILABLE_KEYS", "This is a rehearsal, so it issues no credentials for wallets.");
       const { version, party } = await registers.checkOwnCredential(register, number, viewer);
       await getCertifiedSigner(baseUrl);
       const code = tickets.create("code", { id: generateSecret().slice(0, 22), register, number, version, party });

@@ -12,7 +12,7 @@ export { findMountPoint, type MountTable, readMountTable, writePrivateFile } fro
 export { checkTlsDates, findNameProblem, toTlsOptions } from "@attestry/platform/internal/tls";
 export { loadTemplates } from "@attestry/registers/internal/store";
 export { readVaultConfig } from "@attestry/vault/internal/vault";
-export { checkOutsideDataFolder } from "./backup/check-location.ts";
+export { checkOutsideDataFolder, isOnOwnDisk } from "./backup/check-location.ts";
 export { checkSharesMounted, describeMissingShare } from "./backup/missing-share.ts";
 export { tryBucket } from "./backup/repository/try-bucket.ts";
 export { describeLockWarning } from "./checks/codes/backup-lock-codes.ts";

@@ -10,7 +10,7 @@ import {
   createDataFolder,
   type DataFolder,
 } from "@attestry/platform/internal/data-folder";
-import { adjustDiskReserve, checkRestoreFinished, readRetirementReason } from "@attestry/platform/internal/folder";
+import { adjustDiskReserve, checkRestoreFinished, isRehearsalFolder } from "@attestry/platform/internal/folder";
 import { createNotaryAuthority } from "@attestry/platform/internal/tsa";
 import { type Logger, pino } from "pino";
 import { type Agency, readAgency } from "./agency.ts";
@@ -58,7 +58,8 @@ export async function startBaseServices(
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => {
     if (options.pdfProblem !== undefined) throw cannotSignError();
-    return pdfSigning?.sign(pdf) ?? pdf;
+    // PDF readers would show a rehearsal's paper as signed by the agency.
+    return isRehearsalFolder(folder.folder) ? pdf : (pdfSigning?.sign(pdf) ?? pdf);
   };
   let finishBackups: (() => Promise<void>) | undefined;
   cleanup.defer(() => finishBackups?.()); // runs after the notary has closed
@@ -67,8 +68,7 @@ export async function startBaseServices(
     database === undefined ? undefined : await prepareSharedKeys({ folder, database, passphrase });
   const notaryOptions = { ...options, agency, timeZone, signPdf };
   const notary = cleanup.adopt(await openNotary(notaryOptions), (resource) => resource.close());
-  const { peers } = notary;
-  const { isIsolated } = notary.isolation;
+  const { peers, gate } = notary;
   const notices = await loadNotices({
     folder,
     origin: notary.origin,
@@ -78,7 +78,7 @@ export async function startBaseServices(
     timeZone,
     peers,
     logger,
-    isIsolated,
+    gate,
     delays: options.noticeTimes,
   });
   cleanup.defer(notices.close);
@@ -95,14 +95,11 @@ export async function startBaseServices(
     logger,
   });
   cleanup.defer(alarms.close);
-  const isWriter = (): boolean =>
-    !options.serveOnly && !isIsolated() && readRetirementReason(folder.folder) === undefined;
   const backups = createBackups({
     plan: options.backups,
     notaryOptions: { data: folder.folder, database: options.database, passphrase: options.passphrase },
-    peers: options.serveOnly ? undefined : peers,
-    isIsolated,
-    shouldRunBackups: isWriter,
+    peers: gate.mayRun({ activeCopy: true }) ? peers : undefined,
+    gate,
     onSnapshot: () => writerWatch.run(),
     onFailure: () => notary.compareSavedCheckpoint("The backup"),
     notices,
@@ -112,8 +109,8 @@ export async function startBaseServices(
   const writerWatch = watchWriter({
     data: folder.folder,
     notary,
-    backup: options.backups,
-    isWriter,
+    database,
+    backup: options.backups && { ...options.backups, passphrase },
     times: options.heartbeatTimes,
     logger,
   });

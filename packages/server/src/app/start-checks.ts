@@ -71,7 +71,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       changeTimes: backups.readRunnerChangeTimes(),
       incrementState: backups.incrementState(),
       deliveryRecord: notices.getDeliveryRecord(),
-      backupIntervalSeconds: options.backups?.intervalSeconds,
+      backupPlan: options.backups,
       auditIntervalSeconds: options.auditEvery,
     };
     const guardAlarm = extensions.some((extension) => extension.hasPendingAlarm?.());

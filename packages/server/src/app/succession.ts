@@ -53,7 +53,8 @@ export async function runWithSuccessors(
     const isUnreviewed =
       restrictedMode?.reason === "behind" &&
       notary.restrictedMode.restores.list().every(({ isAccessConfirmed }) => isAccessConfirmed);
-    const origin = nameSuccessor(notary.origin, new Date((options.clock ?? Date.now)()));
+    const isRehearsal = notary.isolation.getCode() === "rehearsal";
+    const origin = nameSuccessor(notary.origin, new Date((options.clock ?? Date.now)()), isRehearsal);
     const backupTime = isUnreviewed ? toIsoTime(notary.status.head.time) : undefined;
     await savePendingSuccessor(options.data, { origin, missingHead: notary.missingHead, backupTime });
     nextOrigin = origin;

@@ -3,6 +3,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import { describeIsolation } from "@attestry/platform/internal/folder";
+import type { TaskGate } from "../../notary/task-gate.ts";
 import type { DeliveryRecorder } from "./delivery-record.ts";
 import type { MailConfig } from "./mail/mail-config.ts";
 import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";
@@ -52,8 +53,8 @@ export interface NoticeSender {
 }
 
 export interface NoticeSenderDeps {
-  /** Whether this is a restored copy that must send nothing. */
-  readonly isIsolated?: (() => boolean) | undefined;
+  /** An isolated copy sends nothing. */
+  readonly gate?: TaskGate | undefined;
   getConfig(): NoticeConfig;
   /** The agency, or else the notary's name. */
   readonly sender: MailSender;
@@ -74,12 +75,13 @@ export function describeRefusal({ address, status, explanation = "" }: Recipient
   return `The mail server refused ${address} with status ${status}.${explanation}`;
 }
 
-export function createNoticeSender({ getConfig, sender, host, recorder, isIsolated }: NoticeSenderDeps): NoticeSender {
+export function createNoticeSender({ getConfig, sender, host, recorder, gate }: NoticeSenderDeps): NoticeSender {
   const smtp = createSmtpClient(host);
   const limiter = createMailLimiter();
 
   function requireChannel<Channel extends NoticeChannel>(channel: Channel): NonNullable<NoticeConfig[Channel]> {
-    if (isIsolated?.()) throw new AttestryError("UNAVAILABLE_SERVER", describeIsolation("mail or webhook"));
+    if (gate?.mayRun({ outsideAccess: true }) === false)
+      throw new AttestryError("UNAVAILABLE_SERVER", describeIsolation("mail or webhook"));
     const config = getConfig()[channel];
     if (config === undefined) throw new AttestryError("USAGE", `The settings have no ${channel} for notices.`);
     return config;

@@ -6,6 +6,7 @@ import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import type { Logger } from "pino";
 import type { Peers } from "../../notary/peers/peers.ts";
+import type { TaskGate } from "../../notary/task-gate.ts";
 import { type ChannelRecord, type DeliveryRecord, loadDeliveryRecorder } from "./delivery-record.ts";
 import type { MailSender } from "./mail/mail-frame.ts";
 import type { RecipientResult } from "./mail/smtp-client.ts";
@@ -94,8 +95,8 @@ export interface NoticeDeps {
    * the leader sends those of a notary that has ended.
    */
   readonly peers?: Peers | undefined;
-  /** Whether this is a restored copy that must send nothing. Its notices wait in the outbox. */
-  readonly isIsolated?: (() => boolean) | undefined;
+  /** An isolated copy sends nothing. Its notices wait in the outbox. */
+  readonly gate?: TaskGate | undefined;
   readonly delays?: OutboxDelays | undefined;
 }
 
@@ -110,7 +111,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     sender: agency ?? { name: host ?? origin },
     host,
     recorder,
-    isIsolated: deps.isIsolated,
+    gate: deps.gate,
   });
 
   function forgetRemovedReceivers(): void {

@@ -1,7 +1,7 @@
 /**
  * Keeps a restored log from giving out an index that a lost entry may have. The log pauses until somebody has decided how
  * it goes on. If a script has kept the old log, it pauses again only while a lost proof shows the next index to be taken.
- * A rehearsal takes no entry under the office's name: one such proof would show a fork, and close the office.
+ * A rehearsal takes entries only under a name that marks it as one, and a real office never does.
  */
 import { AttestryError } from "@attestry/core";
 import { readUnconfirmedRestores } from "@attestry/platform/internal/folder";
@@ -10,7 +10,7 @@ import { isUndecided, type PendingRestore } from "./pending-restores.ts";
 export interface LogPause {
   /** Whether the log pauses because a restore awaits its decision. */
   isUndecided(): boolean;
-  /** Whether this is a rehearsal that still has the name of the office's log. */
+  /** Whether this is a rehearsal without a rehearsal's name, or has such a name although it is to take over. */
   needsNewName(): boolean;
   /** @throws UNAVAILABLE_LOG while the log takes no entry */
   check(): void;
@@ -60,7 +60,7 @@ export function createLogPause({ folder, listRestores, isNextIndexTaken, needsNe
       if (needsNewName() && !isSuspended)
         throw new AttestryError(
           "UNAVAILABLE_LOG",
-          `Registration is paused, since the old notary still runs, and this rehearsal needs a name of its own. ${remedy}`,
+          `Registration is paused, since a rehearsal needs a name of its own, and the real server needs another. ${remedy}`,
         );
       if (awaitsDecision() && !isSuspended)
         throw new AttestryError(

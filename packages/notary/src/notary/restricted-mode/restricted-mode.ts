@@ -78,7 +78,7 @@ const messageByReason: Readonly<Record<RestrictedModeReason, string>> = {
 };
 
 /** Whether staff, tokens, issuers and links are refused. */
-export function isClosedToGrants(restrictedMode: RestrictedMode | undefined): restrictedMode is RestrictedMode {
+function isClosedToGrants(restrictedMode: RestrictedMode | undefined): restrictedMode is RestrictedMode {
   return restrictedMode !== undefined && restrictedMode.reason !== "acts-to-repeat";
 }
 

@@ -4,6 +4,7 @@ import type { RestoredGrant, RestoreReview } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
 import type { VNode } from "preact";
+import { Alert } from "../../parts/alert.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatTime, Time } from "../../parts/time.tsx";
 import { fetchAs } from "../../session.ts";
@@ -38,6 +39,12 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
   );
   return (
     <>
+      {review.newerBackup && (
+        <Alert
+          tone="warning"
+          text={context.words.restore.newerBackup(review.newerBackup.missingEntries, review.newerBackup.location)}
+        />
+      )}
       {review.takeover !== undefined && (
         <>
           <h3>{words.heading}</h3>

@@ -54,6 +54,8 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "notices-missing": () => "No mail server is set up.",
   "notices-stuck": () => "A notice could not be delivered.",
   "backup-recent": ({ time }) => `The last backup is from ${time}.`,
+  "backup-on-own-disk": () => "The backup is on the server’s own disk, and would be lost with it.",
+  "backup-repaired": () => "Files in the backup were damaged, and were written again. Have its storage checked.",
   "backup-missing": () => "There is no backup yet.",
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,

@@ -58,6 +58,9 @@ export const checklist: typeof en = {
     "notices-missing": () => "No se ha indicado ningún servidor de correo.",
     "notices-stuck": () => "No se pudo entregar un aviso.",
     "backup-recent": ({ time }) => `La última copia es del ${time}.`,
+    "backup-on-own-disk": () => "La copia de seguridad está en el disco del propio servidor, y se perdería con él.",
+    "backup-repaired": () =>
+      "Había archivos dañados en la copia, y se han vuelto a escribir. Haga revisar su almacenamiento.",
     "backup-missing": () => "Todavía no hay ninguna copia de seguridad.",
     "backup-old": ({ time }) => `La última copia tiene más de un día: ${time}.`,
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,

@@ -112,6 +112,9 @@ export function preparePath(folder: string, path: string): string {
 /** SQLite changes pages in place, so chunks at fixed offsets mostly stay the same. */
 export const chunkBytes: number = 256 * 1024;
 
+/** All snapshots share the chunks of keys and settings, which rarely change. So each snapshot rereads small files. */
+const maxSmallFileChunks = 4;
+
 export const isKeyFile = (path: string): boolean => /(^|\/)keys\/|\.(key|pem|token|secret)$/.test(path);
 
 /** @param folder a copy that does not change */
@@ -120,10 +123,11 @@ export async function storeFiles(folder: string, writer: BackupWriter): Promise<
   for (const path of listBackupFiles(folder)) {
     await using file = await open(join(folder, path));
     const chunks = new Array<string>(Math.ceil((await file.stat()).size / chunkBytes));
+    const isSmall = chunks.length <= maxSmallFileChunks;
     await forEachConcurrently(chunks.keys(), async (index) => {
       const content = await readUpTo(file, chunkBytes, index * chunkBytes);
       const name = chunkName(writer.contentIdOf(content), isKeyFile(path));
-      if (!(await writer.has(name))) await writer.add(name, content);
+      if (!(await writer.has(name, isSmall || undefined))) await writer.add(name, content);
       chunks[index] = name;
     });
     files.push({ path, chunks });

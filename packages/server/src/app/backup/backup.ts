@@ -30,13 +30,13 @@ import { readAlarms } from "../alarms/saved-alarms.ts";
 import { pullSharedKeys } from "../keys/shared/shared-keys.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
-import { checkOutsideDataFolder, checkOutsideObjectStore } from "./check-location.ts";
+import { checkOutsideDataFolder, checkOutsideObjectStore, isOnOwnDisk } from "./check-location.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
 import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
-import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
+import { checkKnownSnapshots, type LocationHealth, rememberSnapshot } from "./known-snapshots.ts";
 import { lockSnapshot, type SnapshotLocks } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
@@ -45,9 +45,15 @@ import { checkNotOverwritten } from "./overwritten-files.ts";
 import { canFollowLater } from "./pending-objects.ts";
 import { readRows } from "./read-rows.ts";
 import { type BackupWriter, createBackupWriter, pruneIncrements } from "./repository/backup-writer.ts";
-import { openRepository } from "./repository/repository.ts";
+import { type BackupRepository, openRepository } from "./repository/repository.ts";
 import { chooseRereadFiles } from "./repository/reread-part.ts";
-import { listSnapshotNumbers, readNewestSnapshot, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
+import {
+  listSnapshotNumbers,
+  readNewestSnapshot,
+  type Snapshot,
+  type SnapshotWriter,
+  writeSnapshot,
+} from "./repository/snapshot.ts";
 import { entriesMatchRoot, openStoredLog, type StoredLog } from "./stored-log.ts";
 import {
   backUpObject,
@@ -108,7 +114,9 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   const snapshotNumbers = await listSnapshotNumbers(repository);
   const previous = await readNewestSnapshot(repository, snapshotNumbers);
   const author = await checkWriter(repository, liveLog, previous, options);
-  const writer = await createBackupWriter(repository, chooseRereadFiles(repository, options, snapshotNumbers[0] ?? 0));
+  const repairedKeyCount = await repository.repairKey();
+  const shouldReread = chooseRereadFiles(repository, options, snapshotNumbers[0] ?? 0);
+  const writer = await createBackupWriter(repository, shouldReread, previous);
   const {
     time,
     records,
@@ -122,7 +130,8 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   checkNotOverwritten(copyPath, listBackupFiles(copyPath));
   const files = await storeFiles(copyPath, writer);
   await using log = await openStoredLog(copyPath);
-  const problems = [...(await checkCopy(copyPath, log)), ...(await findLostFiles(repository, files)), ...damaged];
+  const lostFiles = await findLostFiles(repository, files, author.term);
+  const problems = [...(await checkCopy(copyPath, log)), ...lostFiles, ...damaged];
   if (readAlarms(dataFolder(data)).length > 0) problems.push(needsRepairMessage);
   const lastHead = (await liveLog.store.readHead()) ?? log.head;
   if (isFinal && lastHead.size > liveLog.head.size)
@@ -152,21 +161,20 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   await awaitTurn?.();
   await checkNumberIsFree(repository, snapshot);
   await writeSnapshot(repository, snapshot);
+  const repairedCount = repairedKeyCount + writer.stats.repairedCount;
   // harmless: optional; the backup of a full or read-only disk is complete without this note
-  await rememberSnapshot(options, snapshot.number).catch(() => {});
+  await rememberSnapshot(options, snapshot.number, assessLocation(options, repairedCount)).catch(() => {});
   const locks = await lockSnapshot(options, repository, snapshot, copyPath);
   await awaitTurn?.();
   const keptErasedCount = await writer.removeObjects(
     new Set(listErasedObjects(copyPath).map(storageIdOf)),
     locks.isLocked,
   );
-  const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
-  if (problems.length === 0) await pruneIncrements(repository, author.replaced);
+  const keptSnapshotCount = problems.length === 0 ? await pruneBackup(repository, writer, author, options.keep) : 0;
   await saveNotes(options, snapshot, skippedFiles, locks);
-  const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,
-    bytesWritten,
+    bytesWritten: writer.stats.bytesWritten,
     skippedFiles,
     warnings,
     repaired: repairedCount,
@@ -174,6 +182,24 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     keptByStorage: { erased: keptErasedCount, snapshots: keptSnapshotCount },
     locks: locks.state,
   };
+}
+
+/** Returns the number of old snapshots that the storage's policy retains. */
+async function pruneBackup(
+  repository: BackupRepository,
+  writer: BackupWriter,
+  { abandoned = [], replaced }: SnapshotWriter,
+  keep: number | undefined,
+): Promise<number> {
+  const retainedCount = keep === undefined ? 0 : await writer.prune(keep, abandoned);
+  await pruneIncrements(repository, replaced === undefined ? abandoned : [...abandoned, replaced]);
+  return retainedCount;
+}
+
+function assessLocation(options: BackupOptions, repairedCount: number): LocationHealth | undefined {
+  const { data, location, keysLocation = location, isExtra } = options;
+  if (isExtra) return undefined;
+  return { isOnOwnDisk: isOnOwnDisk(location, data) || isOnOwnDisk(keysLocation, data), repairedCount };
 }
 
 async function saveNotes(

@@ -4,6 +4,7 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
+import type { TaskGate, TaskNeeds } from "@attestry/notary/internal/notary";
 import type { Notices } from "@attestry/notary/internal/notices";
 import type { Peers } from "@attestry/notary/internal/peers";
 import {
@@ -15,12 +16,13 @@ import {
   saveBackupFailure,
   saveRestoreTrialResult,
 } from "@attestry/platform/internal/folder";
-import { toIsoTime } from "@attestry/platform/internal/system";
+import { toIsoTime, withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder } from "./check-location.ts";
 import { type IncrementState, maxLagSeconds, scheduleIncrements } from "./increments/increment-schedule.ts";
 import type { IncrementAnswer } from "./increments/process.ts";
+import { isNewLocation } from "./known-snapshots.ts";
 import type { BackupTask } from "./process.ts";
 import { runInChildProcess } from "./run-in-child-process.ts";
 import { type RunnerFacts, shareBackups } from "./share-backups.ts";
@@ -49,7 +51,7 @@ export interface BackupsState extends BackupState {
 
 export interface Backups {
   state(): BackupsState;
-  /** Learns what the other notaries of the database have done since the last heartbeat. Never rejects. */
+  /** Learns what the other notaries of the database have done, and after a start whether increments work. Never rejects. */
   refresh(): Promise<void>;
   /** Undefined unless another notary of the database makes the backups. */
   readRunnerChangeTimes(): RunnerFacts["changeTimes"] | undefined;
@@ -60,7 +62,7 @@ export interface Backups {
    * @throws CONFLICT_EXISTS when no location is set; CONFLICT_LOCKED on an isolated copy
    */
   start(job: BackupTask["job"]): Promise<BackupsState>;
-  /** How far behind the backup is; undefined where no increments are written, or before the first one. */
+  /** How far behind the backup is; undefined where no increments are written. */
   incrementState(): IncrementState | undefined;
   /** Ends the running job, which is harmless. */
   close(): Promise<void>;
@@ -72,9 +74,7 @@ export interface BackupDeps {
   readonly plan: BackupPlan | undefined;
   readonly notaryOptions: Pick<BackupOptions, "data" | "database" | "passphrase">;
   readonly peers: Peers | undefined;
-  isIsolated(): boolean;
-  /** False for a copy that only serves, or is retired or isolated. */
-  shouldRunBackups(): boolean;
+  readonly gate: TaskGate;
   /** Called after a failed backup, which may have saved a checkpoint that the log lacks. Never rejects. */
   onFailure(): Promise<void>;
   /** Called after each snapshot, before it counts as done. Never rejects. */
@@ -83,8 +83,13 @@ export interface BackupDeps {
   readonly logger: Pick<Logger, "error" | "warn" | "info">;
 }
 
+/** A copy that only serves, or is retired, backs up only on request. An isolated copy never does. */
+export const writerNeeds: TaskNeeds = { activeCopy: true, outsideAccess: true };
+
 /** The time until a failed backup is tried again. */
 const retryDelaySeconds = 600;
+/** How long the checks wait for the first increment. `attestry doctor` waits ten seconds for the checks. */
+const firstIncrementWaitMs = 5000;
 const now = (): number => Math.floor(Date.now() / 1000);
 
 /** @throws USAGE for a location in the data folder */
@@ -92,14 +97,15 @@ export function createBackups({
   plan,
   notaryOptions,
   peers,
-  isIsolated,
-  shouldRunBackups,
+  gate,
   onSnapshot,
   onFailure,
   notices,
   logger,
 }: BackupDeps): Backups {
   const { data } = notaryOptions;
+  const isIsolated = (): boolean => !gate.mayRun({ outsideAccess: true });
+  const shouldRunBackups = (): boolean => gate.mayRun(writerNeeds);
   for (const location of [plan?.location, plan?.keysLocation])
     if (location !== undefined) checkOutsideDataFolder(location, data, resolve);
   const queuedJobs = new Set<BackupTask["job"]>();
@@ -131,6 +137,7 @@ export function createBackups({
     peers &&
     shareBackups({
       peers,
+      gate,
       data,
       hasLocation: plan !== undefined,
       scratch: plan?.scratch ?? data,
@@ -163,7 +170,8 @@ export function createBackups({
   function nextBackupTime(): number | undefined {
     const times = hasDuty() ? readOwnSchedule() : shared?.readRunnerFacts()?.schedule;
     if (times === undefined) return undefined;
-    const lastBackupTime = readLastBackupTime(data) ?? 0;
+    const isUnused = plan !== undefined && hasDuty() && isNewLocation(data, plan.location);
+    const lastBackupTime = isUnused ? 0 : (readLastBackupTime(data) ?? 0);
     // A time in the future must not stop the backups.
     return Math.max(times.notBefore, lastBackupTime > now() ? 0 : lastBackupTime + times.intervalSeconds);
   }
@@ -201,7 +209,7 @@ export function createBackups({
       queuedJobs.delete(job);
     });
     endedJobCount += 1;
-    if (job === "backup") increments?.run();
+    if (job === "backup") void increments?.run();
     if (isFirstSnapshot && lastBackupTime !== undefined) {
       await reportEmptyLocation(plan.location, lastBackupTime);
       await saveRestoreTrialResult(data, undefined); // it was a trial of the earlier backup
@@ -261,7 +269,7 @@ export function createBackups({
     let needsSnapshot = true;
     if ("failure" in answer) {
       await onFailure();
-      needsSnapshot = (increments?.state()?.lagSeconds ?? 0) > maxLagSeconds;
+      needsSnapshot = (increments?.state()?.lagSeconds ?? Number.POSITIVE_INFINITY) > maxLagSeconds;
     } else if (!answer.needsSnapshot) {
       nextRequestAt = 0;
       needsSnapshot = haveIncrementsFailed && state().failure !== undefined;
@@ -293,7 +301,11 @@ export function createBackups({
 
   return {
     state,
-    refresh: async () => shared?.refresh(),
+    async refresh() {
+      await shared?.refresh();
+      if (increments !== undefined && increments.state()?.lagSeconds === undefined)
+        await withTimeout(firstIncrementWaitMs, increments.run());
+    },
     readRunnerChangeTimes: () => shared?.readRunnerFacts()?.changeTimes,
     incrementState: () => increments?.state(),
     finish: async () => increments?.finish(),

@@ -1,8 +1,6 @@
-/**
- * Refuses a backup location inside the vault's object store. The audit would report each file of the backup as
- * tampering, and under Object Lock they could not be removed again.
- */
-import { resolve, sep } from "node:path";
+/** Finds the locations in which a backup would be lost with the server, or would get in its way. */
+import { statSync } from "node:fs";
+import { parse, resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import {
   type Environment,
@@ -33,10 +31,21 @@ export function checkOutsideDataFolder(
   );
 }
 
+/** Whether an existing location is on the disk of the data folder or of the system, as an empty mount point is. */
+export function isOnOwnDisk(location: string, dataPath: string): boolean {
+  const diskOf = (path: string): number | undefined => statSync(path, { throwIfNoEntry: false })?.dev;
+  const disk = isRemoteLocation(location) ? undefined : diskOf(location);
+  return disk !== undefined && [dataPath, parse(resolve(dataPath)).root].map(diskOf).includes(disk);
+}
+
 /** The folders of a backup (docs/format/backup.md). */
 const backupFolders = ["chunks/", "increments/", "keys/", "objects/", "snapshots/", "heartbeats/"];
 
-/** Compares addresses only, and sends no request. @throws USAGE */
+/**
+ * Refuses a location inside the vault's object store. The audit would report each file of the backup as tampering, and
+ * under Object Lock they could not be removed again. Compares addresses only, and sends no request.
+ * @throws USAGE
+ */
 export function checkOutsideObjectStore(
   location: string,
   objects: ObjectsConfig | undefined,

@@ -19,12 +19,16 @@ export async function checkLogExtendsBackup(
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   if (await log.hasHead({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
-  // The notary learns from this file that it is behind. Anybody could have made a backup, so the file is written only
-  // if the log's own keys signed the checkpoint.
-  const checkpoint = await log.verifier
-    .readOwnCheckpoint(encodeUtf8(lastCheckpoint))
-    .catch(fallbackIf(isAttestryError, undefined));
-  if (checkpoint !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, lastCheckpoint);
+  await saveMissingCheckpoint(log, data, encodeUtf8(lastCheckpoint));
   const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/operate/restore.md#when-lost-entries-turn-up.`;
   throw new AttestryError("VERIFY_CONSISTENCY", message);
+}
+
+/**
+ * The notary learns from this file that it is behind. Anybody could have made a backup, so the file is written only if
+ * the log's own keys signed the checkpoint.
+ */
+export async function saveMissingCheckpoint(log: StoredLog, data: string, note: Uint8Array): Promise<void> {
+  const checkpoint = await log.verifier.readOwnCheckpoint(note).catch(fallbackIf(isAttestryError, undefined));
+  if (checkpoint !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, note);
 }

@@ -19,11 +19,14 @@ export interface Omissions {
   readonly skippedFiles: readonly SkippedFile[];
   /** The number of vault objects whose content is still on its way to the backup. */
   readonly pendingCount: number;
+  /** The time of the last increment that lacked nothing else, in ISO 8601. */
+  readonly completeUntil?: string | undefined;
 }
 
 const schema = v.object({
   skippedFiles: v.array(v.object({ path: v.string(), reason: v.string() })),
   pendingCount: wholeNumber(0),
+  completeUntil: v.optional(v.string()),
 });
 const emptyText = JSON.stringify({ skippedFiles: [], pendingCount: 0 });
 const readText = (path: string): Promise<string> => readFile(path, "utf8").catch(fallbackIf(isMissing, emptyText));
@@ -35,9 +38,9 @@ export async function readOmissions(data: string): Promise<Omissions> {
 }
 
 /** Never rejects. */
-export async function saveOmissions(data: string, { skippedFiles, pendingCount }: Omissions): Promise<void> {
+export async function saveOmissions(data: string, omissions: Omissions): Promise<void> {
   const path = join(data, omissionsFileName);
-  const text = JSON.stringify({ skippedFiles, pendingCount });
+  const text = JSON.stringify(omissions);
   try {
     if (text === emptyText) await rm(path, { force: true });
     else if (text !== (await readText(path))) await replacePrivateFile(path, text);

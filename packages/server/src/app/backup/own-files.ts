@@ -15,12 +15,18 @@ const ownNames = new Set([
   ...["retired.txt", "restored.txt", "unconfirmed.json", "reopened.json"],
 ]);
 
+/** The files that an operator writes, and can write again. */
+const settingsNames = [settingsFileName, names.vaultConfig, names.portal, names.agency, names.notices];
+
 /** A restored notary works without these, and loses no record. */
 const sideNames = new Set([
+  ...settingsNames,
   ...[names.securityLog, names.latency, names.guardReports, names.deviceReports, names.outbox, names.lastAudit],
-  ...[names.adminToken, names.agency, names.notices, names.signInMethods],
+  ...[names.adminToken, names.signInMethods, "witnesses.json", "logs.json"],
   ...["evidence", "copies", "witness-pace.json", "guards", "recorder-log.json"],
 ]);
+
+export const isSettingsFile = (path: string): boolean => settingsNames.includes(path);
 
 const topNameOf = (path: string): string => path.split("/")[0] ?? "";
 const hasOwnName = (path: string): boolean => ownNames.has(topNameOf(path)) || /^witness(-[^./]+)?\.mark$/.test(path);

@@ -30,18 +30,18 @@ const pendingSchema = v.object({
   backupTime: v.optional(v.string()),
 });
 
-const generatedSuffix = /\/\d{4}-\d\d-\d\d-[0-9a-f]{12}$/;
-/** What an origin's 255 bytes leave beside the suffix. */
-const maxStemBytes = 231;
+const generatedSuffix = /\/(rehearsal-)?\d{4}-\d\d-\d\d-[0-9a-f]{12}$/;
+const maxOriginBytes = 255;
 
 /**
  * Returns the predecessor's name with the day and 48 random bits. The random bits give different names to two restores
  * of one backup, which know nothing of each other.
  */
-export function nameSuccessor(predecessor: string, now: Date): string {
+export function nameSuccessor(predecessor: string, now: Date, isRehearsal = false): string {
+  const suffix = `/${isRehearsal ? "rehearsal-" : ""}${now.toISOString().slice(0, 10)}-${encodeHex(randomBytes(6))}`;
   const characters = [...predecessor.replace(generatedSuffix, "")];
-  while (encodeUtf8(characters.join("")).length > maxStemBytes) characters.pop();
-  return `${characters.join("")}/${now.toISOString().slice(0, 10)}-${encodeHex(randomBytes(6))}`;
+  while (encodeUtf8(characters.join("") + suffix).length > maxOriginBytes) characters.pop();
+  return characters.join("") + suffix;
 }
 
 /** Durable when it resolves. @throws as `replacePrivateFile` */

@@ -9,7 +9,7 @@ import { openLogKeys } from "@attestry/notary/internal/log";
 import { openRestoreNotes, openWriterNote } from "@attestry/notary/internal/notary";
 import { createSharedNotes, peersSchema } from "@attestry/notary/internal/peers";
 import { dataFolder, writeAdminToken } from "@attestry/platform/internal/data-folder";
-import { openSharedDatabase, openStorage } from "@attestry/platform/internal/db";
+import { openStorage } from "@attestry/platform/internal/db";
 import {
   checkRestoreFinished,
   markAsRestored,
@@ -20,8 +20,9 @@ import {
   saveWriterState,
   type UnconfirmedRestore,
 } from "@attestry/platform/internal/folder";
-import { hasRunningNotary, openTables } from "@attestry/platform/internal/sql";
+import { openTables } from "@attestry/platform/internal/sql";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { isDatabaseInUse } from "./database/surviving-database.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { openStoredLog } from "./stored-log.ts";
 
@@ -68,15 +69,8 @@ function clearEmbeddedTables(path: string): void {
     if (db.prepare("SELECT 1 FROM sqlite_schema WHERE name = ?").get(table)) db.exec(`DELETE FROM ${table}`);
 }
 
-/** A copied folder's settings still name the office's database, and marking that would close the office. */
-async function checkDatabaseIsIdle(url: string): Promise<void> {
-  await using resources = new AsyncDisposableStack();
-  const database = resources.adopt(await openSharedDatabase(url), (resource) => resource.close());
-  if (!(await hasRunningNotary(database))) return;
-  const message =
-    "A notary is running on this database, so nothing was changed. If that is your office, name a copy of the database in this folder's settings. Otherwise stop that notary first.";
-  throw new AttestryError("CONFLICT_LOCKED", message);
-}
+const databaseInUseMessage =
+  "A notary is running on this database, so nothing was changed. If that is your office, name a copy of the database in this folder's settings. Otherwise stop that notary first.";
 
 /**
  * Treats a copy that other tools have put back like one from `restore`.
@@ -89,7 +83,9 @@ export async function markAsCopied(location: CopyLocation, isRehearsal = false):
   await using log = await openStoredLog(data, database);
   using cleanup = new DisposableStack();
   cleanup.defer(acquireFolderLock(data, "The notary is running. Stop it first."));
-  if (database !== undefined) await checkDatabaseIsIdle(database);
+  // A copied folder's settings still name the office's database, and marking that would close the office.
+  if (database !== undefined && (await isDatabaseInUse(database)))
+    throw new AttestryError("CONFLICT_LOCKED", databaseInUseMessage);
   const backupTime = toIsoTime(log.head.time);
   await markAsRestored(data, log.head.size);
   const earlier = readWriterState(data);

@@ -1,10 +1,15 @@
 /** Restores the files of the newest state whose essential files are whole. */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { isAttestryError } from "@attestry/core";
+import { dataFolder } from "@attestry/platform/internal/data-folder";
+import { loadSettings } from "@attestry/platform/internal/settings-file";
+import { settingsFileName } from "@attestry/platform/internal/settings-schema";
+import { readVaultConfig } from "@attestry/vault/internal/vault";
 import { createDamagedChunkError, type DamagedChunk, restoreFiles } from "./backup-files.ts";
 import { applyIncrements } from "./increments/apply-increments.ts";
 import { listFallbacks, type SnapshotChoice } from "./increments/read-backup.ts";
-import { isEssentialFile } from "./own-files.ts";
+import { isEssentialFile, isSettingsFile } from "./own-files.ts";
 import type { BackupRepository } from "./repository/repository.ts";
 
 export interface RestoredState extends SnapshotChoice {
@@ -31,7 +36,8 @@ export async function restoreState(
     const essential = damage.find(({ path }) => isEssentialFile(path));
     if (essential === undefined) {
       const paths = new Set(damage.map(({ path }) => path));
-      return { ...choice, damagedSideFiles: [...paths].map((path) => setAside(data, path)) };
+      const damagedSideFiles = [...paths].map((path) => setAside(data, path));
+      return { ...choice, damagedSideFiles: [...damagedSideFiles, ...setAsideInvalidSettings(data)] };
     }
     const topNames = [choice.snapshot, ...choice.increments].flatMap(({ files }) =>
       files.map(({ path }) => path.split("/")[0]),
@@ -62,8 +68,25 @@ export async function restoreState(
 function setAside(data: string, path: string): string {
   if (!path.endsWith(".log")) {
     rmSync(join(data, path));
-    return `${path} is damaged in the backup, and was left out. It holds no entries.`;
+    const advice = isSettingsFile(path) ? " Write it again before you start the server." : "";
+    return `${path} is damaged in the backup, and was left out. It holds no entries.${advice}`;
   }
   renameSync(join(data, path), join(data, `${path}.damaged`));
   return `${path} is damaged in the backup. What is left of it is in ${path}.damaged. It holds no entries.`;
+}
+
+/** The backup may have copied a file that an operator was still editing. The restore itself reads these two. */
+function* setAsideInvalidSettings(data: string): Generator<string> {
+  const readers = {
+    [settingsFileName]: () => loadSettings(data),
+    "vault.json": () => readVaultConfig(dataFolder(data).vaultConfig),
+  };
+  for (const [path, read] of Object.entries(readers))
+    try {
+      read();
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      renameSync(join(data, path), join(data, `${path}.damaged`));
+      yield `${path} is not valid, and is now ${path}.damaged. Correct it and rename it before you start the server. ${error.message}`;
+    }
 }

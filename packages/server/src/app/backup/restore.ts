@@ -3,11 +3,11 @@
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { makeFolder, syncFolderSync } from "@attestry/files";
-import { checkOrigin, openHighWaterMark } from "@attestry/notary/internal/log";
-import { createDataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
+import { checkOrigin } from "@attestry/notary/internal/log";
+import { createDataFolder } from "@attestry/platform/internal/data-folder";
 import {
-  type LaterErasure,
   markAsRestored,
   readRetirementReason,
   readUnconfirmedRestores,
@@ -18,47 +18,32 @@ import {
   saveWriterState,
 } from "@attestry/platform/internal/folder";
 import { loadSettings } from "@attestry/platform/internal/settings-file";
-import { replacePrivateFile } from "@attestry/platform/internal/system";
-import {
-  chooseObjectStore,
-  type ObjectStoreChoice,
-  type RecordsPlace,
-  readNewObjectStore,
-} from "./choose-object-store.ts";
+import { readNewObjectStore } from "./choose-object-store.ts";
+import { type Comparison, type ComparisonOptions, compareCopy } from "./compare-copy.ts";
 import { importTables, prepareDatabase } from "./database/copy-tables.ts";
+import { databaseInUseError, isDatabaseInUse } from "./database/surviving-database.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
-import { reapplyKeyErasures, reapplyValueErasures } from "./erasures.ts";
-import { findMissingEntries, type HeadSources, type MissingEntries } from "./find-missing-entries.ts";
+import type { MissingEntries } from "./find-missing-entries.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
-import { forEachConcurrently } from "./for-each-concurrently.ts";
-import { chooseSnapshot, type SnapshotChoice } from "./increments/read-backup.ts";
+import { chooseSnapshot } from "./increments/read-backup.ts";
 import { rememberSnapshot } from "./known-snapshots.ts";
-import { describePendingObject, leaveUnfinished, listPendingIds, type PendingObject } from "./pending-objects.ts";
+import { nameSuccessor } from "./pending-successor.ts";
 import { readLastIncrement } from "./repository/increment.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
 import { listSnapshotNumbers, readSnapshot, type Snapshot, termOf } from "./repository/snapshot.ts";
 import { requireConfirmation } from "./require-confirmation.ts";
+import { type ContentOptions, keepContent, type RestoredContent, restoreContent } from "./restore-content.ts";
 import { restoreState } from "./restore-state.ts";
-import { openStoredLog } from "./stored-log.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
-import {
-  countCompleteObjects,
-  dropUploads,
-  listCompleteObjects,
-  listErasedObjects,
-  openVaultObjectStore,
-  restoreObject,
-  storageIdOf,
-} from "./vault-objects.ts";
-import { readSource, type WriterChoice } from "./writer/read-source.ts";
+import { countCompleteObjects } from "./vault-objects.ts";
+import { readSource } from "./writer/read-source.ts";
+import type { WriterChoice } from "./writer/rivals.ts";
 
-export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStoreChoice, WriterChoice {
+export interface RestoreOptions extends ContentOptions, ComparisonOptions, WriterChoice {
   /** A new or empty folder, or that of an unfinished restore. */
   readonly data: string;
-  /** An empty database. Default: files in the data folder. */
+  /** An empty database, or the one that has outlived the server. Default: files in the data folder. */
   readonly database?: string | undefined;
-  /** The number of a snapshot to restore as it was made. Default: the newest, with its increments. */
-  readonly snapshot?: number | undefined;
   /** The origin (name) of the successor log, if the restored copy is to become one. */
   readonly successor?: string | undefined;
   /**
@@ -68,29 +53,15 @@ export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStore
   readonly prepare?: boolean | undefined;
   /** Accepts a backup that the given passphrase does not protect, and that anybody could therefore have made. */
   readonly allowUnprotected?: boolean | undefined;
-  /** Makes the copy a rehearsal, even if the old notary shows no sign of life. */
-  readonly isRehearsal?: boolean | undefined;
-  /** Called after each vault object. */
-  readonly onObject?: (() => void) | undefined;
 }
 
-export interface RestoreResult {
+export interface RestoreResult extends RestoredContent, Partial<Comparison> {
   readonly snapshot: Snapshot;
   /** The time up to which erasures are known, which is that of the newest snapshot. */
   readonly erasuresUntil: string;
-  /** The data that was left out, because it was erased after the snapshot. */
-  readonly erased: readonly LaterErasure[];
-  /** The data that could not be restored, as sentences. */
-  readonly problems: readonly string[];
-  /** The stored files that had not reached the backup. `problems` names them too. */
-  readonly notArrived: readonly PendingObject[];
-  /** Whether `vault.json` named an object store, and no longer does. */
-  readonly hasLeftObjectStore: boolean;
-  readonly recordsPlace: RecordsPlace;
   /** False if the backup has no passphrase, so that anybody could have made it. */
   readonly isProtected: boolean;
-  /** This member and the following ones are undefined after a run with `prepare`. */
-  readonly missing?: MissingEntries;
+  /** This member and the following ones are undefined after a run with `prepare`, as are those of `Comparison`. */
   readonly successor?: Successor | undefined;
   /** Whether a notary that starts on this copy will accept new statements, once it is confirmed. */
   readonly registers?: boolean;
@@ -127,80 +98,107 @@ export function restore(options: RestoreOptions): Promise<RestoreResult> {
 }
 
 async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
-  const { data, database, successor: origin, passphrase } = options;
-  if (origin !== undefined) checkOrigin(origin);
+  const { data, database } = options;
+  if (options.successor !== undefined) checkOrigin(options.successor);
   const newObjectStore = readNewObjectStore(options);
   const wholeBackup = await openRepository(options, "read");
   checkProtected(wholeBackup, options);
-  const { repository, newestNumber, source, state } = await readSource(wholeBackup, options);
-  const firstChoice = await chooseSnapshot(repository, options);
+  const facts = await readSource(wholeBackup, options);
+  const { repository } = facts;
+  const firstChoice = await chooseSnapshot(repository, { ...options, snapshot: facts.snapshot });
+
   using cleanup = new DisposableStack();
   acquireRestoreFolder(data, cleanup);
-  if (database !== undefined) await prepareDatabase(data, database);
-  const choice = await restoreState(repository, firstChoice, options);
-  const { newestSnapshot, unreadableSnapshots } = choice;
+  const keptDatabase = await findKeptDatabase(options);
+  const choice = await restoreState(repository, firstChoice, { data, snapshot: facts.snapshot });
   const records = choice.increments.length === 0 ? choice.snapshot.records : countCompleteObjects(data);
   const snapshot = { ...choice.snapshot, records };
   const retirementReason = readRetirementReason(data);
   rmSync(join(data, retiredFileName), { force: true });
-  await markAsRestored(data, snapshot.treeSize);
-  dropUploads(data);
-  const objectStore = await chooseObjectStore(options, newObjectStore);
-  // The copy must not start on the database of the notary that was backed up.
-  const settings = loadSettings(data);
-  if (settings?.listNames().includes("database")) await settings.applyChanges([["database"], undefined]);
-  const { erased, notArrived, problems } = await restoreObjects(repository, choice, options);
-  erased.push(...reapplyValueErasures(data, newestSnapshot.erased, snapshot.treeSize));
-  problems.push(
+  const oldDatabase = await takeDatabaseSetting(data, keptDatabase);
+
+  const content =
+    keptDatabase === undefined
+      ? await restoreContent(repository, choice, options, newObjectStore)
+      : await keepContent({ ...options, database: keptDatabase }, snapshot);
+  const { treeSize, time: backupTime } = content.survivingDatabase ?? snapshot;
+  await markAsRestored(data, treeSize);
+  const problems = [
+    ...content.problems,
     ...snapshot.problems,
-    ...unreadableSnapshots,
+    ...choice.unreadableSnapshots,
     ...choice.damagedSideFiles,
-    ...notArrived.map(describePendingObject),
-  );
-  const { isProtected } = repository;
-  const result = {
-    snapshot,
-    erasuresUntil: newestSnapshot.time,
-    erased,
-    notArrived,
-    problems,
-    ...objectStore,
-    isProtected,
-  };
+  ];
+  const erasuresUntil = content.survivingDatabase?.time ?? choice.newestSnapshot.time;
+  const result = { ...content, snapshot, erasuresUntil, problems, isProtected: repository.isProtected };
   if (options.prepare === true) return result;
 
-  const missing = await compareWithSources(newestSnapshot, options);
+  const comparison = await compareCopy(options, {
+    wholeBackup,
+    newest: facts.newest,
+    choice,
+    keptDatabase,
+    oldDatabase,
+  });
+  const { missing } = comparison;
+  const isRehearsal = options.isRehearsal === true || snapshot.writer?.isRehearsal === true;
+  const origin =
+    options.successor && isRehearsal ? nameSuccessor(options.successor, new Date(), true) : options.successor;
   const successor =
-    origin === undefined ? undefined : await beginSuccessor({ data, passphrase }, origin, missing.missingHead);
-  const reasonToRetire =
-    successor === undefined
-      ? (findReasonToRetire(missing, snapshot, unreadableSnapshots.length > 0) ?? retirementReason)
-      : undefined;
+    origin === undefined
+      ? undefined
+      : await beginSuccessor({ ...options, database: keptDatabase }, origin, missing.missingHead);
+  const isUncertain = keptDatabase === undefined && choice.unreadableSnapshots.length > 0;
+  const reasonToRetire = successor
+    ? undefined
+    : (findReasonToRetire(missing, treeSize, isUncertain) ?? retirementReason);
   if (reasonToRetire !== undefined) await retireFolder(data, reasonToRetire);
-  const isPlannedMove =
-    snapshot.isFinal && !options.isRehearsal && successor === undefined && reasonToRetire === undefined;
-  const lostSubjects = [...new Set(missing?.lostProofs.map(({ subject }) => subject))];
-  const oldNotary = options.isRehearsal || snapshot.writer?.isRehearsal ? ("running" as const) : undefined;
-  const isolated = { origin: snapshot.origin, source, oldNotary, hasOwnStore: newObjectStore !== undefined };
+
+  const isPlannedMove = snapshot.isFinal && !options.isRehearsal && !successor && !reasonToRetire && !keptDatabase;
+  const oldNotary = isRehearsal ? ("running" as const) : undefined;
+  const isolated = {
+    origin: snapshot.origin,
+    source: facts.source,
+    oldNotary,
+    hasOwnStore: newObjectStore !== undefined,
+  };
   // A second restore of a final snapshot gets the same term, and so cannot displace the office that has moved.
-  const movedState = { ...state, term: termOf(snapshot) + 1 };
-  await saveWriterState(data, isPlannedMove && oldNotary === undefined ? movedState : { ...state, isolated });
-  await rememberSnapshot(options, newestNumber);
+  const movedState = { ...facts.state, term: termOf(snapshot) + 1 };
+  await saveWriterState(data, isPlannedMove && !isRehearsal ? movedState : { ...facts.state, isolated });
+  await rememberSnapshot(options, facts.newest.number);
   if (!isPlannedMove) {
-    await requireConfirmation(options, {
-      backupTime: snapshot.time,
-      erased,
-      lostSubjects,
-      ...(successor && { decision: "successor" }),
-    });
-    await saveWriterState(data, { ...state, isolated, isUnstarted: true });
+    const lostSubjects = [...new Set(missing.lostProofs.map(({ subject }) => subject))];
+    const decision = successor && { decision: "successor" as const };
+    await requireConfirmation(options, { backupTime, erased: content.erased, lostSubjects, ...decision });
+    await saveWriterState(data, { ...facts.state, isolated, isUnstarted: true });
   }
-  if (database !== undefined) await importTables(data, database);
+
+  if (database !== undefined && keptDatabase === undefined) await importTables(data, database);
   cleanup.dispose();
   rmSync(join(data, restoringFolderName), { recursive: true });
   syncFolderSync(data);
   const needsConfirmation = !isPlannedMove || readUnconfirmedRestores(data).length > 0;
-  return { ...result, missing, successor, registers: reasonToRetire === undefined, needsConfirmation };
+  return { ...result, ...comparison, successor, registers: reasonToRetire === undefined, needsConfirmation };
+}
+
+/** The given database if it has a log, with which the copy then goes on. An empty one is prepared instead. */
+async function findKeptDatabase(options: RestoreOptions): Promise<string | undefined> {
+  const { data, database, isRehearsal, snapshot, writer, prepare, objectStore } = options;
+  if (database === undefined || (await prepareDatabase(data, database))) return undefined;
+  if (isRehearsal || prepare || (snapshot ?? objectStore) !== undefined || writer === 1)
+    throw databaseInUseError("A rehearsal, a move and an earlier state each need a database of their own.");
+  if (await isDatabaseInUse(database))
+    throw databaseInUseError("A server is using it. If that server was just lost, wait a minute and try again.");
+  return database;
+}
+
+/** Returns the database that the settings name, and removes it from them unless the copy goes on with it. */
+async function takeDatabaseSetting(data: string, keptDatabase: string | undefined): Promise<string | undefined> {
+  const settings = loadSettings(data);
+  if (!settings?.listNames().includes("database")) return undefined;
+  const named = ifValid(() => String(settings.readValue("database"))); // its file may have been on the lost machine
+  if (named === undefined || named !== keptDatabase) await settings.applyChanges([["database"], undefined]);
+  return named;
 }
 
 function checkProtected({ isProtected }: BackupRepository, options: RestoreOptions): void {
@@ -225,60 +223,13 @@ function acquireRestoreFolder(data: string, cleanup: DisposableStack): void {
     if (name !== restoringFolderName && name !== "objects") rmSync(join(data, name), { recursive: true });
 }
 
-async function restoreObjects(
-  repository: BackupRepository,
-  choice: SnapshotChoice,
-  { data, database, keepObjectStore = false, onObject }: RestoreOptions,
-): Promise<{ erased: LaterErasure[]; notArrived: PendingObject[]; problems: string[] }> {
-  await using resources = new AsyncDisposableStack();
-  const objects = resources.adopt(await openVaultObjectStore(data, database, false), (store) => store.close());
-  const erasedIds = new Set(choice.newestSnapshot.erased.objects);
-  const pendingIds = listPendingIds(choice);
-  const notArrived: PendingObject[] = [];
-  const erasedRows = listErasedObjects(data);
-  const erased: LaterErasure[] = [];
-  const problems: string[] = [];
-  await forEachConcurrently(listCompleteObjects(data), async (row) => {
-    if (erasedIds.has(row.id)) {
-      erased.push({ object: row.id, subject: row.subject });
-      erasedRows.push(row);
-    } else if (keepObjectStore) {
-      if ((await objects.stat(storageIdOf(row))) === undefined)
-        problems.push(`The stored record ${row.id} is not in the object store. It may have been erased since.`);
-    } else if (!(await restoreObject(row, repository, objects))) {
-      if (pendingIds.has(row.id)) notArrived.push(await leaveUnfinished(row, objects));
-      else problems.push(`The stored record ${row.id} is missing or damaged in the backup.`);
-    }
-    onObject?.();
-  });
-  if (!keepObjectStore) await forEachConcurrently(erasedRows.map(storageIdOf), objects.remove); // an earlier attempt may have copied them
-  reapplyKeyErasures(
-    data,
-    erased.flatMap((erasure) => ("object" in erasure ? erasure.object : [])),
-  );
-  return { erased, notArrived, problems };
-}
-
-/** Asks ledgers, witnesses and proofs what the copy lacks, and marks the folder accordingly. */
-async function compareWithSources(newestSnapshot: Snapshot, options: RestoreOptions): Promise<MissingEntries> {
-  const { data } = options;
-  await using log = await openStoredLog(data);
-  const missing = await findMissingEntries(log, data, newestSnapshot, options);
-  const watermark = openHighWaterMark(data);
-  watermark.write(log.head);
-  watermark.close();
-  const note = missing.missingHead?.note;
-  if (note !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, note);
-  return missing;
-}
-
 /**
  * Why the restored copy must not register; undefined if it may. A source that did not answer also counts as a reason,
  * since it may have seen more entries.
  */
 function findReasonToRetire(
   { missingHead, sourceResponses }: MissingEntries,
-  { treeSize }: Snapshot,
+  treeSize: number,
   hasUnreadableSnapshots: boolean,
 ): string | undefined {
   const prefix = `${restoredRetirementPrefix} ${treeSize} entries`;

@@ -1,4 +1,5 @@
 /** Makes the backups of a database one matter for all its notaries: one of them runs the jobs, and each tells the same. */
+import type { TaskGate } from "@attestry/notary/internal/notary";
 import { exchangeNow, type Peers, type SharedField, shareFields } from "@attestry/notary/internal/peers";
 import {
   type BackupState,
@@ -37,6 +38,7 @@ export interface SharedBackups {
 }
 
 export interface ShareBackupsDeps {
+  readonly gate: TaskGate;
   readonly peers: Peers;
   readonly data: string;
   readonly hasLocation: boolean;
@@ -64,7 +66,7 @@ const name = "backups";
 
 export function shareBackups(deps: ShareBackupsDeps): SharedBackups {
   const { peers, data, queuedJobs } = deps;
-  const hasDuty = (): boolean => peers.hasDuty(name);
+  const hasDuty = (): boolean => deps.gate.mayRun({ duty: name });
   const readOthers = (): Published[] => peers.readPublished<Published>(name);
   const msOf = (result: { readonly time: string } | undefined): number => Date.parse(result?.time ?? "") || 0;
   const last: SharedField<number> = {

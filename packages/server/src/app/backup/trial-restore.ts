@@ -63,6 +63,7 @@ async function restoreAndAudit(
     ...backupLocation,
     data: copyPath,
     writer: 2, // the newest snapshot is on trial, whoever else has written
+    isRehearsal: true,
     allowUnprotected: options.allowUnprotected,
     onObject: () => checkFreeSpace(scratch, 0),
   });

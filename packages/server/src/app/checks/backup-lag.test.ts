@@ -6,6 +6,7 @@ import { saveLockState } from "../../../../platform/src/folder/backup-locks.ts";
 import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
 import { saveBackupTime } from "../../../../platform/src/folder/last-backup.ts";
 import type { IncrementState } from "../backup/increments/increment-schedule.ts";
+import { saveOmissions } from "../backup/omissions.ts";
 import { runChecks } from "./finding.ts";
 import { folderChecks } from "./folder-checks.ts";
 
@@ -17,7 +18,7 @@ test("the check shows how far behind the backup is, and warns after a minute", a
       backupState: {},
       incrementState,
       deliveryRecord: readDeliveryRecord(folder),
-      backupIntervalSeconds: 3600,
+      backupPlan: { location: "backup", intervalSeconds: 3600 },
       auditIntervalSeconds: undefined,
     };
     const subject = { folder, now: Date.parse("2026-03-02T10:30:00Z") / 1000, running };
@@ -33,6 +34,13 @@ test("the check shows how far behind the backup is, and warns after a minute", a
   assert.partialDeepStrictEqual(lagging, { code: "backup-lagging", time: "2026-03-02T10:28:59.000Z" });
   assert.notEqual(lagging?.result, "pass");
   assert.match(JSON.stringify(lagging), /61 seconds ago.*The disk is full/);
+  const failing = await check({ lagSeconds: 15, problem: "The disk is full." });
+  assert.equal(failing?.code, "backup-lagging", "a known failure shows at once");
+  const afterStart = { code: "backup-lagging", time: "2026-03-02T10:00:00.000Z" };
+  assert.partialDeepStrictEqual(await check({}), afterStart);
+  await saveOmissions(folder.folder, { skippedFiles: [], pendingCount: 0, completeUntil: "2026-03-02T10:08:23Z" });
+  assert.partialDeepStrictEqual(await check({}), { ...afterStart, time: "2026-03-02T10:08:23.000Z" });
+
   const copying = { code: "backup-copying", result: "warn", count: 2, time: "2026-03-02T10:29:50.000Z" };
   assert.partialDeepStrictEqual(await check({ lagSeconds: 10, pendingCount: 2 }), copying);
   await saveLockState(folder.folder, { state: "partial" });

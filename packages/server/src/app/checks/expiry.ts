@@ -46,3 +46,6 @@ export function checkLapse(
   if (expiresAt - now >= leadSeconds || now - expiresAt > 7 * daySeconds) return [];
   return [{ code: expiresAt > now ? `${thing}-expiring` : `${thing}-lapsed`, about, deadline: toIsoTime(expiresAt) }];
 }
+
+/** @param time RFC 3339 */
+export const secondsOf = (time: string): number => Date.parse(time) / 1000;

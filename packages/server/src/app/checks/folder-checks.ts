@@ -6,50 +6,24 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { exposureOf } from "@attestry/files";
 import { readSignInConfig } from "@attestry/notary/internal/access-store";
 import { type DeliveryRecord, readDeliveryRecord, readNoticeConfig } from "@attestry/notary/internal/notices";
-import type { DataFolder } from "@attestry/platform/internal/data-folder";
-import {
-  type BackupState,
-  networkShareOf,
-  readBackupState,
-  readChangeTimes,
-  readLastBackupTime,
-  readLockState,
-  readRetirementReason,
-} from "@attestry/platform/internal/folder";
+import { networkShareOf, readRetirementReason } from "@attestry/platform/internal/folder";
 import { listKeyFiles } from "@attestry/platform/internal/keys";
 import { loadSettings } from "@attestry/platform/internal/settings-file";
 import { listWriteAheadFiles } from "@attestry/platform/internal/sqlite";
-import { toIsoTime } from "@attestry/platform/internal/system";
 import { readVaultConfig } from "@attestry/vault/internal/vault";
 import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
-import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
-import { readOmissions } from "../backup/omissions.ts";
+import { type BackupSubject, backupChecks } from "./backup-checks.ts";
 import { checkDelivery } from "./check-delivery.ts";
-import { findLockWarning } from "./codes/backup-lock-codes.ts";
-import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
+import { checkExpiry, daySeconds, earliestExpiryOf, secondsOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
-export interface FolderSubject {
-  readonly folder: DataFolder;
-  /** Seconds of Unix time. */
-  readonly now: number;
-  /**
-   * The state that a running notary holds in memory. It is preferred to the folder's files, because a failure cannot
-   * be saved to a full disk.
-   */
-  readonly running?: {
-    readonly backupState: BackupState;
-    /** As `readChangeTimes`, if another notary's folder is the one that is backed up. */
-    readonly changeTimes?: Readonly<Record<string, number>> | undefined;
-    readonly incrementState?: IncrementState | undefined;
+export interface FolderSubject extends BackupSubject {
+  readonly running?: NonNullable<BackupSubject["running"]> & {
     readonly deliveryRecord: DeliveryRecord;
-    readonly backupIntervalSeconds: number | undefined;
     readonly auditIntervalSeconds: number | undefined;
   };
 }
-
-const secondsOf = (time: string): number => Date.parse(time) / 1000;
 
 export const folderChecks: Checks<FolderSubject> = {
   permissions({ folder: { folder, keys, adminToken } }) {
@@ -119,46 +93,7 @@ export const folderChecks: Checks<FolderSubject> = {
     return findings;
   },
 
-  async backup({ folder: { folder }, now, running }) {
-    const lastBackupTime = readLastBackupTime(folder);
-    const { failure } = running?.backupState ?? readBackupState(folder);
-    if (failure !== undefined && secondsOf(failure.time) >= (lastBackupTime ?? 0))
-      return { code: "backup-failed", time: failure.time, problem: failure.message };
-    if (lastBackupTime === undefined) return { code: "backup-missing" };
-    const time = toIsoTime(lastBackupTime);
-    const maxAgeSeconds = Math.max(daySeconds, running?.backupIntervalSeconds ?? 0) + 7200;
-    const isOld = now - lastBackupTime > maxAgeSeconds;
-    const lockWarning = findLockWarning(readLockState(folder), now * 1000);
-    const pendingCount = running?.incrementState?.pendingCount ?? (await readOmissions(folder)).pendingCount;
-    function toRecent(facts: Pick<CheckResult, "time" | "count">): CheckResult[] {
-      if (pendingCount === 0) return [lockWarning ?? { code: "backup-recent", ...facts }];
-      const copying: CheckResult = { code: "backup-copying", about: "objects", ...facts, count: pendingCount };
-      return lockWarning === undefined ? [copying] : [copying, lockWarning];
-    }
-    if (running?.incrementState !== undefined) {
-      const { lagSeconds: count, problem } = running.incrementState;
-      const facts = { count, time: toIsoTime(now - count) };
-      if (count > maxLagSeconds) return { code: "backup-lagging", ...facts, ...(problem && { problem }) };
-      return isOld ? { code: "backup-old", time } : toRecent(facts);
-    }
-    const changeTimes = Object.entries(running?.changeTimes ?? readChangeTimes(folder));
-    const changedFiles = changeTimes.flatMap(([path, changedAt]) => (changedAt > lastBackupTime ? path : []));
-    if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
-    return isOld ? { code: "backup-old", time } : toRecent({ time });
-  },
-
-  async "backup-files"({ folder: { folder } }) {
-    const { skippedFiles } = await readOmissions(folder);
-    return skippedFiles.map(({ path, reason }) => ({ code: "backup-skipped", about: path, problem: reason }));
-  },
-
-  restore({ folder: { folder }, now }) {
-    const { trial } = readBackupState(folder);
-    if (trial === undefined) return { code: "restore-untried" };
-    const { time, problem } = trial;
-    if (problem !== undefined) return { code: "restore-failed", time, problem };
-    return { code: now - secondsOf(time) > 366 * daySeconds ? "restore-old" : "restore-tried", time };
-  },
+  ...backupChecks,
 
   audit({ folder: { lastAudit }, now, running }) {
     const report = readAuditReport(lastAudit);

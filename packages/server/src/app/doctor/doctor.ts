@@ -102,7 +102,16 @@ function listRepairs(folder: DataFolder): Diagnosis[] {
 }
 
 /** The checks for which the notary knows more than its folder: schedules, reasons, its zone, and unsaved state. */
-const betterKnownChecks = new Set(["backup", "restore", "audit", "notices", "witnesses", "tokens", "guards"]);
+const betterKnownChecks = new Set([
+  "backup",
+  "backup-disk",
+  "restore",
+  "audit",
+  "notices",
+  "witnesses",
+  "tokens",
+  "guards",
+]);
 
 /** Returns `local` with the results of the running notary. @param own the data folder, and the origin of its log */
 async function diagnoseRunningNotary(

@@ -7,12 +7,13 @@ import type { DisclosureService } from "@attestry/evidence/internal/disclosure";
 import { principalOf } from "@attestry/notary/internal/access";
 import type { AccessControl } from "@attestry/notary/internal/access-store";
 import { requireComplete } from "@attestry/notary/internal/map";
-import { createRepeatedFact, earliestBackupTime, isClosedToGrants } from "@attestry/notary/internal/notary";
+import { createRepeatedFact, earliestBackupTime } from "@attestry/notary/internal/notary";
 import { gapSchema, takeoverSchema, toGapJson } from "@attestry/notary/internal/routes";
 import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import { toIsoTime, withTimeout } from "@attestry/platform/internal/system";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
+import type { NewerCopy } from "../backup/newer-copies.ts";
 import type { RouteContext } from "./route-context.ts";
 
 const config = { permission: "access:manage" } as const;
@@ -55,6 +56,16 @@ const reviewSchema = defineResource("RestoreReview", "What an administrator must
   backupTime: Type.Optional(Type.String({ description: "What was done after this time must be repeated" })),
   confirmedBackupTime: Type.Optional(Type.String({ description: "The `backupTime` of the last confirmed restore" })),
   takeover: Type.Optional(takeoverSchema),
+  newerBackup: Type.Optional(
+    Type.Object(
+      {
+        location: Type.String(),
+        missingEntries: Type.Integer({ description: "At least this many" }),
+        time: Type.String({ description: "Of the backup's newest state, in ISO 8601" }),
+      },
+      { description: "Present until the takeover, if the configured backup has entries that this copy lacks" },
+    ),
+  ),
   decision: Type.Optional(decisionSchema),
   gap: Type.Optional(gapSchema),
   partners: Type.Optional(
@@ -97,6 +108,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
 
   const describeReview = async (): Promise<RestoreReview> => {
     const takeover = await findTakeoverCode();
+    const newerBackup = describeNewerBackup(writerWatch?.getNewerBackup());
     const decision = await succession?.assess();
     const closed = (await notary.restrictedMode.check())?.reason;
     const gap = (await notary.readGaps()).at(-1);
@@ -111,6 +123,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       ...(backupTime !== undefined && { backupTime }),
       ...(confirmedBackupTime !== undefined && { confirmedBackupTime }),
       ...(takeover !== undefined && { takeover }),
+      ...(newerBackup !== undefined && { newerBackup }),
       ...(decision !== undefined && { decision }),
       ...(gap !== undefined && { gap: toGapJson(gap) }),
       ...(partners.length > 0 && { partners }),
@@ -149,7 +162,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       response: { 200: reviewSchema },
     },
     async handler(request) {
-      const isClosed = isClosedToGrants(await notary.restrictedMode.check());
+      const isClosed = !(await notary.gate.confirmMayRun({ confirmedAccess: true }));
       // A notary that only a script backs up cannot see who writes to its backup.
       const hasLocation = backups?.state().isSetUp === true;
       const mayBeReplaced =
@@ -174,10 +187,11 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       response: { 200: reviewSchema },
     },
     async handler(request) {
+      // Neither a rehearsal nor a copy that is older than its backup may keep the old log.
+      if (notary.pause.isUndecided()) await findTakeoverCode();
       const restrictedMode = await notary.restrictedMode.check();
       if (restrictedMode?.reason === "behind") throw restrictedMode.error;
       const scope = registers?.allRules().size === 0 ? "all" : request.body.scope;
-      if (notary.pause.isUndecided()) await findTakeoverCode(); // a rehearsal must not keep the old log
       await notary.pause.keepOldLog();
       await registers?.numberGaps.skipLostNumbers(principalOf(request));
       for (const extension of context.extensions ?? []) await extension.noteRestore?.();
@@ -193,6 +207,11 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       return describeReview();
     },
   });
+}
+
+function describeNewerBackup(copy: NewerCopy | undefined): RestoreReview["newerBackup"] {
+  if (copy?.kind !== "backup" || "problem" in copy) return undefined;
+  return { location: copy.location, missingEntries: copy.missingEntries, time: copy.time };
 }
 
 async function findConfirmedBackupTime({ actions }: AccessControl): Promise<string | undefined> {

@@ -28,13 +28,13 @@ import { type CopySession, openCopySession } from "./copy-session.ts";
 import { buildInsert, buildPageQuery, maxRowsPerStatement, quoteNames } from "./copy-statements.ts";
 import { listTableMappings, sharedFileSchemas, type TableMapping, unknownTableError } from "./table-mappings.ts";
 
-/** Creates the tables in an empty database. @throws CONFLICT_EXISTS when it has a log; as `openSharedDatabase` */
-export async function prepareDatabase(folder: string, url: string): Promise<void> {
+/** Creates the tables, unless the database has a log already. @returns whether it was empty @throws as `openSharedDatabase` */
+export async function prepareDatabase(folder: string, url: string): Promise<boolean> {
   await using resources = new AsyncDisposableStack();
   const database = resources.adopt(await openSharedDatabase(url), (resource) => resource.close());
-  if (await hasLog(createStorage(dataFolder(folder), database)))
-    throw new AttestryError("CONFLICT_EXISTS", "The database has a log already. Restore into an empty one.");
+  if (await hasLog(createStorage(dataFolder(folder), database))) return false;
   for (const [, schema] of sharedFileSchemas) await prepareTables(database, schema);
+  return true;
 }
 
 /**
@@ -99,9 +99,8 @@ async function exportTable(
 export async function importTables(folder: string, database: string): Promise<void> {
   for (const [file, schema] of sharedFileSchemas) await (await openSqliteTables(join(folder, file), schema)).close();
   await using session = await openCopySession(database);
-  const files = sharedFileSchemas.filter(([, schema]) => schema !== anchorsSchema || !hasUnsealedAnchors(folder));
   await session.beginWriting();
-  for (const [file, schema] of files) {
+  for (const [file, schema] of listSharedFiles(folder)) {
     using db = new DatabaseSync(join(folder, file), { readOnly: true });
     for (const table of listTableMappings(file, schema, db))
       await importTable(session, table, db).catch(async (error: unknown) => {
@@ -109,8 +108,17 @@ export async function importTables(folder: string, database: string): Promise<vo
       });
   }
   await session.commit();
-  for (const [file] of files)
+  removeSharedFiles(folder);
+}
+
+/** Removes the embedded files whose tables belong in a shared database. */
+export function removeSharedFiles(folder: string): void {
+  for (const [file] of listSharedFiles(folder))
     for (const suffix of ["", "-wal", "-shm"]) rmSync(join(folder, file + suffix), { force: true });
+}
+
+function listSharedFiles(folder: string): typeof sharedFileSchemas {
+  return sharedFileSchemas.filter(([, schema]) => schema !== anchorsSchema || !hasUnsealedAnchors(folder));
 }
 
 async function importTable(session: CopySession, table: TableMapping, db: DatabaseSync): Promise<void> {

@@ -2,14 +2,12 @@ import childProcess from "node:child_process";
 import { EventEmitter } from "node:events";
 import { syncBuiltinESMExports } from "node:module";
 import type { TestContext } from "node:test";
-import { setImmediate } from "node:timers/promises";
 import { stub, testCases } from "../../../../test-kit/cases.ts";
 import { scheduleIncrements } from "./increment-schedule.ts";
 import type { IncrementAnswer, IncrementTask } from "./process.ts";
 
 interface Case {
   readonly answer?: IncrementAnswer;
-  readonly seconds?: number;
   readonly isWriter?: boolean;
   readonly hasBackup?: boolean;
 }
@@ -18,7 +16,7 @@ const written = { needsSnapshot: false, bytesWritten: 0, pendingCount: 0 };
 const needsSnapshot = { needsSnapshot: true, bytesWritten: 0 };
 
 /** A schedule that began some seconds ago, and whose process always gives that answer. */
-function start({ answer = written, seconds = 61, isWriter = true, hasBackup = true }: Case, t: TestContext) {
+function start({ answer = written, isWriter = true, hasBackup = true }: Case, t: TestContext) {
   const events: string[] = [];
   const worker = new EventEmitter();
   function send({ job }: IncrementTask): void {
@@ -35,7 +33,7 @@ function start({ answer = written, seconds = 61, isWriter = true, hasBackup = tr
     onAttempt: () => async () => {},
     logger: { error: () => events.push("error"), warn: () => events.push("warning"), info() {} },
   });
-  clock.mock.mockImplementation(() => seconds * 1000);
+  clock.mock.mockImplementation(() => 61_000);
   t.after(async () => {
     await schedule.finish();
     fork.mock.restore();
@@ -48,22 +46,20 @@ testCases(
   "after an attempt, the backup",
   async (given: Case, t) => {
     const { schedule, events } = start(given, t);
-    schedule.run();
-    await setImmediate();
+    await schedule.run();
     return { lag: schedule.state()?.lagSeconds, events };
   },
   {
     "is up to date": [{}, { lag: 0, events: ["write"] }],
-    "is behind if a stored file is missing": [
+    "is not known to be current if a stored file is missing": [
       { answer: { ...written, problem: "missing" } },
-      { lag: 61, events: ["write", "error"] },
+      { lag: undefined, events: ["write", "error"] },
     ],
-    "is behind after a failure": [{ answer: { failure: "full" } }, { lag: 61, events: ["write", "error"] }],
-    "is behind without a snapshot": [{ answer: needsSnapshot }, { lag: 61, events: ["write"] }],
-    "has a minute for its first snapshot": [
-      { answer: needsSnapshot, seconds: 60 },
-      { lag: undefined, events: ["write"] },
+    "is not known to be current after a failure": [
+      { answer: { failure: "full" } },
+      { lag: undefined, events: ["write", "error"] },
     ],
+    "is not known to be current without a snapshot": [{ answer: needsSnapshot }, { lag: undefined, events: ["write"] }],
     "is left alone by a copy that may not write": [{ isWriter: false }, { lag: undefined, events: [] }],
   },
 );

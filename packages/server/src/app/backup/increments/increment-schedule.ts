@@ -7,11 +7,8 @@ import type { BackupOptions } from "../backup-options.ts";
 import type { IncrementAnswer, IncrementTask } from "./process.ts";
 
 export interface IncrementState {
-  /**
-   * For how many seconds acknowledged work may have waited for the backup. Time before the notary's start is not
-   * counted.
-   */
-  readonly lagSeconds: number;
+  /** For how many seconds acknowledged work may have waited for the backup. Undefined until an attempt succeeds. */
+  readonly lagSeconds?: number | undefined;
   /** The number of stored files that were still on their way after the last increment. */
   readonly pendingCount?: number | undefined;
   /** Why the last attempt failed. */
@@ -19,10 +16,10 @@ export interface IncrementState {
 }
 
 export interface IncrementSchedule {
-  /** Undefined until the first attempt has ended, unless that takes too long. */
+  /** Undefined for a copy that may not write to the backup. */
   state(): IncrementState | undefined;
-  /** Writes an increment now. */
-  run(): void;
+  /** Writes an increment now. Never rejects. */
+  run(): Promise<void>;
   /** Call it once the notary is closed. It writes the last increment. Never rejects. */
   finish(): Promise<void>;
 }
@@ -50,7 +47,7 @@ const finishTimeoutMs = 18_000;
 export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
   const { options, intervalSeconds = 15, logger } = deps;
   let child: ChildProcess | undefined;
-  let completeAt = performance.now();
+  let completeAt: number | undefined;
   let last: { readonly problem?: string | undefined } | undefined;
   let pendingCount: number | undefined;
   let isAbandoned = false;
@@ -95,7 +92,7 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
     if ("pendingCount" in answer) pendingCount = answer.pendingCount;
     const needsSnapshot = "needsSnapshot" in answer && answer.needsSnapshot;
     if (problem === undefined && !needsSnapshot) completeAt = startedAt;
-    if (!needsSnapshot || last !== undefined) last = { problem };
+    last = { problem };
     await onAnswer(answer);
   }
 
@@ -111,11 +108,10 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
   return {
     state() {
       // Rounded up, since the check must not name a later time than the backup has reached.
-      const lagSeconds = Math.ceil((performance.now() - completeAt) / 1000);
-      if (!deps.shouldRun() || (last === undefined && lagSeconds <= maxLagSeconds)) return undefined;
-      return { lagSeconds, pendingCount, ...last };
+      const lagSeconds = completeAt === undefined ? undefined : Math.ceil((performance.now() - completeAt) / 1000);
+      return deps.shouldRun() ? { lagSeconds, pendingCount, ...last } : undefined;
     },
-    run: () => void schedule.run(),
+    run: schedule.run,
     async finish() {
       const answer = await withTimeout(finishTimeoutMs, writeLast(), () => ({ failure: "It took too long." }));
       isAbandoned = true;

@@ -61,6 +61,8 @@ interface Chain extends KnownState {
   /** 0 if the snapshot has no increment. */
   readonly lastNumber: number;
   readonly stateId: string;
+  /** When that state was read, in ISO 8601. */
+  readonly time: string;
   readonly files: StoredFiles;
   /** Whether `stateId` is that of the snapshot. */
   readonly isAtSnapshot: boolean;
@@ -122,8 +124,10 @@ export function openIncrementWriter(options: BackupOptions, objectWaitMs = 4000)
     const stats = { bytesWritten: 0 };
     chain = await extendChain(chain, stats);
     const pendingCount = chain.pendingIds.size;
-    await saveOmissions(data, { skippedFiles: chain.skippedFiles, pendingCount });
-    return { needsSnapshot: false, ...stats, pendingCount, problem: queueOf(chain).findProblem() };
+    const problem = queueOf(chain).findProblem();
+    const completeUntil = problem === undefined ? chain.time : undefined;
+    await saveOmissions(data, { skippedFiles: chain.skippedFiles, pendingCount, completeUntil });
+    return { needsSnapshot: false, ...stats, pendingCount, problem };
   }
 
   async function extendChain(base: Chain, stats: { bytesWritten: number }): Promise<Chain> {
@@ -179,6 +183,7 @@ export function openIncrementWriter(options: BackupOptions, objectWaitMs = 4000)
     return {
       ...base,
       lastNumber,
+      time,
       files,
       treeSize,
       stateId: incrementIdOf(repository, increment),
@@ -225,6 +230,7 @@ async function beginChain(options: BackupOptions, snapshotNumber: number): Promi
     snapshotNumber,
     lastNumber: (await listIncrementNumbers(repository, snapshotNumber)).at(-1) ?? 0,
     stateId: stateIdOf(repository, snapshot),
+    time: snapshot.time,
     isAtSnapshot: true,
     pendingIds: new Set(snapshot.pendingObjects),
     skippedFiles: [],

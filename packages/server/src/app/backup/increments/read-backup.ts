@@ -99,7 +99,16 @@ export async function* listFallbacks(
  * it reach further, that earlier snapshot is used instead.
  */
 export async function findLongestState(repository: BackupRepository, newest: Snapshot): Promise<Snapshot> {
-  const snapshot = await findLongestSnapshot(repository, newest);
+  return addLastIncrement(repository, await findLongestSnapshot(repository, newest));
+}
+
+/** A snapshot with the log's state from its last increment; undefined if the snapshot is missing or damaged. */
+export async function readLastState(repository: BackupRepository, number: number): Promise<Snapshot | undefined> {
+  const snapshot = await readSnapshot(repository, number);
+  return snapshot && addLastIncrement(repository, snapshot);
+}
+
+async function addLastIncrement(repository: BackupRepository, snapshot: Snapshot): Promise<Snapshot> {
   const last = await readLastIncrement(repository, snapshot.number);
   return advance(snapshot, last === undefined ? [] : [last]);
 }

@@ -3,12 +3,13 @@ import { discardCiphertext } from "@attestry/vault/internal/objects";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { readLastIncrement } from "./increment.ts";
 import type { BackupRepository } from "./repository.ts";
-import { listSnapshotNumbers, readSnapshot, snapshotName } from "./snapshot.ts";
+import { listSnapshotNumbers, readSnapshot, type Snapshot, snapshotName } from "./snapshot.ts";
 
 export interface BackupWriter extends Pick<BackupRepository, "contentIdOf"> {
   /** Bytes that were written, and files that were found damaged. */
   readonly stats: { readonly bytesWritten: number; readonly repairedCount: number };
-  has(name: string): Promise<boolean>;
+  /** @param isReread reads the file even if it is not its turn */
+  has(name: string, isReread?: boolean): Promise<boolean>;
   /** Calls with the same name, as for equal chunks, share one write while it is under way. */
   add(name: string, content: Uint8Array): Promise<void>;
   /**
@@ -19,8 +20,9 @@ export interface BackupWriter extends Pick<BackupRepository, "contentIdOf"> {
   /**
    * Removes all but the newest snapshots, and the chunks that only the removed snapshots used. Returns how many of
    * those snapshots the storage's policy retains; they stay complete.
+   * @param spared older snapshots that stay too
    */
-  prune(keepCount: number): Promise<number>;
+  prune(keepCount: number, spared?: readonly number[]): Promise<number>;
 }
 
 export const segmentName = (storageId: string, index: number): string =>
@@ -35,21 +37,27 @@ export const chunkName = (id: string, isKey: boolean): string =>
 const chunkPattern = /^(keys\/chunks|chunks\/\w\w)\/[0-9a-f]{64}/;
 const segmentPattern = /^objects\/\w\w\/(\w{26})\.\d/;
 
-/** @param shouldReread whether a file that the backup already has is read again, and replaced if it is damaged */
+/**
+ * @param shouldReread whether a file that the backup already has is read again, and replaced if it is damaged
+ * @param previous the newest snapshot, whose chunks count as damaged if they are gone
+ */
 export async function createBackupWriter(
   repository: BackupRepository,
   shouldReread: (name: string) => boolean,
+  previous?: Snapshot,
 ): Promise<BackupWriter> {
   const names = new Set((await Promise.all(["chunks", "keys/chunks", "objects"].map(repository.list))).flat());
+  const lostChunks = new Set(previous?.files.flatMap(({ chunks }) => chunks)).difference(names);
   const stats = { bytesWritten: 0, repairedCount: 0 };
   const pendingWrites = new Map<string, Promise<void>>();
 
   return {
     stats,
     contentIdOf: repository.contentIdOf,
-    async has(name) {
+    async has(name, isReread = shouldReread(name)) {
+      if (lostChunks.delete(name)) stats.repairedCount += 1;
       if (!names.has(name)) return false;
-      if (!shouldReread(name) || (await repository.read(name)) !== undefined) return true;
+      if (!isReread || (await repository.read(name)) !== undefined) return true;
       if (names.delete(name)) stats.repairedCount += 1;
       return false;
     },
@@ -75,14 +83,15 @@ export async function createBackupWriter(
       }
       return retainedIds.size;
     },
-    async prune(wantedCount) {
+    async prune(wantedCount, spared = []) {
       const numbers = await listSnapshotNumbers(repository);
       const keepCount = wantedCount === 1 && (await isOvertaken(repository, numbers)) ? 2 : wantedCount;
-      const removed = await removeSnapshots(repository, numbers.slice(keepCount));
-      const retained = numbers.slice(keepCount).filter((number) => !removed.has(number));
+      const expired = numbers.slice(keepCount).filter((number) => !spared.includes(number));
+      const removed = await removeSnapshots(repository, expired);
+      const retained = expired.filter((number) => !removed.has(number));
       if (!isSweepDue(removed, retained.length)) return retained.length;
       const neededChunks = new Set<string>();
-      for (const number of [...numbers.slice(0, keepCount), ...retained])
+      for (const number of new Set(numbers).difference(removed))
         for (const { chunks } of (await readSnapshot(repository, number))?.files ?? [])
           for (const chunk of chunks) neededChunks.add(chunk);
       for (const name of names)
@@ -129,13 +138,13 @@ async function isOvertaken(
 /**
  * Removes the increments of all but the two newest snapshots, since no restore takes them. Those of the second newest
  * stand in if the newest is damaged.
- * @param keptNumber the last snapshot of an earlier writer. It keeps its increments for as long as it exists.
+ * @param spared snapshots that keep their increments for as long as they exist
  */
-export async function pruneIncrements(repository: BackupRepository, keptNumber?: number): Promise<void> {
+export async function pruneIncrements(repository: BackupRepository, spared: readonly number[]): Promise<void> {
   const names = (await Promise.all(["increments", "keys/increments"].map(repository.list))).flat();
   const numbers = await listSnapshotNumbers(repository);
   const snapshotOf = (name: string): number => Number(/^(?:keys\/)?increments\/(\d{8})\//.exec(name)?.[1]);
-  const kept = numbers.filter((number, index) => index === 1 || number === keptNumber);
+  const kept = numbers.filter((number, index) => index === 1 || spared.includes(number));
   const oldNames = names.filter((name) => snapshotOf(name) < (numbers[0] ?? 0) && !kept.includes(snapshotOf(name)));
   // Locks end in the order of writing, so after one retained file the thousands of later ones are not tried.
   let isRetained = false;

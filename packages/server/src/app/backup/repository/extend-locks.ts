@@ -5,6 +5,7 @@
 import { isAttestryError } from "@attestry/core";
 import type { LockState } from "@attestry/platform/internal/folder";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { keyringNames } from "./backup-key.ts";
 import type { StoreLocks } from "./backup-store.ts";
 import { type BackupRepository, isInKeyStore } from "./repository.ts";
 
@@ -35,7 +36,7 @@ export async function extendLocks(
   for (const [name, endMs] of ends) if (endMs <= nowMs) ends.delete(name);
   if (dataLocks === undefined && keyLocks === undefined && refusal === undefined) return undefined;
 
-  const names = [...new Set([...idNames, "keys/backup.keyring", ...(await listNames())])];
+  const names = [...new Set([...idNames, ...keyringNames, ...(await listNames())])];
   const deadlineMs = performance.now() + maxMs;
   let state: "locked" | "partial" | "behind" = "locked";
   let untilMs = Number.POSITIVE_INFINITY;

@@ -42,7 +42,9 @@ export async function openBackupStore(
  * encrypted, so on a local disk it gets such a list.
  */
 function modeOf(name: string, root: string): number | undefined {
-  return process.platform !== "win32" || (name === passphraseName && !isOnWindowsShare(root)) ? 0o600 : undefined;
+  return process.platform !== "win32" || (name.startsWith(passphraseName) && !isOnWindowsShare(root))
+    ? 0o600
+    : undefined;
 }
 
 function createFolderStore(root: string): BackupStore {

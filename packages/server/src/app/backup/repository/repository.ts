@@ -4,7 +4,7 @@
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes, randomUUID } from "node:crypto";
 import { AttestryError, encodeUtf8, equalBytes } from "@attestry/core";
-import { type BackupKey, createBackupKey, readBackupKey } from "./backup-key.ts";
+import { type BackupKey, createBackupKey, readBackupKey, repairBackupKey } from "./backup-key.ts";
 import type { BackupStore, StoreCredentials } from "./backup-store.ts";
 import { isRemoteLocation, openBackupStore } from "./open-backup-store.ts";
 
@@ -21,6 +21,8 @@ export interface BackupRepository extends Pick<BackupStore, "list" | "remove">, 
   write(name: string, content: Uint8Array): Promise<void>;
   /** Undefined when it is missing, or damaged. @throws UNAVAILABLE_STORAGE */
   read(name: string): Promise<Uint8Array | undefined>;
+  /** As `repairBackupKey`. */
+  repairKey(): Promise<number>;
   /** A content-derived name that reveals nothing about the content: 64 hexadecimal digits. */
   contentIdOf(content: Uint8Array): string;
   /** Whether the store of this name has checksums. */
@@ -94,10 +96,8 @@ const tagLength = 16;
 const nonce = new Uint8Array(12);
 
 /** @param storeOf the store that has a file or folder */
-export function createEncryptedRepository(
-  { secret, isProtected }: BackupKey,
-  storeOf: (name: string) => BackupStore,
-): BackupRepository {
+export function createEncryptedRepository(key: BackupKey, storeOf: (name: string) => BackupStore): BackupRepository {
+  const { secret, isProtected } = key;
   const deriveKey = (salt: Uint8Array, purpose: string): Uint8Array =>
     new Uint8Array(hkdfSync("sha256", secret, salt, encodeUtf8(`attestry backup ${purpose}`), 32));
   const namingKey = deriveKey(new Uint8Array(), "names");
@@ -124,6 +124,7 @@ export function createEncryptedRepository(
   return {
     read,
     isProtected,
+    repairKey: () => repairBackupKey(storeOf("keys"), key),
     list: (folder) => storeOf(folder).list(folder),
     remove: (name) => storeOf(name).remove(name),
     hasChecksum: (name) => storeOf(name).hasChecksums === true,

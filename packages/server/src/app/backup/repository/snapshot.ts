@@ -51,6 +51,8 @@ export interface SnapshotWriter {
   readonly replacedTerm?: number;
   /** Whether that writer has worked beside this one. */
   readonly hasRival?: boolean;
+  /** The earlier snapshots that hold entries which this one lacks, oldest first. They are never pruned. */
+  readonly abandoned?: readonly number[];
   /** A rehearsal may be backed up to a place of its own. What is restored from there is a rehearsal too. */
   readonly isRehearsal?: boolean;
 }
@@ -90,6 +92,7 @@ const snapshotSchema: Schema<Snapshot> = v.object({
       replacedTerm: v.exactOptional(countSchema),
       isRehearsal: v.exactOptional(v.boolean()),
       hasRival: v.exactOptional(v.boolean()),
+      abandoned: v.exactOptional(v.array(countSchema)),
     }),
   ),
   treeSize: countSchema,

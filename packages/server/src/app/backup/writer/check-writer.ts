@@ -1,14 +1,15 @@
 /** Lets only one copy of a notary write to a backup: the one that has taken over last. */
 import { hostname } from "node:os";
-import { AttestryError, decodeHex } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { firstOriginOf } from "@attestry/notary/internal/log";
 import { describeIsolation, readWriterState } from "@attestry/platform/internal/folder";
+import type { BackupOptions } from "../backup-options.ts";
 import { checkLogExtendsBackup } from "../check-log.ts";
 import { findLongestState } from "../increments/read-backup.ts";
 import type { BackupRepository } from "../repository/repository.ts";
 import { listSnapshotNumbers, type Snapshot, type SnapshotWriter, termOf } from "../repository/snapshot.ts";
 import type { StoredLog } from "../stored-log.ts";
-import { findRivalNumber } from "./rivals.ts";
+import { findRivalNumber, listAbandonedStates } from "./rivals.ts";
 
 /**
  * Returns how the next snapshot names its writer.
@@ -19,7 +20,7 @@ export async function checkWriter(
   repository: BackupRepository,
   log: StoredLog,
   previous: Snapshot | undefined,
-  options: { readonly data: string; readonly location: string },
+  options: Pick<BackupOptions, "data" | "location" | "keep">,
 ): Promise<SnapshotWriter> {
   const { term, known, isChosen, isolated } = readWriterState(options.data);
   const writer = {
@@ -30,10 +31,14 @@ export async function checkWriter(
   };
   if (previous === undefined) return writer;
   const state = await findLongestState(repository, previous);
+  const abandoned = (await listAbandonedStates(repository, log, previous)).map(({ number }) => number);
   const previousTerm = termOf(previous);
   if (previousTerm === term) {
     await checkLogExtendsBackup(log, state, options);
-    return { ...previous.writer, ...writer, hasRival: (await findRivalNumber(repository, previous)) !== undefined };
+    // A rival that has been silent for as long as snapshots are kept is not the office.
+    const rivalNumber = await findRivalNumber(repository, previous);
+    const hasRival = rivalNumber !== undefined && previous.number + 1 - rivalNumber < (options.keep ?? Infinity);
+    return { ...previous.writer, ...writer, hasRival, abandoned };
   }
   if (isolated !== undefined) throw new AttestryError("CONFLICT_EXISTS", describeIsolation("backup of that notary"));
   const isSameOffice = previous.writer?.firstOrigin === writer.firstOrigin;
@@ -45,8 +50,8 @@ export async function checkWriter(
   const mayDiffer = isSameOffice && (isChosen === true || state.origin !== log.store.origin);
   if (!mayDiffer) await checkLogExtendsBackup(log, state, options);
   const wasKnown = known?.term === previousTerm && state.treeSize <= known.treeSize;
-  const hasRival = !wasKnown && !(await log.hasHead({ size: state.treeSize, rootHash: decodeHex(state.rootHash) }));
-  return { ...writer, replaced: previous.number, replacedTerm: previousTerm, hasRival };
+  const hasRival = !wasKnown && isChosen !== true && abandoned.includes(state.number);
+  return { ...writer, replaced: previous.number, replacedTerm: previousTerm, hasRival, abandoned };
 }
 
 /** A snapshot may take hours, in which another copy may take over. @throws CONFLICT_LOCKED */

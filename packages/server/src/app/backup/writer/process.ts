@@ -5,15 +5,19 @@
 import { statfs } from "node:fs/promises";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { routeRequests } from "@attestry/platform/internal/process-proxy";
+import type { NewerCopy } from "../newer-copies.ts";
 import type { BackupStore } from "../repository/backup-store.ts";
 import { isRemoteLocation, openBackupStore } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";
+import type { CopyLocation } from "../require-confirmation.ts";
 import { type Activity, createHeartbeatWriter, type HeartbeatWriter, readActivity } from "./heartbeats.ts";
 
 /** All tasks of one process have the same `backup` and `firstOrigin`. The next is sent after the answer to this one. */
 export interface LocationTask {
   readonly backup: BackupLocation;
   readonly firstOrigin: string;
+  /** A copy that a reading task also compares with the backup. */
+  readonly copy?: CopyLocation | undefined;
   /** Without it, the task only reads. */
   readonly heartbeat?: { readonly term: number; readonly isStopped: boolean };
 }
@@ -27,6 +31,7 @@ export interface DiskSpace {
 
 export interface LocationAnswer {
   readonly activity?: Activity | undefined;
+  readonly newerBackup?: NewerCopy | undefined;
   readonly highestTerm?: number;
   /** Of the backup's folders that exist. */
   readonly disks?: readonly DiskSpace[];
@@ -35,15 +40,22 @@ export interface LocationAnswer {
 
 let store: BackupStore | undefined;
 let writer: HeartbeatWriter | undefined;
+let compared: { readonly activityId: string; readonly newerBackup: NewerCopy | undefined } | undefined;
 const toFailure = ({ message }: Error): LocationAnswer => ({ failure: message });
 
-async function runTask({ backup, firstOrigin, heartbeat }: LocationTask): Promise<LocationAnswer> {
+async function readLocation(store: BackupStore, { backup, firstOrigin, copy }: LocationTask): Promise<LocationAnswer> {
+  const activity = await readActivity(store, firstOrigin);
+  if (copy !== undefined && activity !== undefined && activity.id !== compared?.activityId) {
+    const { findNewerBackup } = await import("../newer-copies.ts"); // a writer's process never needs its libraries
+    compared = { activityId: activity.id, newerBackup: await findNewerBackup(copy, backup) };
+  }
+  return { activity, newerBackup: compared?.newerBackup, disks: await measureDisks({ location: backup.location }) };
+}
+
+async function runTask(task: LocationTask): Promise<LocationAnswer> {
+  const { backup, firstOrigin, heartbeat } = task;
   store ??= await openBackupStore(backup.location, backup);
-  if (heartbeat === undefined)
-    return {
-      activity: await readActivity(store, firstOrigin),
-      disks: await measureDisks({ location: backup.location }),
-    };
+  if (heartbeat === undefined) return readLocation(store, task);
   writer ??= createHeartbeatWriter(store, backup.location, firstOrigin);
   const writing = writer.write(heartbeat.term, heartbeat.isStopped);
   return { ...(await writing.then((highestTerm) => ({ highestTerm }), toFailure)), disks: await measureDisks(backup) };

@@ -3,19 +3,17 @@ import { nextTerm, type RestoreSource, type WriterState } from "@attestry/platfo
 import { findLongestState } from "../increments/read-backup.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import { type BackupRepository, noBackupError } from "../repository/repository.ts";
-import { listSnapshotNumbers, readNewestSnapshot, termOf } from "../repository/snapshot.ts";
+import { listSnapshotNumbers, readNewestSnapshot, type Snapshot, termOf } from "../repository/snapshot.ts";
 import { readActivity } from "./heartbeats.ts";
-import { chooseWriter } from "./rivals.ts";
-
-export interface WriterChoice {
-  /** If two copies have written to the backup: 1 for the earlier, 2 for the later. */
-  readonly writer?: number | undefined;
-}
+import { chooseWriter, type WriterChoice } from "./rivals.ts";
 
 export interface SourceFacts {
   /** The backup as the chosen writer has left it. */
   readonly repository: BackupRepository;
-  readonly newestNumber: number;
+  /** The snapshot to take without its increments, if any. */
+  readonly snapshot: number | undefined;
+  /** Of all writers. */
+  readonly newest: Snapshot;
   readonly source: RestoreSource;
   /** The copy's state, without its isolation. */
   readonly state: WriterState;
@@ -24,18 +22,19 @@ export interface SourceFacts {
 /** @throws USAGE_FILE; as `chooseWriter` */
 export async function readSource(
   wholeBackup: BackupRepository,
-  options: WriterChoice & { readonly location: string; readonly snapshot?: number | undefined },
+  options: WriterChoice & { readonly location: string },
 ): Promise<SourceFacts> {
   const newest = await readNewestSnapshot(wholeBackup, await listSnapshotNumbers(wholeBackup));
   const activity = newest && (await readActivity(wholeBackup, newest.writer?.firstOrigin ?? newest.origin));
   if (newest === undefined || activity === undefined) throw noBackupError(options.location);
   const seenAt = Date.now();
   const hasHeartbeat = activity.heartbeats.length > 0;
-  const repository = await chooseWriter(wholeBackup, newest, options);
+  const { repository, snapshot } = await chooseWriter(wholeBackup, newest, options);
   const known = { term: termOf(newest), treeSize: (await findLongestState(wholeBackup, newest)).treeSize };
   return {
     repository,
-    newestNumber: newest.number,
+    snapshot,
+    newest,
     source: { location: describeLocation(options.location), activityId: activity.id, seenAt, hasHeartbeat },
     state: { term: nextTerm(known.term), changedAt: seenAt, known, isChosen: repository !== wholeBackup },
   };

@@ -5,12 +5,15 @@
 
 import { runEvery } from "@attestry/core/internal/every";
 import { firstOriginOf } from "@attestry/notary/internal/log";
-import { isClosedToGrants, type Notary } from "@attestry/notary/internal/notary";
+import type { Notary, TaskNeeds } from "@attestry/notary/internal/notary";
 import { type IsolatedCopy, nextTerm, readLastBackupTime } from "@attestry/platform/internal/folder";
 import { withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
+import { writerNeeds } from "../backups.ts";
+import type { NewerCopy } from "../newer-copies.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";
+import type { CopyLocation } from "../require-confirmation.ts";
 import { judgeOldNotary } from "./judge-old-notary.ts";
 import { createLocationClient, type LocationClient } from "./location-client.ts";
 import { createObserver } from "./observe-location.ts";
@@ -27,6 +30,8 @@ export interface WriterWatch {
   run(): Promise<void>;
   /** A person says that no other copy runs. A closed copy takes over once it is reopened. @throws UNAVAILABLE_STORAGE */
   takeOver(): Promise<void>;
+  /** While this copy is isolated, and no rehearsal: the entries that only its configured backup has. */
+  getNewerBackup(): NewerCopy | undefined;
   /** The answer to the last heartbeat; undefined before the first. */
   getLastAnswer(): LocationAnswer | undefined;
   /** Call it after the last changes were backed up. */
@@ -35,15 +40,15 @@ export interface WriterWatch {
 
 export interface WriterWatchDeps {
   readonly data: string;
-  readonly notary: Pick<Notary, "isolation" | "restrictedMode" | "origin" | "peers">;
+  readonly database?: string | undefined;
+  readonly notary: Pick<Notary, "isolation" | "gate" | "origin" | "peers" | "pause" | "compareSavedCheckpoint">;
   /** Where the notary backs itself up. */
   readonly backup: BackupLocation | undefined;
-  /** False for a copy that only serves, or is retired. */
-  isWriter(): boolean;
   readonly times?: HeartbeatTimes | undefined;
   readonly logger: Pick<Logger, "warn" | "info">;
 }
 
+const takeoverNeeds: TaskNeeds = { confirmedAccess: true };
 /** An NFS client may show a new file only after 60 seconds. */
 const defaultTimes: HeartbeatTimes = { intervalMs: 20_000, silenceMs: 90_000 };
 /** What is left of the 30 seconds that service managers allow for a stop. */
@@ -51,18 +56,26 @@ const stopTimeoutMs = 2000;
 
 export function watchWriter({
   data,
+  database,
   notary,
   backup,
-  isWriter,
   times = defaultTimes,
   logger,
 }: WriterWatchDeps): WriterWatch {
   const { isolation } = notary;
   const source = isolation.getState().isolated?.source;
   const ownLocation = backup && describeLocation(backup.location);
-  const createClient = (location: BackupLocation): LocationClient =>
-    createLocationClient({ backup: location, firstOrigin: firstOriginOf(data, notary.origin) });
-  const ownClient = backup && createClient(backup);
+  const createClient = (location: BackupLocation, copy?: CopyLocation): LocationClient =>
+    createLocationClient({ backup: location, firstOrigin: firstOriginOf(data, notary.origin), copy });
+  // The restore has already compared the copy with the location that it came from.
+  const ownClient = backup && createClient(backup, source?.location === ownLocation ? undefined : { data, database });
+  let newerBackup: NewerCopy | undefined;
+  async function lookAtOwnLocation(client: LocationClient): Promise<LocationAnswer> {
+    const answer = await client.ask();
+    newerBackup = answer.newerBackup ?? newerBackup;
+    if (newerBackup !== undefined) await notary.compareSavedCheckpoint("The backup");
+    return answer;
+  }
   const sourceClient =
     source?.hasHeartbeat && source.location !== ownLocation
       ? createClient({ ...backup, location: source.location })
@@ -70,7 +83,11 @@ export function watchWriter({
   const observers = [
     backup &&
       ownClient &&
-      createObserver(ownClient, { location: describeLocation(backup.location), isOwnLocation: true }, source),
+      createObserver(
+        { ask: () => lookAtOwnLocation(ownClient) },
+        { location: describeLocation(backup.location), isOwnLocation: true },
+        source,
+      ),
     source && sourceClient && createObserver(sourceClient, { location: source.location, isOwnLocation: false }, source),
   ];
   // Other tools have put this copy back, so only its own location can show whether the old notary sends heartbeats.
@@ -89,7 +106,8 @@ export function watchWriter({
 
   async function listen({ oldNotary }: IsolatedCopy): Promise<void> {
     const finding = oldNotary ?? (await findOldNotary());
-    const isReopened = finding === "gone" && !isClosedToGrants(await notary.restrictedMode.check());
+    const isReopened =
+      finding === "gone" && !notary.pause.needsNewName() && (await notary.gate.confirmMayRun(takeoverNeeds));
     await isolation.update(({ isolated, ...state }) => {
       if (isolated === undefined || isolated.oldNotary !== oldNotary) return undefined; // somebody else has decided
       if (isReopened) return { ...state, term: nextTerm(state.term, highestTerm) };
@@ -103,7 +121,7 @@ export function watchWriter({
   }
 
   async function sendHeartbeat(isStopped: boolean): Promise<void> {
-    if (ownClient === undefined || !isWriter()) return;
+    if (ownClient === undefined || !notary.gate.mayRun(writerNeeds)) return;
     lastAnswer = await ownClient.ask({ term: isolation.getState().term, isStopped });
     // After each snapshot, the other copy's heartbeat is missing for a moment.
     highestTerm = Math.max(highestTerm, lastAnswer.highestTerm ?? 0);
@@ -125,6 +143,7 @@ export function watchWriter({
 
   return {
     run: schedule.run,
+    getNewerBackup: () => (isolation.isIsolated() && isolation.getCode() !== "rehearsal" ? newerBackup : undefined),
     getLastAnswer: () => lastAnswer,
     async takeOver() {
       await isolation.update(({ isolated, ...state }) =>

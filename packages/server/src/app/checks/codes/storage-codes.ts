@@ -12,6 +12,7 @@ export type StorageCode =
   | `disk-${"free" | "low" | "full" | "shared" | "held"}`
   | "rotation-due"
   | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "copying" | "skipped" | "failed"}`
+  | `backup-${"on-own-disk" | "repaired"}`
   | `restore-${"tried" | "untried" | "old" | "failed"}`
   | `audit-${"passed" | "missing" | "old" | "failed" | "stopped"}`
   | `objects-${"listed" | "unavailable"}`
@@ -91,7 +92,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
       : `The backup has everything until ${time}, ${count} seconds ago.`,
   ),
   "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
-    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them is slow."}`,
+    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "They are still being written."}`,
     "Check the backup's storage, and the connection to it. The server keeps trying, and catches up automatically (docs/operate/backup.md#when-something-is-wrong).",
   ]),
   "backup-copying": warn(
@@ -105,6 +106,14 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "backup-skipped": warn("the backup leaves out a file", ({ about, problem }) => [
     `The backup leaves out ${about}, which is not one of the server's files, and cannot be read: ${problem}.`,
     "Move it out of the data folder, or let the server's user read it.",
+  ]),
+  "backup-on-own-disk": warn("the backup is on the server's own disk", ({ about }) => [
+    `The backup in ${about}, or its keys, would be lost with this server's disk.`,
+    "Mount the backup's share, or set backupTo to a location on another machine (docs/operate/backup.md#turn-it-on).",
+  ]),
+  "backup-repaired": warn("files in the backup were damaged", ({ about, count }) => [
+    `Missing or damaged files that the last snapshot found in ${about}: ${count}. It has written them again.`,
+    "Have the backup's storage checked. To test all of the backup, run attestry backup --reread.",
   ]),
   "backup-missing": warn(
     "there is no backup",
