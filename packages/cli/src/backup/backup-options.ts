@@ -48,11 +48,16 @@ export function parseBackupPlan(options: BackupSettings): ServerOptions["backups
   };
 }
 
-/** Where the notary of a folder backs itself up. @param option names a location instead @throws USAGE if nowhere */
-export async function loadBackupPlan(data: string, option: string): Promise<NonNullable<ServerOptions["backups"]>> {
+/** Where the notary of a folder backs itself up; undefined if nowhere. @throws USAGE, USAGE_FILE */
+export async function findBackupPlan(data: string): Promise<ServerOptions["backups"]> {
   const file = await loadFolderSettings(data);
   const names = Object.keys(settingGroups.backups.settingsByName);
-  const plan = parseBackupPlan(Object.fromEntries(names.map((name) => [name, file?.readValue(name)])));
+  return parseBackupPlan(Object.fromEntries(names.map((name) => [name, file?.readValue(name)])));
+}
+
+/** As `findBackupPlan`. @param option names a location instead @throws USAGE if nowhere */
+export async function loadBackupPlan(data: string, option: string): Promise<NonNullable<ServerOptions["backups"]>> {
+  const plan = await findBackupPlan(data);
   if (plan !== undefined) return plan;
   throw new AttestryError(
     "USAGE",

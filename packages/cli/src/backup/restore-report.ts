@@ -2,13 +2,17 @@
 
 import { isRehearsalFolder } from "@attestry/platform/internal/own-notary";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
-import { type Output, quotePath, sanitize } from "../terminal/output.ts";
+import { databaseUrl } from "../settings/cli-settings.ts";
+import { loadFolderSettings } from "../settings/folder-settings.ts";
+import { type Output, sanitize } from "../terminal/output.ts";
 import { describeSnapshot, formatEntryCount, toSnapshotJson } from "./backup-options.ts";
+import { formatOptions } from "./printed-commands.ts";
 
 /** The indexes of the entries that are known to be lost. */
-function lostRangeOf({ snapshot, missing }: RestoreResult): { readonly from: number; readonly to: number } | undefined {
-  const size = missing?.missingHead?.size ?? 0;
-  return size > snapshot.treeSize ? { from: snapshot.treeSize, to: size - 1 } : undefined;
+function lostRangeOf(result: RestoreResult): { readonly from: number; readonly to: number } | undefined {
+  const { treeSize } = result.survivingDatabase ?? result.snapshot;
+  const size = result.missing?.missingHead?.size ?? 0;
+  return size > treeSize ? { from: treeSize, to: size - 1 } : undefined;
 }
 
 export function toRestoreJson(result: RestoreResult): object {
@@ -28,16 +32,27 @@ export function toRestoreJson(result: RestoreResult): object {
 export function printRestoreResult(result: RestoreResult, options: RestoreOptions, output: Output): void {
   const lines = [
     `${options.prepare ? "Prepared" : "Restored"} ${describeSnapshot(result.snapshot)}.`,
+    ...describeDatabase(result),
     ...result.problems.map((problem) => `✗ ${problem}`),
+    ...(result.warnings ?? []).map((warning) => `! ${warning}`),
     ...(options.prepare ? [] : [...describeMissing(result), ...describeRecords(result), ...describeState(result)]),
     ...describeRehearsal(options.data),
   ];
   for (const line of lines) output.line(sanitize(line));
 }
 
+function* describeDatabase({ survivingDatabase }: RestoreResult): Generator<string> {
+  if (survivingDatabase === undefined) return;
+  const { treeSize, time } = survivingDatabase;
+  yield `✓ The database has survived, with ${formatEntryCount(treeSize)} until ${time}. The copy continues with it.`;
+  yield "  Unless the database was recovered from a backup of its own, nothing is missing: reopen without --decide.";
+}
+
 function* describeMissing(result: RestoreResult): Generator<string> {
   const { sourceResponses = [], lostProofs = [], missingHead, hasExternalSources, hasOldKeys } = result.missing ?? {};
-  for (const observation of sourceResponses)
+  // A newer backup or database is the source of missing.checkpoint, and has its own lines.
+  const hasNewerCopy = result.newerCopies?.some((copy) => "missingEntries" in copy);
+  for (const observation of sourceResponses.filter(({ who }) => !hasNewerCopy || who !== "missing.checkpoint"))
     yield "problem" in observation
       ? `  ? Seen by ${observation.who}: unknown. ${observation.problem}`
       : `  ${observation.isHeld ? "✓" : "✗"} Seen by ${observation.who}: ${formatEntryCount(observation.treeSize)}.`;
@@ -49,7 +64,7 @@ function* describeMissing(result: RestoreResult): Generator<string> {
   for (const { index, subject, path } of lostProofs) yield `  entry ${index}: ${path} (${subject})`;
   if (hasOldKeys)
     yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/operate/keys.md#the-logs-keys).";
-  if (!hasExternalSources && !result.snapshot.isFinal)
+  if (!hasExternalSources && !result.snapshot.isFinal && !result.survivingDatabase)
     yield "Not checked: what was registered after the backup. Once it runs, the server asks its witnesses, partner agencies and ledgers.";
 }
 
@@ -59,7 +74,9 @@ function* describeRecords({
   snapshot,
   hasLeftObjectStore,
   recordsPlace,
+  survivingDatabase,
 }: RestoreResult): Generator<string> {
+  if (survivingDatabase !== undefined) return;
   if (hasLeftObjectStore) yield "The copy has its own stored records: its vault.json no longer names the object store.";
   if (recordsPlace === "database" && snapshot.records > 0)
     yield "The stored records are in the database, which suits a few gigabytes. For more, restore with --object-store FILE.";
@@ -88,12 +105,17 @@ function* describeState({ successor, registers, needsConfirmation }: RestoreResu
   if (needsConfirmation) yield closedText;
 }
 
-/** The last line of a report. */
-export function describeNextStep({
-  data,
-  database,
-  prepare,
-}: Pick<RestoreOptions, "data" | "database" | "prepare">): string {
-  if (prepare) return "Next, after the final backup: run this again without --prepare.";
-  return `Next, start it: attestry up --data ${quotePath(data)}${database === undefined ? "" : " --database URL"}`;
+/** The last line of a report. A database's URL is not printed, since it may have a password. */
+export async function describeNextStep(
+  data: string,
+  {
+    database,
+    passphraseFile,
+  }: { readonly database?: string | undefined; readonly passphraseFile?: string | undefined },
+): Promise<string> {
+  const settings = await loadFolderSettings(data);
+  const isDatabaseKnown =
+    database === undefined || database === (databaseUrl(undefined) ?? settings?.readValue("database"));
+  const command = `attestry up${formatOptions({ "--data": data, "--passphrase-file": passphraseFile })}`;
+  return `Next, ${isDatabaseKnown ? "" : "set ATTESTRY_DATABASE to the database's URL, and "}start it: ${command}`;
 }

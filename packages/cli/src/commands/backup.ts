@@ -10,6 +10,7 @@ import {
   toSnapshotJson,
 } from "../backup/backup-options.ts";
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
+import { addFolderOptions, formatOptions, formatRestoreCommand } from "../backup/printed-commands.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
@@ -35,11 +36,13 @@ const flags = {
 type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
-  "No snapshot is deleted during an alarm, or if the server's data is damaged.",
+  "No snapshot is deleted during an alarm, if the server's data is damaged, or if only that snapshot holds an entry.",
   "After an interruption, run it again.",
-  "Each automatic snapshot rereads a part of a backup folder. For a bucket, the server relies on checksums, and --reread downloads everything.",
+  "Each snapshot rereads the small files. An automatic one also rereads a part of a backup folder. For a bucket, the server relies on checksums, and --reread downloads everything.",
   "On a shared database, a backup of one server covers all servers, and needs only SELECT.",
 ];
+
+const repairAdvice = "  Run attestry audit, and attestry repair. No earlier snapshot was removed.";
 
 export function configure(command: Command): void {
   command.description(
@@ -100,7 +103,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   });
   output.line(sanitize(`${ok ? "✓" : "✗"} Wrote ${describeSnapshot(snapshot)}; ${formatSize(bytesWritten)} new.`));
   for (const problem of snapshot.problems) output.line(sanitize(`  ${problem}`));
-  if (!ok) output.line("  Run attestry audit, and attestry repair. No earlier snapshot was removed.");
+  if (!ok) output.line(sanitize(addFolderOptions(repairAdvice, formatOptions({ "--data": options.data }))));
   for (const { path, reason } of skippedFiles)
     output.line(sanitize(`  Left out ${path}, which is not one of the server's files, and cannot be read: ${reason}.`));
   for (const warning of warnings) output.note(sanitize(`Warning: ${warning}`));
@@ -111,7 +114,14 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     );
   if (keptByStorage.snapshots > 0)
     output.line(`  Old snapshots that are kept until their lock ends: ${formatNumber(keptByStorage.snapshots)}.`);
-  if (snapshot.isFinal) output.line("  This folder can no longer register anything. Next: attestry restore.");
+  if (snapshot.writer?.abandoned?.length)
+    output.line(
+      `  Snapshots that are kept, since they have entries that this server lacks: ${snapshot.writer.abandoned.join(", ")}.`,
+    );
+  if (snapshot.isFinal) {
+    const restoreCommand = formatRestoreCommand(settings, "NEW_FOLDER", options.passphraseFile);
+    output.line(sanitize(`  This folder can no longer register anything. Next, on the new machine: ${restoreCommand}`));
+  }
   const lockWarning = locks && (await import("@attestry/server/internal/set-up")).describeLockWarning(locks);
   if (lockWarning !== undefined) output.note(sanitize(`Warning: ${lockWarning}`));
   if (!isProtected) {

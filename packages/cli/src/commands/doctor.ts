@@ -2,6 +2,7 @@
 import { arch, platform, release } from "node:os";
 import { diagnoseAttester } from "@attestry/agent";
 import type { Command } from "commander";
+import { addFolderOptions, formatOptions } from "../backup/printed-commands.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
@@ -86,10 +87,11 @@ async function runChecks(options: Options): Promise<DoctorReport> {
 async function runDoctor({ output }: CommandContext, options: Options): Promise<ExitCode> {
   const { checks, entry, system } = await runChecks(options);
   if (system !== undefined) output.line(`${options.attest} on ${system}\n`);
+  const dataOption = formatOptions({ "--data": options.data });
   for (const { check, result, message, cure: hint } of checks) {
     const [colour, symbol] = resultSymbols[result];
     output.line(`${output.style(colour, symbol)} ${check.padEnd(11)} ${sanitize(message)}`);
-    if (hint !== undefined) output.line(`${" ".repeat(14)}→ ${sanitize(hint)}`);
+    if (hint !== undefined) output.line(`${" ".repeat(14)}→ ${sanitize(addFolderOptions(hint, dataOption))}`);
   }
   const { fail = [], warn = [], unknown = [] } = Object.groupBy(checks, ({ result }) => result);
   const hasAborted = unknown.some(({ code }) => code === "not-checked");

@@ -19,7 +19,7 @@ import {
   writeFolder,
 } from "../init/init-folder.ts";
 import { type CliValues, completeAnswers, deriveSettings, memberOptions, parseAnswer } from "../init/init-questions.ts";
-import { printRecoverySheet } from "../init/recovery-sheet.ts";
+import { printInitResult } from "../init/init-result.ts";
 import { privateUmask } from "../serve/serving-options.ts";
 import { dataFolder, toBrowserUrl } from "../settings/cli-settings.ts";
 import { addSettings, loadFolderSettings, localAddressOf } from "../settings/folder-settings.ts";
@@ -136,7 +136,7 @@ async function init({ output }: CommandContext, options: Options, cliValues: Cli
   const address = String(settingsFile.readValue("publicUrl") ?? toBrowserUrl(localAddressOf(settingsFile)));
   // A notary that has run must not start without the ledgers and the address that its options name.
   const firstStart = hasRunBefore(data) ? undefined : await startOnce(data, settingsFile, address);
-  printRecoverySheet(
+  printInitResult(
     { data, settingsFile, address, firstStart, caddyfile: await writeCaddyfile(data, settingsFile) },
     output,
   );

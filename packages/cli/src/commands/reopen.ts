@@ -1,10 +1,13 @@
 /** `attestry reopen`: lists what a restored notary would let in again, and confirms it. */
 
+import type { RestoreReview } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
 import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
 import { type Command, Option } from "commander";
+import { describeNewerCopy } from "../backup/describe-newer-copy.ts";
 import { describeReview } from "../backup/describe-review.ts";
 import { parseLastNumberOption } from "../backup/last-numbers.ts";
+import { addFolderOptions, formatGivenOptions } from "../backup/printed-commands.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { serverHelp } from "../option-table.ts";
@@ -13,7 +16,7 @@ import {
   addAdministratorOptions,
   requiredTokenOptions,
 } from "../settings/administrator-token.ts";
-import { serverUrl } from "../settings/cli-settings.ts";
+import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 
 interface Options extends AdministratorOptions {
@@ -63,14 +66,22 @@ export function configure(command: Command): void {
       "The numbers of lost entries are then issued again. If a lost proof turns up, run --decide.",
     "A rehearsal always gets a new name. So does a copy that cannot tell whether the old server runs, unless you add --take-over.",
   ]);
-  setAction<Options>(command, reopen);
+  setAction<Options>(command, (context, options) => reopen(context, options, command));
 }
 
-async function reopen({ output }: CommandContext, options: Options): Promise<ExitCode> {
+async function reopen({ output }: CommandContext, options: Options, command: Command): Promise<ExitCode> {
   const connect = (): RestoreClient =>
     createRestoreClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
   const { decide, confirm, takeOver } = options;
-  if (decide || (confirm !== undefined && !takeOver && (await mayBeRehearsal(connect(), output))))
+  const firstReview = await connect().review();
+  if (firstReview.newerBackup !== undefined)
+    for (const line of await describeNewerCopy(
+      { kind: "backup", ...firstReview.newerBackup },
+      dataFolder(options.data),
+    ))
+      output.note(sanitize(line));
+
+  if (decide || (confirm !== undefined && !takeOver && (await mayBeRehearsal(connect(), firstReview, output))))
     await connect().decide();
   const client = connect(); // a copy that did not know that it was old has a new admin.token by now
   if (takeOver) await client.takeOver();
@@ -79,13 +90,14 @@ async function reopen({ output }: CommandContext, options: Options): Promise<Exi
   const asksNumbers = review.closed === undefined ? options.lastNumber !== undefined : review.closed !== "behind";
   const lastNumbers = asksNumbers ? await client.lastNumbers() : [];
   output.printJson({ ...review, ...(lastNumbers.length > 0 && { lastNumbers }) });
-  for (const line of describeReview(review, lastNumbers)) output.line(sanitize(line));
+  const givenOptions = formatGivenOptions(command, "--server", "--data", "--token-file");
+  for (const line of describeReview(review, lastNumbers)) output.line(sanitize(addFolderOptions(line, givenOptions)));
   return review.closed === "behind" ? 3 : 0;
 }
 
 /** Whether the old notary may run. Under its name, a single proof from this copy would close it. */
-async function mayBeRehearsal(client: RestoreClient, output: Output): Promise<boolean> {
-  let review = await client.review();
+async function mayBeRehearsal(client: RestoreClient, firstReview: RestoreReview, output: Output): Promise<boolean> {
+  let review = firstReview;
   if (review.decision === undefined) return false;
   if (review.takeover === "waiting") {
     output.note(

@@ -2,14 +2,16 @@
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { settingGroups } from "@attestry/platform/internal/settings-schema";
 import type { AuditDataOptions, AuditFinding } from "@attestry/server";
-import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
+import type { BackupLocation, NewerCopy, RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { Command, Option } from "commander";
 import { askWriter, parseWriter } from "../backup/ask-writer.ts";
 import {
   describeSnapshot,
+  findBackupPlan,
   formatEntryCount,
   loadBackupPlan,
   parseBackupLocation,
@@ -17,6 +19,7 @@ import {
 } from "../backup/backup-options.ts";
 import { loadBucketSettings } from "../backup/bucket-settings.ts";
 import { findProofs, readProofs } from "../backup/client-proofs.ts";
+import { describeNewerCopy } from "../backup/describe-newer-copy.ts";
 import { replaceDeadKey } from "../backup/replace-dead-key.ts";
 import {
   closedText,
@@ -40,7 +43,7 @@ const commonFlags = {
   "--from <location>": "the backup: a folder, or its URL on S3 or in Blob Storage",
   "--data <dir>": "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)",
   "--passphrase-file <file>": "the backup's passphrase (or set ATTESTRY_PASSPHRASE)",
-  "--database <url>": "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)",
+  "--database <url>": "the server's database if it has survived, or an empty one (or set ATTESTRY_DATABASE)",
   "--list": "only list the snapshots",
   "--snapshot <n>": "restore this snapshot, without later changes (default: the newest state)",
   "--rehearsal": "for practice: the copy never affects the production server, even while that server is off",
@@ -114,6 +117,7 @@ function addRareOptions(command: Command): void {
         ...ledgerOptions,
       ]),
     )
+    .option("--successor <origin>", "continue the log under this new name at once, as a rollback needs")
     .option("--keep-object-store", "keep using the object store in vault.json, once the old server is gone")
     .addOption(
       new Option(
@@ -130,7 +134,6 @@ function addRareOptions(command: Command): void {
 function addSupersededOptions(command: Command): void {
   command
     .optionsGroup("Optional, since reopening makes the same checks:")
-    .option("--successor <origin>")
     .option("--witness <url...>")
     .option("--proofs <path...>");
   for (const option of addSettings(new Command(), [settingGroups.anchoring]).options)
@@ -202,18 +205,35 @@ async function runTrialRestore(output: Output, options: Options, passphrase: str
 
 async function closeCopy(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
   const data = dataFolder(options.data);
-  const { markAsCopied } = await import("@attestry/server/backup");
+  const { findNewerBackup, markAsCopied } = await import("@attestry/server/backup");
   const database = databaseUrl(options.database);
   const backupTime = await markAsCopied({ data, database, passphrase }, options.rehearsal);
-  output.printJson({ ok: true, backupTime, needsConfirmation: true });
-  for (const line of [
-    `The copy includes all changes until ${backupTime}.`,
-    closedText,
-    ...describeRehearsal(data),
-    describeNextStep({ data, database }),
-  ])
+  const backup = options.rehearsal ? undefined : await findOwnBackup(data, passphrase);
+  const newerCopy = backup && (await findNewerBackup({ data, database }, backup));
+
+  output.printJson({ ok: true, backupTime, needsConfirmation: true, newerCopies: newerCopy ? [newerCopy] : [] });
+  for (const line of [`The copy includes all changes until ${backupTime}.`, closedText, ...describeRehearsal(data)])
     output.line(sanitize(line));
+  await printNextSteps(newerCopy ? [newerCopy] : [], data, { ...options, database }, output);
   return 0;
+}
+
+async function findOwnBackup(data: string, passphrase: string | undefined): Promise<BackupLocation | undefined> {
+  const plan = await findBackupPlan(data).catch(fallbackIf(isAttestryError, undefined)); // `attestry up` reports that
+  return plan && { ...plan, passphrase };
+}
+
+async function printNextSteps(
+  newerCopies: readonly NewerCopy[],
+  data: string,
+  options: { readonly database: string | undefined; readonly passphraseFile?: string | undefined },
+  output: Output,
+): Promise<void> {
+  output.line("");
+  for (const copy of newerCopies)
+    for (const line of await describeNewerCopy(copy, data, options.passphraseFile)) output.line(sanitize(line));
+  const nextStep = await describeNextStep(data, options);
+  output.line(sanitize(newerCopies.length === 0 ? nextStep : nextStep.replace("Next", "To go on with this copy")));
 }
 
 async function listSnapshots(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
@@ -256,6 +276,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
     allowUnprotected: options.allowUnprotected,
     witnesses: [...new Set(options.witness?.map(parseWitnessUrl))],
     ledgers: () => configureLedgers(options, data),
+    findOwnBackup: () => findOwnBackup(data, passphrase),
     proofs: options.proofs && readProofs(findProofs(options.proofs), (path) => unreadProofs.push(path)),
   };
   const { restore: restoreBackup } = await import("@attestry/server/backup");
@@ -282,7 +303,8 @@ async function restore(output: Output, options: Options, passphrase: string | un
     : await auditCopy({ data, passphrase, ...(database && { database }) }, result, output);
   const ok = findingCount === 0 && result.problems.length === 0;
   output.printJson({ ok, ...toRestoreJson(result), unreadProofs, findings: findingCount });
-  output.line(`\n${sanitize(describeNextStep(settings))}`);
+  if (options.prepare) output.line("\nNext, after the final backup: run this again without --prepare.");
+  else await printNextSteps(result.newerCopies ?? [], data, { ...options, database }, output);
   if (!ok) return 1;
   return result.missing?.sourceResponses.some((response) => "problem" in response) ? 3 : 0;
 }

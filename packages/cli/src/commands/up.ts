@@ -10,6 +10,7 @@ import { ipRangeFormat, settingGroups } from "@attestry/platform/internal/settin
 import type { LedgerConfig, RunningServer, ServerOptions } from "@attestry/server";
 import type { Command } from "commander";
 import { type BackupSettings, parseBackupPlan } from "../backup/backup-options.ts";
+import { addFolderOptions } from "../backup/printed-commands.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
 import { announceCosts } from "../serve/announce-costs.ts";
@@ -316,7 +317,7 @@ function printWelcome(
   const state =
     blockingError === undefined
       ? output.style(["green", "bold"], "The server is running.")
-      : `${output.style(["red", "bold"], "The server is running, but cannot register anything.")}\n\n  ${sanitize(blockingError.message)}`;
+      : `${output.style(["red", "bold"], "The server is running, but cannot register anything.")}\n\n  ${sanitize(addFolderOptions(blockingError.message, dataOption))}`;
   const nextStep =
     blockingError !== undefined || isIsolated || isService()
       ? ""
@@ -334,7 +335,7 @@ Notarize something, in another terminal:
   data      ${sanitize(data)}
   records   ${sanitize(describeRecordStorage(data, database, objectStoreName))}
 ${registersProblem === undefined ? "" : `  registers none: ${sanitize(registersProblem)}\n`}${targets.map((target) => `  ${sanitize(describeLedger(target))}\n`).join("")}
-${warnings.map((warning) => `${output.style(["yellow"], sanitize(warning))}\n\n`).join("")}${portalHint}
+${warnings.map((warning) => `${output.style(["yellow"], sanitize(addFolderOptions(warning, dataOption)))}\n\n`).join("")}${portalHint}
 ${nextStep}
 ${formatStopHint()}`);
 }

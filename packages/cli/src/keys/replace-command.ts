@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { AttestryError, keysFingerprint, keyThumbprint, thumbprintUri } from "@attestry/core";
 import type { Command } from "commander";
+import { formatRecoverySheet } from "../backup/recovery-sheet.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { databaseUrl, dataFolder } from "../settings/cli-settings.ts";
@@ -233,9 +234,17 @@ async function replacePassphrase({ output }: CommandContext, options: Options): 
       sanitize(file ? `✓ ${location} now names ${file}` : `Write the new passphrase into the file in ${location}.`),
     );
   }
-  output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
-  output.line("If other servers share this one's database, run this command on each of their folders too.");
-  output.line("Give attestry backup a new location: one that was created with another passphrase refuses this one.");
-  output.line("Delete the old location once the new one has a snapshot: later erasures do not reach it.");
+  const sheetFacts = { data, address: settings?.readValue("publicUrl")?.toString(), needsNewLocation: true };
+  const backupSetting = settings?.listNames().includes("backupTo") ? ` in ${settings.locate("backupTo")}` : "";
+  const lines = [
+    "Start with the new passphrase. Copies and backups of these files still open with the old one.",
+    "If other servers share this one's database, run this command on each of their folders too.",
+    `Give the backup a new location${backupSetting}: the old one refuses the new passphrase.`,
+    "Write that location and the new passphrase on the sheet below. It replaces your old recovery sheet.",
+    "Once the new location has a snapshot, delete the old one and its sheet: later erasures do not reach it.",
+    "",
+    ...formatRecoverySheet(sheetFacts, await loadFolderSettings(data)),
+  ];
+  for (const line of lines) output.line(sanitize(line));
   return 0;
 }
