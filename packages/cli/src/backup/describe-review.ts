@@ -58,6 +58,8 @@ export function* describeReview(review: RestoreReview, lastNumbers: readonly Las
   if (takeover !== "rehearsal" && decision === undefined) yield* describeSuccessor(review);
   if (decision === undefined) yield describeNextStep(review);
   else if (decision.obstacle !== undefined) yield stepByObstacle[decision.obstacle];
+  else if (review.newerBackup)
+    yield "Next, restore that backup. To go on without its entries: attestry reopen --decide";
   else yield "Next, continue under a new name: attestry reopen --decide";
 }
 

@@ -1,6 +1,5 @@
 /** Completes the commands that reports suggest, so that each runs as printed. */
 import type { BackupLocation } from "@attestry/server/backup";
-import type { Command } from "commander";
 import { quotePath } from "../terminal/output.ts";
 
 /** Options with a leading space, such as ` --data /var/lib/attestry`. Those without a value are left out. */
@@ -8,16 +7,6 @@ export function formatOptions(valueByFlag: Readonly<Record<string, string | unde
   return Object.entries(valueByFlag)
     .map(([flag, value]) => (value === undefined ? "" : ` ${flag} ${quotePath(value)}`))
     .join("");
-}
-
-/** As `formatOptions`, for those of these options that the user has typed. */
-export function formatGivenOptions(command: Command, ...flags: readonly string[]): string {
-  const typed = command.options.filter(
-    (option) => flags.includes(option.long ?? "") && command.getOptionValueSource(option.attributeName()) === "cli",
-  );
-  return formatOptions(
-    Object.fromEntries(typed.map((option) => [option.long, command.getOptionValue(option.attributeName())])),
-  );
 }
 
 export function formatRestoreCommand(

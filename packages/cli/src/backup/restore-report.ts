@@ -45,7 +45,7 @@ function* describeDatabase({ survivingDatabase }: RestoreResult): Generator<stri
   if (survivingDatabase === undefined) return;
   const { treeSize, time } = survivingDatabase;
   yield `✓ The database has survived, with ${formatEntryCount(treeSize)} until ${time}. The copy continues with it.`;
-  yield "  Unless the database was recovered from a backup of its own, nothing is missing: reopen without --decide.";
+  yield "  Unless that database was itself restored, the log can keep its name: reopen with --confirm, without --decide.";
 }
 
 function* describeMissing(result: RestoreResult): Generator<string> {

@@ -7,7 +7,7 @@ import { type Command, Option } from "commander";
 import { describeNewerCopy } from "../backup/describe-newer-copy.ts";
 import { describeReview } from "../backup/describe-review.ts";
 import { parseLastNumberOption } from "../backup/last-numbers.ts";
-import { addFolderOptions, formatGivenOptions } from "../backup/printed-commands.ts";
+import { addFolderOptions, formatOptions } from "../backup/printed-commands.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { serverHelp } from "../option-table.ts";
@@ -90,7 +90,13 @@ async function reopen({ output }: CommandContext, options: Options, command: Com
   const asksNumbers = review.closed === undefined ? options.lastNumber !== undefined : review.closed !== "behind";
   const lastNumbers = asksNumbers ? await client.lastNumbers() : [];
   output.printJson({ ...review, ...(lastNumbers.length > 0 && { lastNumbers }) });
-  const givenOptions = formatGivenOptions(command, "--server", "--data", "--token-file");
+  // The address that the data folder supplies may change at the next start.
+  const typedServer = command.getOptionValueSource("server") === "cli" ? options.server : undefined;
+  const givenOptions = formatOptions({
+    "--server": typedServer,
+    "--data": options.data,
+    "--token-file": options.tokenFile,
+  });
   for (const line of describeReview(review, lastNumbers)) output.line(sanitize(addFolderOptions(line, givenOptions)));
   return review.closed === "behind" ? 3 : 0;
 }

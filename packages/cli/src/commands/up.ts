@@ -318,9 +318,13 @@ function printWelcome(
     blockingError === undefined
       ? output.style(["green", "bold"], "The server is running.")
       : `${output.style(["red", "bold"], "The server is running, but cannot register anything.")}\n\n  ${sanitize(addFolderOptions(blockingError.message, dataOption))}`;
+  const isRestored = notary.restrictedMode.restores.list().length > 0;
+  const reopenStep = isRestored
+    ? `\nNext, in the portal or in another terminal: ${attestry} reopen${dataOption}\n`
+    : "";
   const nextStep =
     blockingError !== undefined || isIsolated || isService()
-      ? ""
+      ? reopenStep
       : `
 Notarize something, in another terminal:
   echo "my first record" > record.txt

@@ -57,6 +57,7 @@ export async function requireConfirmation(
   // Other notaries may start on the database before this folder's does.
   const { es256: signer } = await openLogKeys(folder.keys, { passphrase, create: false });
   const peers = resources.adopt(await openTables(storage, peersSchema), (resource) => resource.close());
+  await peers.db.deleteFrom("peer").execute(); // no notary runs, but a lost one's row would say so for a while
   const notes = createSharedNotes(peers, { signer, keyChanges: [] });
   await openRestoreNotes(notes).write(restore.id, restore);
   await openWriterNote(notes).write(readWriterState(data));

@@ -188,7 +188,7 @@ async function findKeptDatabase(options: RestoreOptions): Promise<string | undef
   if (isRehearsal || prepare || (snapshot ?? objectStore) !== undefined || writer === 1)
     throw databaseInUseError("A rehearsal, a move and an earlier state each need a database of their own.");
   if (await isDatabaseInUse(database))
-    throw databaseInUseError("A server is using it. If that server was just lost, wait a minute and try again.");
+    throw databaseInUseError("A server is running on it, which you could stop, or join with attestry join.");
   return database;
 }
 
