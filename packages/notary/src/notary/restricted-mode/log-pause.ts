@@ -22,7 +22,7 @@ export interface LogPause {
   update(): void;
   /**
    * Suspends the pause while `work` runs. The upgrade of an earlier version's registers needs this, because those
-   * registers cannot be read until they are upgraded.
+   * registers cannot be read until they are upgraded. So does a successor's first entry.
    */
   suspendDuring<T>(work: () => Promise<T>): Promise<T>;
 }

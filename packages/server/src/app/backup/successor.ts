@@ -157,9 +157,9 @@ export async function announceSuccessor(
   const after = { origin: predecessor, size: lastKnown.treeSize, rootHash: decodeHex(lastKnown.rootHash) };
   const claims = { ...successionKind, issuer: issuer.name, issuedAt: now(), digest: sha256(content) };
   const [registered] = (await notary.find({ digest: claims.digest, issuer: issuer.name, limit: 1 })).entries;
-  const { index } =
-    registered ??
-    (await issuer.submit(await signStatement({ ...claims, ...(after.size > 0 && { after }) }, issuer.signer)));
+  const statement = await signStatement({ ...claims, ...(after.size > 0 && { after }) }, issuer.signer);
+  // The copy may have turned out to be a rehearsal after its name was chosen.
+  const { index } = registered ?? (await notary.pause.suspendDuring(() => issuer.submit(statement)));
   await replacePrivateFile(`${announcement}.proof`, await notary.proofFile(index));
   await resetMarkerCounts(folder, issuer);
   return { origin, verifierKeys: notary.verifierKeys, index, announcement };

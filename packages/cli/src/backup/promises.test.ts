@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { anyOne, defineEvent, oneIn, pick, testPromises } from "../../../core/test-kit/promises.ts";
+import { runs, skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import {
@@ -259,13 +260,13 @@ async function tellStories(t: TestContext, stories: number, createDatabase?: () 
   }
 
   const events = [...routineEvents, ...mishaps, ...disasters];
-  await testPromises<Agency>({ events, startStory, checkPromises, stories, maxEvents: 12 });
+  await testPromises<Agency>({ events, startStory, checkPromises, stories, maxEvents: Math.min(12, runs(32)) });
 }
 
 test("green backup checks mean that a restore works, and no copy loses entries silently", { skip: noOtherDisk }, (t) =>
   tellStories(t, 16),
 );
 
-test("the same holds with PostgreSQL", { skip: noOtherDisk || (postgres.skip ?? false) }, (t) =>
+test("the same holds with PostgreSQL", { skip: noOtherDisk || (postgres.skip ?? skipUnlessRelease()) }, (t) =>
   tellStories(t, 8, async () => (await postgres.server()).createDatabase()),
 );
