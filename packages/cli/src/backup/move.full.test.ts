@@ -48,7 +48,7 @@ async function moveThereAndBack(t: TestContext, database: string): Promise<void>
   const named = ["--data", there.data, "--database", database];
   assert.equal((await run(["restore", "--from", location, ...named], { home })).code, 0);
   assert.ok(!existsSync(join(there.data, "log.db")));
-  await assert.rejects(restore({ location, data: back, database }), /has a log already/);
+  await assert.rejects(restore({ location, data: back, database, snapshot: 1 }), /has a log already/);
 
   assert.equal((await run(["backup", "--to", location, ...named], { home })).code, 0);
   await restore({ location, data: back });
