@@ -14,7 +14,7 @@ export async function describeNewerCopy(copy: NewerCopy, data: string, passphras
   if ("problem" in copy)
     return [`? ${name} may be newer, but could not be compared. ${copy.problem}`, `  If it has survived, ${advice}`];
   return [
-    `✗ ${name} has ${formatEntryCount(copy.missingEntries)} that this copy lacks, until ${copy.time}.`,
+    `✗ ${name} has at least ${formatEntryCount(copy.missingEntries)} that this copy lacks, until ${copy.time}.`,
     `  To get them, ${advice}`,
   ];
 }

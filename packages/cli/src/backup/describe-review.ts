@@ -59,7 +59,7 @@ export function* describeReview(review: RestoreReview, lastNumbers: readonly Las
   if (decision === undefined) yield describeNextStep(review);
   else if (decision.obstacle !== undefined) yield stepByObstacle[decision.obstacle];
   else if (review.newerBackup)
-    yield "Next, restore that backup. To go on without its entries: attestry reopen --decide";
+    yield `Next, restore ${review.newerBackup.location} instead. To go on without its entries: attestry reopen --decide`;
   else yield "Next, continue under a new name: attestry reopen --decide";
 }
 

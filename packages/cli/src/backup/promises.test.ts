@@ -25,7 +25,13 @@ import {
   stop,
   succeed,
 } from "../../test-kit/backups/agency.ts";
-import { checkPromises, findEntries, findLost, readGreenTime } from "../../test-kit/backups/checks.ts";
+import {
+  checkPromises,
+  findEntries,
+  findLost,
+  readBackupChecks,
+  readGreenTime,
+} from "../../test-kit/backups/checks.ts";
 
 const otherDisk = "/dev/shm";
 const hasOtherDisk = existsSync(otherDisk) && statSync(otherDisk).dev !== statSync(tmpdir()).dev;
@@ -49,10 +55,19 @@ const routineEvents = [
 
   defineEvent(2, {}, async (agency: Agency) => {
     const { office, backup } = agency;
-    if (!canBackUp(agency) || backup.isOnServersDisk || office.database) return undefined;
+    if (backup.isOnServersDisk || office.database) return undefined;
     const { time } = await record(office);
-    await waitUntil(async () => ((await readGreenTime(agency)) ?? 0) >= time);
-    return "record a file, and wait until the checks are green";
+    const hasFailed = async () => !canBackUp(agency) && (await readBackupChecks(agency)).some((item) => item.problem);
+    await waitUntil(async () => ((await readGreenTime(agency)) ?? 0) >= time || hasFailed());
+    return "record a file, and wait for the backup";
+  }),
+
+  defineEvent(1, {}, async (agency: Agency) => {
+    const { data, passphraseFile } = agency.office;
+    await record(agency.office);
+    const location = join(agency.home, newName("extra"));
+    await succeed(agency, "backup", "--data", data, "--to", location, ...passphraseOption(passphraseFile));
+    return "record a file, and make an extra backup by hand";
   }),
 
   defineEvent(2, {}, (agency: Agency) => whileStopped(agency, () => {}).then(() => "restart the server")),
@@ -125,7 +140,14 @@ const mishaps = [
     writeFileSync(passphraseFile, newName("a long new passphrase"), { mode: 0o600 });
     await whileStopped(agency, async () => {
       const options = ["--data", agency.office.data, "--new-passphrase-file", passphraseFile];
-      await succeed(agency, "key", "replace", "passphrase", ...options);
+      await succeed(
+        agency,
+        "key",
+        "replace",
+        "passphrase",
+        ...options,
+        ...passphraseOption(agency.office.passphraseFile),
+      );
       agency.office = { ...agency.office, passphraseFile };
     });
     return "change the passphrase";
@@ -217,17 +239,20 @@ const disasters = [
     return "rehearse";
   }),
 
-  defineEvent(2, {}, async (agency: Agency) => {
+  defineEvent(2, { namesDatabase: oneIn(2) }, async (agency: Agency, { namesDatabase }) => {
     if (!canBackUp(agency)) return undefined;
+    const database = namesDatabase ? agency.office.database : undefined;
     await backUpNow(agency, agency.office);
     await whileStopped(agency, async () => {
-      const copy = await restoreCopy(agency);
+      const copy = await restoreCopy(agency, [], database);
       await reopen(agency, copy);
-      await record(copy);
+      const practice = await record(copy);
+      if (database) agency.office.entries.push(practice);
       await backUpNow(agency, copy);
       await stop(copy);
     });
-    await waitUntil(async () => agency.office.server?.notary.isolation.getCode() === "replaced");
+    const isReplaced = async () => (await readBackupChecks(agency)).some(({ code }) => code === "takeover-replaced");
+    if (!database) await waitUntil(isReplaced);
     await succeed(agency, "reopen", ...addressOptions(agency.office), "--take-over");
     await backUpNow(agency, agency.office);
     return "rehearse without --rehearsal while the server is off, and take the backup back";

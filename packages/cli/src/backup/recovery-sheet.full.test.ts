@@ -54,7 +54,7 @@ test("last night's image leads to the newer backup", async (t) => {
   renameSync(join(home, "image"), data);
 
   const comparison = await attestry(...findCommand(sheet, "restore --copied"));
-  assert.match(comparison, /has 1 entry that this copy lacks/);
+  assert.match(comparison, /has at least 1 entry that this copy lacks/);
   await reopen(await attestry(...findCommand(comparison, "restore --from")), "deed.txt");
 });
 
@@ -67,7 +67,7 @@ test("a lost server goes on with its database", { skip: postgres.skip ?? false }
   const command = findCommand(sheet, "restore --from").map((word) => values[word] ?? word);
 
   const withoutDatabase = await attestry(...command.slice(0, -2), "--data", join(home, "embedded"));
-  assert.match(withoutDatabase, /database has 1 entry that this copy lacks/);
+  assert.match(withoutDatabase, /database has at least 1 entry that this copy lacks/);
   assert.match((await run([...command, "--rehearsal"], { home })).stderr, /has a log already/);
   await reopen(await attestry(...command), "deed.txt");
 });
@@ -76,5 +76,8 @@ test("a new passphrase comes with a new sheet", async (t) => {
   const { home, data, attestry } = await setUp(t);
   writeFileSync(join(home, "next"), "a new and long passphrase", { mode: 0o600 });
   const output = await attestry("key", "replace", "passphrase", "--data", data, "--new-passphrase-file", "next");
-  assert.match(output, /RECOVERY SHEET.*backups +\(write it here\).*passphrase +\(write it here\).*kept in .*next/s);
+  assert.match(
+    output,
+    /RECOVERY SHEET.*fingerprint.*backups +\(write it here\).*passphrase +\(write it here\).*kept in .*next/s,
+  );
 });

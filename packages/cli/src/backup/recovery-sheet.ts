@@ -55,11 +55,11 @@ export function formatRecoverySheet(facts: SheetFacts, settings: SettingsFile | 
     `  ${command}${hasDatabase ? " --database URL" : ""}`,
     ...(isOnS3 ? keyFileLines : []),
     ...(hasDatabase ? ["  URL names the server's database if that has survived, and otherwise an empty one."] : []),
+    `  To practice, add --rehearsal to that command${hasDatabase ? ", and name an empty database" : ""}. It does not affect the production server.`,
     "If you put back an image of this machine, stop the server, and run",
     `  attestry restore --copied${formatOptions({ "--data": data })}`,
     "Each command prints the next one. The server asks your witnesses, partner agencies and ledgers what is",
     "missing. The portal then shows what to confirm, repeat and publish.",
-    "To practice, add --rehearsal. A rehearsal does not affect the production server.",
     "────────────────────────────────────────────",
   ];
 }

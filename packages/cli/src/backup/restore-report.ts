@@ -1,5 +1,6 @@
 /** The report of a restore: what was restored, what is missing, and what to do next. */
 
+import { resolve } from "node:path";
 import { isRehearsalFolder } from "@attestry/platform/internal/own-notary";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { databaseUrl } from "../settings/cli-settings.ts";
@@ -32,7 +33,7 @@ export function toRestoreJson(result: RestoreResult): object {
 export function printRestoreResult(result: RestoreResult, options: RestoreOptions, output: Output): void {
   const lines = [
     `${options.prepare ? "Prepared" : "Restored"} ${describeSnapshot(result.snapshot)}.`,
-    ...describeDatabase(result),
+    ...describeDatabase(result, options.data),
     ...result.problems.map((problem) => `✗ ${problem}`),
     ...(result.warnings ?? []).map((warning) => `! ${warning}`),
     ...(options.prepare ? [] : [...describeMissing(result), ...describeRecords(result), ...describeState(result)]),
@@ -41,11 +42,11 @@ export function printRestoreResult(result: RestoreResult, options: RestoreOption
   for (const line of lines) output.line(sanitize(line));
 }
 
-function* describeDatabase({ survivingDatabase }: RestoreResult): Generator<string> {
+function* describeDatabase({ survivingDatabase }: RestoreResult, data: string): Generator<string> {
   if (survivingDatabase === undefined) return;
   const { treeSize, time } = survivingDatabase;
-  yield `✓ The database has survived, with ${formatEntryCount(treeSize)} until ${time}. The copy continues with it.`;
-  yield "  Unless that database was itself restored, the log can keep its name: reopen with --confirm, without --decide.";
+  yield `✓ The database has survived, with ${formatEntryCount(treeSize)} until ${time}. The copy continues with it, so all work on the copy is real.`;
+  yield `  If that database was itself recovered from a backup, first run: attestry restore --copied${formatOptions({ "--data": data })}`;
 }
 
 function* describeMissing(result: RestoreResult): Generator<string> {
@@ -105,7 +106,7 @@ function* describeState({ successor, registers, needsConfirmation }: RestoreResu
   if (needsConfirmation) yield closedText;
 }
 
-/** The last line of a report. A database's URL is not printed, since it may have a password. */
+/** The end of a report's last sentence. A database's URL is not printed, since it may have a password. */
 export async function describeNextStep(
   data: string,
   {
@@ -116,6 +117,7 @@ export async function describeNextStep(
   const settings = await loadFolderSettings(data);
   const isDatabaseKnown =
     database === undefined || database === (databaseUrl(undefined) ?? settings?.readValue("database"));
-  const command = `attestry up${formatOptions({ "--data": data, "--passphrase-file": passphraseFile })}`;
-  return `Next, ${isDatabaseKnown ? "" : "set ATTESTRY_DATABASE to the database's URL, and "}start it: ${command}`;
+  const isFileKnown = passphraseFile === undefined || resolve(passphraseFile) === settings?.readValue("passphraseFile");
+  const command = `attestry up${formatOptions({ "--data": data, "--passphrase-file": isFileKnown ? undefined : passphraseFile })}`;
+  return `${isDatabaseKnown ? "" : "set ATTESTRY_DATABASE to the database's URL, and "}start it: ${command}`;
 }

@@ -226,14 +226,19 @@ async function findOwnBackup(data: string, passphrase: string | undefined): Prom
 async function printNextSteps(
   newerCopies: readonly NewerCopy[],
   data: string,
-  options: { readonly database: string | undefined; readonly passphraseFile?: string | undefined },
+  options: {
+    readonly database: string | undefined;
+    readonly passphraseFile?: string | undefined;
+    readonly hasProblems?: boolean;
+  },
   output: Output,
 ): Promise<void> {
   output.line("");
   for (const copy of newerCopies)
     for (const line of await describeNewerCopy(copy, data, options.passphraseFile)) output.line(sanitize(line));
-  const nextStep = await describeNextStep(data, options);
-  output.line(sanitize(newerCopies.length === 0 ? nextStep : nextStep.replace("Next", "To go on with this copy")));
+  const lead = newerCopies.length > 0 ? "To go on with this copy" : "Next";
+  const condition = options.hasProblems ? " once you have dealt with each ✗ above," : "";
+  output.line(sanitize(`${lead},${condition} ${await describeNextStep(data, options)}`));
 }
 
 async function listSnapshots(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
@@ -304,7 +309,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
   const ok = findingCount === 0 && result.problems.length === 0;
   output.printJson({ ok, ...toRestoreJson(result), unreadProofs, findings: findingCount });
   if (options.prepare) output.line("\nNext, after the final backup: run this again without --prepare.");
-  else await printNextSteps(result.newerCopies ?? [], data, { ...options, database }, output);
+  else await printNextSteps(result.newerCopies ?? [], data, { ...options, database, hasProblems: !ok }, output);
   if (!ok) return 1;
   return result.missing?.sourceResponses.some((response) => "problem" in response) ? 3 : 0;
 }

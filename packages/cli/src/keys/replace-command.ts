@@ -1,6 +1,8 @@
 /** `attestry key replace`: new keys, a new token or a new passphrase for a stopped notary. */
 import { resolve } from "node:path";
 import { AttestryError, keysFingerprint, keyThumbprint, thumbprintUri } from "@attestry/core";
+import { isWitnessFolder, dataFolder as pathsOf } from "@attestry/platform/internal/data-folder";
+import { readNotedOrigin } from "@attestry/platform/internal/own-notary";
 import type { Command } from "commander";
 import { formatRecoverySheet } from "../backup/recovery-sheet.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -12,6 +14,7 @@ import { loadPinStore } from "../settings/pin-store.ts";
 import { parsePastTime } from "../settings/since-option.ts";
 import { sanitize } from "../terminal/output.ts";
 import { promptNewPassphrase } from "../terminal/prompt-passphrase.ts";
+import { fingerprintOf } from "../witness/peer-lists.ts";
 
 interface Options {
   readonly data?: string;
@@ -234,17 +237,25 @@ async function replacePassphrase({ output }: CommandContext, options: Options): 
       sanitize(file ? `✓ ${location} now names ${file}` : `Write the new passphrase into the file in ${location}.`),
     );
   }
-  const sheetFacts = { data, address: settings?.readValue("publicUrl")?.toString(), needsNewLocation: true };
+  output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
+  output.line("If other servers share this one's database, run this command on each of their folders too.");
+  for (const line of await describeNewBackup(data)) output.line(sanitize(line));
+  return 0;
+}
+
+async function describeNewBackup(data: string): Promise<string[]> {
+  if (isWitnessFolder(pathsOf(data))) return [];
+  const settings = await loadFolderSettings(data);
+  const origin = readNotedOrigin(data);
+  const fingerprint = origin && fingerprintOf(await (await loadReplaceKeys()).readVerifierKeys(data, origin));
+  const address = settings?.readValue("publicUrl")?.toString();
+
   const backupSetting = settings?.listNames().includes("backupTo") ? ` in ${settings.locate("backupTo")}` : "";
-  const lines = [
-    "Start with the new passphrase. Copies and backups of these files still open with the old one.",
-    "If other servers share this one's database, run this command on each of their folders too.",
+  return [
     `Give the backup a new location${backupSetting}: the old one refuses the new passphrase.`,
     "Write that location and the new passphrase on the sheet below. It replaces your old recovery sheet.",
     "Once the new location has a snapshot, delete the old one and its sheet: later erasures do not reach it.",
     "",
-    ...formatRecoverySheet(sheetFacts, await loadFolderSettings(data)),
+    ...formatRecoverySheet({ data, address, origin, fingerprint, needsNewLocation: true }, settings),
   ];
-  for (const line of lines) output.line(sanitize(line));
-  return 0;
 }

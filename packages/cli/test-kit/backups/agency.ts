@@ -94,7 +94,7 @@ export async function stop(copy: Copy): Promise<void> {
   copy.server = undefined;
 }
 
-export const urlOf = ({ server }: Copy) => server?.url ?? assert.fail("the server is stopped");
+const urlOf = ({ server }: Copy) => server?.url ?? assert.fail("the server is stopped");
 export const addressOptions = (copy: Copy) => ["--server", urlOf(copy), "--data", copy.data];
 export const administratorOf = (copy: Copy) =>
   createAccessClient({ url: urlOf(copy), token: readFileSync(join(copy.data, "admin.token"), "utf8").trim() });

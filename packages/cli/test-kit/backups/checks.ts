@@ -29,9 +29,12 @@ export async function findLost(agency: Agency, entries: readonly Entry[], choice
   return entries.filter((entry) => !found.includes(entry));
 }
 
+export const readBackupChecks = async ({ office }: Agency) =>
+  (await administratorOf(office).checks()).items.filter(({ check }) => /^(backup|takeover)/.test(check));
+
 /** The time that the backup checks name, in milliseconds; undefined unless they are all green. */
-export async function readGreenTime({ office }: Agency): Promise<number | undefined> {
-  const items = (await administratorOf(office).checks()).items.filter(({ check }) => /^(backup|takeover)/.test(check));
+export async function readGreenTime(agency: Agency): Promise<number | undefined> {
+  const items = await readBackupChecks(agency);
   // The room that is left on this machine's disks is not part of the story.
   const isGreen = items.every(({ result, code }) => result === "pass" || code.startsWith("disk-"));
   return isGreen ? Date.parse(items.find(({ check }) => check === "backup")?.time ?? "") : undefined;

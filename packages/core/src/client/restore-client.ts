@@ -2,7 +2,7 @@
 import { waitFor } from "../async/schedule.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
-import { isRehearsalOrigin } from "../log-keys/successor.ts";
+import { isRehearsalOrigin } from "../note/rehearsal-origin.ts";
 import type { LastNumber, LastNumberQuestion, RestoreReview, StatusAnswer } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, getList, postJson } from "./json-requests.ts";

@@ -1,7 +1,6 @@
 /** Which logs count when there is no trust file (docs/format/verification.md#without-a-trust-file). */
 import { equalBytes } from "../bytes.ts";
 import { isInUse, sameKeys } from "../log-keys/pins.ts";
-import { isRehearsalOrigin } from "../log-keys/successor.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { TrustedLog } from "../trust/trust-file.ts";
 import type { CheckedNotary } from "./check-notary.ts";
@@ -73,12 +72,12 @@ function listProofLogs(proof: ProofFile, histories: readonly LogKeys[], known: r
 /**
  * A successor begins with its predecessor's keys, so a known log vouches for a generation of another log that has its
  * keys. Both sides sign a key change, so it also vouches for the earlier generations, and for later ones unless it has
- * given those keys up. What limits its own keys limits these too. No log vouches for a rehearsal.
+ * given those keys up. What limits its own keys limits these too.
  * @param generations one log's, oldest first
  */
 function listVouchedGenerations(generations: readonly TrustedLog[], known: readonly TrustedLog[]): TrustedLog[] {
   const shared = generations.findLast((generation) => known.some((log) => hasSameKeys(log, generation)));
-  if (shared === undefined || isRehearsalOrigin(shared.origin)) return [];
+  if (shared === undefined) return [];
   const vouchers = known.filter((log) => hasSameKeys(log, shared));
   const vouched = vouchers.every(isInUse) ? generations : generations.slice(0, generations.indexOf(shared) + 1);
   return vouched.map((log) => ({

@@ -27,6 +27,7 @@ import { AttestryError } from "../errors.ts";
 import { ifValid } from "../fallback.ts";
 import { rootFromInclusion } from "../merkle/check-proof.ts";
 import { hashLength } from "../merkle/hash.ts";
+import { isRehearsalOrigin } from "../note/rehearsal-origin.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
 import { isAllVisible } from "../text/invisible-characters.ts";
 import { findUnknownCritical, type UnknownFeature } from "../unknown-feature.ts";
@@ -210,7 +211,9 @@ export function withInheritedReceipts(receipts: readonly Receipt[]): Receipt[] {
 }
 
 function addTreeEvidence(unprotected: CborMap, evidence: TreeEvidence): void {
-  const { checkpoint, receiptKey, verifierKeys, keyChanges, anchors, timeStamps, inherited } = evidence;
+  const { checkpoint, receiptKey, keyChanges, anchors, timeStamps, inherited } = evidence;
+  // Verifiers up to 0.6.0 take any log with the agency's keys for its successor, so a rehearsal's proofs omit the keys.
+  const verifierKeys = evidence.verifierKeys?.filter((key) => !isRehearsalOrigin(key.slice(0, key.indexOf("+"))));
   if (receiptKey) unprotected.set(headerLabels.kccs, encodeKccs(receiptKey));
   if (checkpoint) unprotected.set(headerLabels.checkpoint, checkpoint);
   if (verifierKeys && verifierKeys.length > 0) unprotected.set(headerLabels.verifierKeys, [...verifierKeys]);

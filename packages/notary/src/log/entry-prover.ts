@@ -19,7 +19,6 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
-import { isRehearsalOrigin } from "@attestry/core/internal/log-keys";
 import type { AnchoredHead } from "./anchored-head.ts";
 import { createNoteSanitizer } from "./cosigned-notes.ts";
 import { readEntryStates } from "./entry-states.ts";
@@ -112,8 +111,7 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
     readAnchoredHeads,
     logger,
   } = options;
-  // Verifiers up to 0.6.0 take any log with the agency's keys for its successor, so a rehearsal's proofs omit the keys.
-  const verifierKeys = isRehearsalOrigin(signer.origin) ? [] : signer.verifierKeys.map(({ text }) => text);
+  const verifierKeys = signer.verifierKeys.map(({ text }) => text);
   const keyChanges = signer.keyChanges.map(({ bytes }) => bytes);
   const receiptKeys = [signer.receiptKey, ...signer.keyChanges.map(({ from }) => from.es256)];
   const headResigner = createHeadResigner(signer, reader);

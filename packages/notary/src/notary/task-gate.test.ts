@@ -30,15 +30,13 @@ for (const [condition, refusedNeeds] of refusedNeedsByCondition)
     const refused = Object.keys(allNeeds).filter((need) => !gate.mayRun({ [need]: true }));
 
     assert.equal(refused.join(" "), refusedNeeds);
-    assert.equal(gate.findRefusal(allNeeds), condition);
   });
 
-test("a duty matters only to a task that names it, and is the last reason for a refusal", () => {
-  const gate = createTestGate(["behind", "serve-only"], () => false);
+test("a duty matters only to a task that names it", () => {
+  const gate = createTestGate([], () => false);
 
-  assert.equal(gate.findRefusal({ completeLog: false }), undefined);
-  assert.equal(gate.findRefusal({ duty: "lead" }), "no-duty");
-  assert.equal(gate.findRefusal({ completeLog: true, duty: "lead" }), "serve-only");
+  assert.equal(gate.mayRun({ completeLog: true }), true);
+  assert.equal(gate.mayRun({ duty: "lead" }), false);
 });
 
 test("a confirmed answer includes what the update has found", async () => {

@@ -19,47 +19,38 @@ export interface TaskNeeds {
   readonly duty?: string;
 }
 
-/** The needs that each condition of a copy leaves unmet. The first match is the reason for a refusal. */
-const rules = [
-  { condition: "serve-only", unmet: ["activeCopy", "completeLog", "confirmedAccess", "openOffice"] },
-  { condition: "retired", unmet: ["activeCopy", "completeLog", "confirmedAccess", "openOffice"] },
-  { condition: "behind", unmet: ["completeLog", "confirmedAccess", "openOffice"] },
-  { condition: "restored", unmet: ["confirmedAccess", "openOffice"] },
-  { condition: "acts-to-repeat", unmet: ["openOffice"] },
-  { condition: "undecided", unmet: ["decidedRestore"] },
-  { condition: "isolated", unmet: ["outsideAccess"] },
-  { condition: "replaced", unmet: ["notReplaced"] },
-] as const;
+/** The needs that each condition of a copy leaves unmet. */
+const unmetNeedsByCondition = {
+  "serve-only": ["activeCopy", "completeLog", "confirmedAccess", "openOffice"],
+  retired: ["activeCopy", "completeLog", "confirmedAccess", "openOffice"],
+  behind: ["completeLog", "confirmedAccess", "openOffice"],
+  restored: ["confirmedAccess", "openOffice"],
+  "acts-to-repeat": ["openOffice"],
+  undecided: ["decidedRestore"],
+  isolated: ["outsideAccess"],
+  replaced: ["notReplaced"],
+} as const;
 
-export type CopyCondition = (typeof rules)[number]["condition"];
-type CopyConditions = readonly (CopyCondition | false | undefined)[];
-type Refusal = CopyCondition | "no-duty";
+export type CopyCondition = keyof typeof unmetNeedsByCondition;
 
 export interface TaskGate {
-  /** Why the task may not run, as far as is known without waiting. Undefined if it may run. */
-  findRefusal(needs: TaskNeeds): Refusal | undefined;
+  /** As far as is known without waiting. */
   mayRun(needs: TaskNeeds): boolean;
   /** As `mayRun`, but first waits for the ledgers' first answers and updates the copy's state. Never rejects. */
   confirmMayRun(needs: TaskNeeds): Promise<boolean>;
 }
 
 interface TaskGateDeps {
-  listConditions(): CopyConditions;
+  listConditions(): readonly (CopyCondition | false | undefined)[];
   hasDuty(duty: string): boolean;
   refresh(needs: TaskNeeds): Promise<unknown>;
 }
 
-function decideRefusal(needs: TaskNeeds, conditions: CopyConditions, hasDuty: boolean): Refusal | undefined {
-  for (const { condition, unmet } of rules)
-    if (conditions.includes(condition) && unmet.some((need) => needs[need])) return condition;
-
-  return hasDuty ? undefined : "no-duty";
-}
-
 export function createTaskGate({ listConditions, hasDuty, refresh }: TaskGateDeps): TaskGate {
-  const findRefusal: TaskGate["findRefusal"] = (needs) =>
-    decideRefusal(needs, listConditions(), needs.duty === undefined || hasDuty(needs.duty));
-  const mayRun: TaskGate["mayRun"] = (needs) => findRefusal(needs) === undefined;
+  function mayRun(needs: TaskNeeds): boolean {
+    const unmetNeeds = listConditions().flatMap((condition) => (condition ? unmetNeedsByCondition[condition] : []));
+    return !unmetNeeds.some((need) => needs[need]) && (needs.duty === undefined || hasDuty(needs.duty));
+  }
 
-  return { findRefusal, mayRun, confirmMayRun: (needs) => refresh(needs).then(() => mayRun(needs)) };
+  return { mayRun, confirmMayRun: (needs) => refresh(needs).then(() => mayRun(needs)) };
 }

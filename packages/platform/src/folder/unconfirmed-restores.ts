@@ -19,6 +19,8 @@ export interface UnconfirmedRestore {
   readonly erased: readonly LaterErasure[];
   /** Absent while it is open how the log goes on. */
   readonly decision?: "successor" | undefined;
+  /** Whether the copy goes on with the server's own database, so that there is nothing to decide. */
+  readonly hasKeptDatabase?: boolean | undefined;
   /** The subjects of known proofs whose entries the copy lacks. They may name records' numbers. */
   readonly lostSubjects?: readonly string[] | undefined;
 }
@@ -34,6 +36,7 @@ const restoresSchema: Schema<UnconfirmedRestore[]> = v.array(
         v.transform((decision) => (decision === "successor" ? decision : undefined)),
       ),
     ),
+    hasKeptDatabase: v.optional(v.boolean()),
     lostSubjects: v.optional(v.array(v.string())),
     erased: v.array(
       v.union([

@@ -9,7 +9,7 @@ import { isLoopback } from "../system/loopback.ts";
 import { isRehearsalFolder, readAddressNote, readNotedOrigin } from "./address-note.ts";
 import { chooseAddress, hostOf, listIps, matchAddress, normalizeUrl } from "./own-addresses.ts";
 
-export { isRehearsalFolder };
+export { isRehearsalFolder, readNotedOrigin };
 
 /** The address of the notary that runs in the folder now, if any. */
 export function findOwnNotary(folder: string): string | undefined {

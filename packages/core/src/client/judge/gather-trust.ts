@@ -1,8 +1,11 @@
 /** Gathers the trust with which one proof is judged. A page needs neither of the modules that this loads on demand. */
+
 import { isAttestryError } from "../../errors.ts";
 import { fallbackIf } from "../../fallback.ts";
 import { followKeys, readProofKeys } from "../../log-keys/follow-keys.ts";
+import { isRehearsalOrigin } from "../../note/rehearsal-origin.ts";
 import type { ProofFile } from "../../statement/proof-file.ts";
+import type { Trust } from "../../trust/trust-file.ts";
 import { type CheckedNotary, findChangedKeys } from "../check-notary.ts";
 import type { GatheredTrust } from "./gathered-trust.ts";
 import type { JudgeContext } from "./judge-types.ts";
@@ -24,7 +27,13 @@ async function gatherFromPins(proof: ProofFile, context: JudgeContext, notary: C
   const { trust } = notary;
   const histories = await readProofKeys(proof).catch(fallbackIf(isAttestryError, [])); // `verify` reports the defects
   const warnings = findChangedKeys(proof, context.pins, notary.warnings, histories.reduce(followKeys, trust));
-  if (!context.isNotaryNamed && !context.takesKeysOfProofs) return { trust, warnings };
+  // A rehearsal has the agency's keys, so its log counts only while the rehearsal itself is asked.
+  const askedOrigin = notary.reached && "status" in notary.reached ? notary.reached.status.origin : undefined;
+  const withLogs = (logs: Trust["logs"]): Trust => ({
+    ...trust,
+    logs: logs.filter(({ origin }) => origin === askedOrigin || !isRehearsalOrigin(origin)),
+  });
+  if (!context.isNotaryNamed && !context.takesKeysOfProofs) return { trust: withLogs(trust.logs), warnings };
   const { logs, namedOrigins } = (await import("../vouched-logs.ts")).chooseLogs(proof, histories, notary, context);
-  return { trust: { ...trust, logs }, namedOrigins, warnings };
+  return { trust: withLogs(logs), namedOrigins, warnings };
 }

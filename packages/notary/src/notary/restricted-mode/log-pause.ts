@@ -60,7 +60,7 @@ export function createLogPause({ folder, listRestores, isNextIndexTaken, needsNe
       if (needsNewName() && !isSuspended)
         throw new AttestryError(
           "UNAVAILABLE_LOG",
-          `Registration is paused, since a rehearsal needs a name of its own, and the real server needs another. ${remedy}`,
+          `Registration is paused, since this copy is or was a rehearsal, and needs a name of its own. ${remedy}`,
         );
       if (awaitsDecision() && !isSuspended)
         throw new AttestryError(

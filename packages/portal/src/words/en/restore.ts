@@ -7,7 +7,7 @@ export const restore = {
   intro: (time: string): string =>
     `The server was restored from the backup of ${time}. It has no record of later work, so ask the staff what they did since then.`,
   newerBackup: (count: number, location: string): string =>
-    `The backup in ${location} has ${count} ${count === 1 ? "entry" : "entries"} that this copy lacks. Have that backup restored instead of continuing here.`,
+    `The backup in ${location} has at least ${count} ${count === 1 ? "entry" : "entries"} that this copy lacks. Have that backup restored instead of continuing here.`,
   takeover: {
     heading: "Is another server still running?",
     waiting:

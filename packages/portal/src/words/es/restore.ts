@@ -9,7 +9,7 @@ export const restore: typeof en = {
   intro: (time) =>
     `El servicio se restauró de la copia de seguridad del ${time}. No sabe nada de lo que se hizo después, así que pregunte al personal.`,
   newerBackup: (count, location) =>
-    `La copia de seguridad de ${location} tiene ${count} ${count === 1 ? "entrada" : "entradas"} que aquí faltan. Pida que la restauren en vez de continuar aquí.`,
+    `La copia de seguridad de ${location} tiene al menos ${count} ${count === 1 ? "entrada" : "entradas"} que aquí faltan. Pida que la restauren en vez de continuar aquí.`,
   takeover: {
     heading: "¿Sigue funcionando otro servidor?",
     waiting:

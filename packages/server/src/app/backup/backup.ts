@@ -9,8 +9,6 @@ import { dataFolder } from "@attestry/platform/internal/data-folder";
 import {
   checkRestoreFinished,
   type LockState,
-  readBackupState,
-  readLockState,
   readRetirementReason,
   retiredFileName,
   retireFolder,
@@ -208,9 +206,8 @@ async function saveNotes(
   skippedFiles: readonly SkippedFile[],
   locks: SnapshotLocks,
 ): Promise<void> {
-  if (!isExtra) await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
-  // The time puts off the notary's next snapshot, and only its own snapshots extend its locks or end its failure.
-  if (isExtra && (readLockState(data) ?? readBackupState(data).failure) !== undefined) return;
+  if (isExtra) return; // the checks and the schedule are about the server's own backup
+  await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
   if (problems.length === 0 && !locks.isStateUnsaved) await saveBackupTime(data, time);
 }
 

@@ -4,7 +4,7 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import type { TaskGate, TaskNeeds } from "@attestry/notary/internal/notary";
+import type { TaskGate } from "@attestry/notary/internal/notary";
 import type { Notices } from "@attestry/notary/internal/notices";
 import type { Peers } from "@attestry/notary/internal/peers";
 import {
@@ -26,6 +26,7 @@ import { isNewLocation } from "./known-snapshots.ts";
 import type { BackupTask } from "./process.ts";
 import { runInChildProcess } from "./run-in-child-process.ts";
 import { type RunnerFacts, shareBackups } from "./share-backups.ts";
+import { writerNeeds } from "./writer/writer-watch.ts";
 
 export interface BackupPlan
   extends Pick<BackupOptions, "location" | "keysLocation" | "connectionString" | "bucket" | "keep" | "scratch"> {
@@ -82,9 +83,6 @@ export interface BackupDeps {
   readonly notices: Pick<Notices, "send" | "formatTime">;
   readonly logger: Pick<Logger, "error" | "warn" | "info">;
 }
-
-/** A copy that only serves, or is retired, backs up only on request. An isolated copy never does. */
-export const writerNeeds: TaskNeeds = { activeCopy: true, outsideAccess: true };
 
 /** The time until a failed backup is tried again. */
 const retryDelaySeconds = 600;

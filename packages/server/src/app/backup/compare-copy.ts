@@ -14,6 +14,7 @@ import { describeAbandonedState, listAbandonedStates } from "./writer/rivals.ts"
 
 export interface ComparisonOptions extends BackupLocation, HeadSources {
   readonly data: string;
+  readonly database?: string | undefined;
   /** Makes the copy a rehearsal, even if the old notary shows no sign of life. */
   readonly isRehearsal?: boolean | undefined;
   /** Returns the backup that the restored settings name. It is called only after the files have been restored. */
@@ -58,7 +59,7 @@ export async function compareCopy(options: ComparisonOptions, facts: RestoreFact
 
 async function findNewerCopies(
   log: StoredLog,
-  { data, location, findOwnBackup }: ComparisonOptions,
+  { data, database, location, findOwnBackup }: ComparisonOptions,
   { keptDatabase, oldDatabase, choice }: RestoreFacts,
 ): Promise<NewerCopy[]> {
   const copies: (NewerCopy | undefined)[] = [];
@@ -68,7 +69,8 @@ async function findNewerCopies(
 
   // Only servers with a database share their keys. After a final backup, the database has nothing newer.
   const hadDatabase = oldDatabase !== undefined || existsSync(dataFolder(data).keySharing);
-  if (hadDatabase && keptDatabase === undefined && !choice.snapshot.isFinal)
+  const isNamed = database !== undefined && (keptDatabase ?? oldDatabase ?? database) === database;
+  if (hadDatabase && !isNamed && !choice.snapshot.isFinal)
     copies.push(
       oldDatabase === undefined
         ? { kind: "database", problem: "Its URL is not in the restored settings." }

@@ -115,7 +115,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const snapshot = { ...choice.snapshot, records };
   const retirementReason = readRetirementReason(data);
   rmSync(join(data, retiredFileName), { force: true });
-  const oldDatabase = await takeDatabaseSetting(data, keptDatabase);
+  const oldDatabase = await takeDatabaseSetting(data, database);
 
   const content =
     keptDatabase === undefined
@@ -168,8 +168,15 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   await rememberSnapshot(options, facts.newest.number);
   if (!isPlannedMove) {
     const lostSubjects = [...new Set(missing.lostProofs.map(({ subject }) => subject))];
-    const decision = successor && { decision: "successor" as const };
-    await requireConfirmation(options, { backupTime, erased: content.erased, lostSubjects, ...decision });
+    // A database at another address than in the settings may have been recovered from a backup of its own.
+    const isOwnDatabase = keptDatabase !== undefined && (oldDatabase ?? keptDatabase) === keptDatabase;
+    await requireConfirmation(options, {
+      backupTime,
+      erased: content.erased,
+      lostSubjects,
+      ...(successor && { decision: "successor" }),
+      ...(isOwnDatabase && { hasKeptDatabase: true }),
+    });
     await saveWriterState(data, { ...facts.state, isolated, isUnstarted: true });
   }
 
@@ -187,17 +194,20 @@ async function findKeptDatabase(options: RestoreOptions): Promise<string | undef
   if (database === undefined || (await prepareDatabase(data, database))) return undefined;
   if (isRehearsal || prepare || (snapshot ?? objectStore) !== undefined || writer === 1)
     throw databaseInUseError("A rehearsal, a move and an earlier state each need a database of their own.");
-  if (await isDatabaseInUse(database))
-    throw databaseInUseError("A server is running on it, which you could stop, or join with attestry join.");
+  if (await isDatabaseInUse(database)) {
+    const message =
+      "A server is running on this database, so nothing was changed. To practice, name an empty database.";
+    throw new AttestryError("CONFLICT_EXISTS", message);
+  }
   return database;
 }
 
-/** Returns the database that the settings name, and removes it from them unless the copy goes on with it. */
-async function takeDatabaseSetting(data: string, keptDatabase: string | undefined): Promise<string | undefined> {
+/** Returns the database that the settings name, and removes it from them unless the copy is to use it. */
+async function takeDatabaseSetting(data: string, database: string | undefined): Promise<string | undefined> {
   const settings = loadSettings(data);
   if (!settings?.listNames().includes("database")) return undefined;
   const named = ifValid(() => String(settings.readValue("database"))); // its file may have been on the lost machine
-  if (named === undefined || named !== keptDatabase) await settings.applyChanges([["database"], undefined]);
+  if (named === undefined || named !== database) await settings.applyChanges([["database"], undefined]);
   return named;
 }
 

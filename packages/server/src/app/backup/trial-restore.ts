@@ -3,6 +3,7 @@ import { rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
+import { listEarlierOrigins } from "@attestry/notary/internal/log";
 import { type BackupState, saveRestoreTrialResult } from "@attestry/platform/internal/folder";
 import { auditData } from "../audit/audit-data.ts";
 import { chunkBytes } from "./backup-files.ts";
@@ -56,7 +57,7 @@ async function restoreAndAudit(
   const newest = await readNewestSnapshot(repository, await listSnapshotNumbers(repository));
   if (newest === undefined) throw noBackupError(location);
   await using liveLog = await openStoredLog(options.data, options.database);
-  if (liveLog.store.origin !== newest.origin)
+  if (![liveLog.store.origin, ...listEarlierOrigins(options.data)].includes(newest.origin))
     return { problem: `${location} has the backup of another log: ${newest.origin}.` };
   checkFreeSpace(scratch, newest.files.flatMap(({ chunks }) => chunks).length * chunkBytes);
   const { snapshot, problems, notArrived } = await restore({

@@ -23,6 +23,7 @@ import { renameFile } from "@attestry/files";
 import {
   checkStatement,
   createHeadSigner,
+  createHeadVerifier,
   createKnownKeys,
   discardPreparedKeys,
   finishKeyChange,
@@ -118,6 +119,12 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
  */
 export async function readLogHistory(data: string): Promise<KeyHistory | undefined> {
   return keyHistoryOf((await readLogPublicKeys(dataFolder(data).keys)).keyChanges ?? []);
+}
+
+/** The log's present verifier keys. Needs no passphrase. @throws as `readLogPublicKeys` */
+export async function readVerifierKeys(data: string, origin: string): Promise<string[]> {
+  const { verifierKeys } = createHeadVerifier(origin, await readLogPublicKeys(dataFolder(data).keys));
+  return verifierKeys.map(({ text }) => text);
 }
 
 /**

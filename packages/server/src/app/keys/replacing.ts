@@ -3,6 +3,6 @@
  */
 
 export { changePassphrase } from "./change-passphrase.ts";
-export { type ReplacedLogKeys, readLogHistory, replaceLogKeys } from "./replace-log-keys.ts";
+export { type ReplacedLogKeys, readLogHistory, readVerifierKeys, replaceLogKeys } from "./replace-log-keys.ts";
 export { replaceRegistersKey } from "./replace-registers-key.ts";
 export { replaceAdminToken, retireCustodyKey, retireTimeStampKeys } from "./retire-keys.ts";

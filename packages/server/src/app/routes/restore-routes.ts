@@ -170,7 +170,8 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       const takesBack = !isolation.isIsolated() && !isClosed && mayBeReplaced;
       if (!isolation.isIsolated() && !takesBack) return describeReview();
       // A closed copy's log may be paused. It takes over only after its confirmation, which is logged.
-      if (!isClosed) await access.actions.record(principalOf(request), "takeover-chosen", {});
+      if (!isClosed && !notary.pause.needsNewName())
+        await access.actions.record(principalOf(request), "takeover-chosen", {});
       await writerWatch?.takeOver();
       if (takesBack && hasLocation) await backups?.start("backup");
       return describeReview();

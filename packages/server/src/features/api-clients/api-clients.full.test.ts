@@ -76,7 +76,7 @@ test("a notary that may be behind gives no good verdict, and lists nothing as in
   const { entry } = await (await addApiClient(first, "Permit system")).post("notarize", { sha256 });
   await first.close();
   const server = await startTestServer(t, { data: first.data, serveOnly: true });
-  assert.equal(server.notary.gate.findRefusal({ confirmedAccess: true }), "serve-only");
+  assert.equal(server.notary.gate.mayRun({ confirmedAccess: true }), false);
   assert.equal((await send(server, "verify", { sha256 })).code, "UNAVAILABLE_LOG");
   assert.equal(((await (await server.fetch(`/v1/entries/${entry}`)).json()) as Json).status, "unknown");
 });

@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from "node:crypto";
-import { basename, join } from "node:path";
+import { basename, join, posix } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
 import { readWriterState } from "@attestry/platform/internal/folder";
@@ -66,6 +66,8 @@ interface Chain extends KnownState {
   readonly files: StoredFiles;
   /** Whether `stateId` is that of the snapshot. */
   readonly isAtSnapshot: boolean;
+  /** The increments and parts that lead from the snapshot to this state. */
+  readonly names: readonly string[];
   /** The vault objects that this state lists as on their way. */
   readonly pendingIds: ReadonlySet<string>;
   readonly skippedFiles: readonly SkippedFile[];
@@ -188,6 +190,7 @@ export function openIncrementWriter(options: BackupOptions, objectWaitMs = 4000)
       treeSize,
       stateId: incrementIdOf(repository, increment),
       isAtSnapshot: false,
+      names: [...base.names, ...increment.parts, incrementName(snapshotNumber, lastNumber)],
       erasedObjectIds,
       erasureEntries: addAll(
         base.erasureEntries,
@@ -206,10 +209,14 @@ const addAll = <T>(set: ReadonlySet<T>, items: readonly T[]): ReadonlySet<T> =>
   items.length === 0 ? set : new Set([...set, ...items]);
 
 /**
- * Whether the backup's increments still end where this chain does. False if the last increment was lost, or if there is
+ * Whether the backup's increments still end where this chain does. False if a file of the chain was lost, or if there is
  * a later increment, as after a write whose answer was lost.
  */
-async function isAtEnd({ repository, snapshotNumber, lastNumber, isAtSnapshot }: Chain): Promise<boolean> {
+async function isAtEnd({ repository, snapshotNumber, lastNumber, isAtSnapshot, names }: Chain): Promise<boolean> {
+  const folders = new Set(names.map((name) => posix.dirname(name)));
+  const storedNames = new Set((await Promise.all([...folders].map(repository.list))).flat());
+  if (!names.every((name) => storedNames.has(name))) return false;
+
   const has = async (number: number): Promise<boolean> =>
     (await repository.read(incrementName(snapshotNumber, number))) !== undefined;
   return (isAtSnapshot || (await has(lastNumber))) && !(await has(lastNumber + 1));
@@ -232,6 +239,7 @@ async function beginChain(options: BackupOptions, snapshotNumber: number): Promi
     stateId: stateIdOf(repository, snapshot),
     time: snapshot.time,
     isAtSnapshot: true,
+    names: [],
     pendingIds: new Set(snapshot.pendingObjects),
     skippedFiles: [],
     files: new Map(

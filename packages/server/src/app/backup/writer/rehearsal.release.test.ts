@@ -180,9 +180,8 @@ test("if a copy takes over from a running office, that stays open and says so, a
   const access = createAccessClient({ url: office.url, token: office.token });
   await waitUntil(async () => (await access.backups()).running === undefined);
   assert.equal((await access.backups()).failure, undefined);
-  await assert.rejects(restoreRoot(), /Two copies/);
   assert.equal(await restoreRoot({ writer: 1 }), ofCopy.rootHash);
-  assert.equal(await restoreRoot({ writer: 2 }), (await statusOf(office)).rootHash);
+  assert.equal(await restoreRoot(), (await statusOf(office)).rootHash);
 });
 
 test("a copy from other tools asks if it cannot see the backup that its notary wrote to", async (t) => {

@@ -9,7 +9,6 @@ import type { Notary, TaskNeeds } from "@attestry/notary/internal/notary";
 import { type IsolatedCopy, nextTerm, readLastBackupTime } from "@attestry/platform/internal/folder";
 import { withTimeout } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { writerNeeds } from "../backups.ts";
 import type { NewerCopy } from "../newer-copies.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import type { BackupLocation } from "../repository/repository.ts";
@@ -48,7 +47,10 @@ export interface WriterWatchDeps {
   readonly logger: Pick<Logger, "warn" | "info">;
 }
 
+/** A copy that only serves, or is retired, backs up only on request. An isolated copy never does. */
+export const writerNeeds: TaskNeeds = { activeCopy: true, outsideAccess: true };
 const takeoverNeeds: TaskNeeds = { confirmedAccess: true };
+
 /** An NFS client may show a new file only after 60 seconds. */
 const defaultTimes: HeartbeatTimes = { intervalMs: 20_000, silenceMs: 90_000 };
 /** What is left of the 30 seconds that service managers allow for a stop. */

@@ -108,8 +108,8 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     "Move it out of the data folder, or let the server's user read it.",
   ]),
   "backup-on-own-disk": warn("the backup is on the server's own disk", ({ about }) => [
-    `The backup in ${about}, or its keys, would be lost with this server's disk.`,
-    "Mount the backup's share, or set backupTo to a location on another machine (docs/operate/backup.md#turn-it-on).",
+    `The backup in ${about} would be lost with this server's disk.`,
+    "Mount the backup's share, or put backupTo, and any backupKeys, on another machine (docs/operate/backup.md#turn-it-on).",
   ]),
   "backup-repaired": warn("files in the backup were damaged", ({ about, count }) => [
     `Missing or damaged files that the last snapshot found in ${about}: ${count}. It has written them again.`,
