@@ -7,13 +7,20 @@ import { isFullDepth, skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import { applicationEvents } from "../test-kit/promises/application-events.ts";
 import { checkPromises } from "../test-kit/promises/checks.ts";
 import { births, deaths, licenses, marriages } from "../test-kit/promises/civil-templates.ts";
-import { correctionEvent } from "../test-kit/promises/correction-events.ts";
-import { addTransferTax, counterEvents, counterSteps, instruments } from "../test-kit/promises/counter-template.ts";
+import { correctionEvents } from "../test-kit/promises/correction-events.ts";
+import {
+  addTransferTax,
+  checkCounter,
+  counterEvents,
+  counterSteps,
+  instruments,
+} from "../test-kit/promises/counter-template.ts";
 import { courtOrders } from "../test-kit/promises/court-template.ts";
 import { extractEvent } from "../test-kit/promises/extract-events.ts";
 import { importEvent } from "../test-kit/promises/import-events.ts";
 import { land } from "../test-kit/promises/land-template.ts";
 import { type Office, openOffice } from "../test-kit/promises/office.ts";
+import { checkCopies, copyEvent } from "../test-kit/promises/order-copies.ts";
 import type { Template } from "../test-kit/promises/template.ts";
 import { startStory, type World } from "../test-kit/promises/world.ts";
 
@@ -25,16 +32,27 @@ interface Run {
   readonly events?: readonly StoryEvent<World>[];
   readonly steps?: readonly string[];
   setUp?(office: Office): Promise<void>;
+  /** The promises that concern only this template. */
+  check?(world: World): Promise<void>;
 }
+
+const usualEvents = [...applicationEvents, extractEvent, ...correctionEvents];
 
 const runs: readonly Run[] = [
   { template: land, stories: 100 },
-  { template: courtOrders, stories: 60 },
+  { template: courtOrders, stories: 60, events: [...usualEvents, copyEvent], check: checkCopies },
   { template: births, stories: 60 },
   { template: deaths, stories: 30 },
   { template: marriages, stories: 30 },
   { template: licenses, stories: 30 },
-  { template: instruments, stories: 20, events: counterEvents, steps: counterSteps, setUp: addTransferTax },
+  {
+    template: instruments,
+    stories: 20,
+    events: counterEvents,
+    steps: counterSteps,
+    setUp: addTransferTax,
+    check: checkCounter,
+  },
 ];
 
 /** Stories leave work behind. A new office keeps its queues shorter than a page, and its restarts quick. */
@@ -52,7 +70,7 @@ async function prepareOffice(t: TestContext, run: Run): Promise<Office> {
 }
 
 async function tellStories(t: TestContext, run: Run): Promise<void> {
-  const { template, stories, events = [...applicationEvents, extractEvent, correctionEvent] } = run;
+  const { template, stories, events = usualEvents } = run;
   let office = await prepareOffice(t, run);
   let storyCount = 0;
 
@@ -62,7 +80,7 @@ async function tellStories(t: TestContext, run: Run): Promise<void> {
       if (++storyCount % storiesPerOffice === 0) office = await office.close().then(() => prepareOffice(t, run));
       return startStory(office, template);
     },
-    checkPromises,
+    checkPromises: (world) => checkPromises(world).then(() => run.check?.(world)),
     stories,
     maxEvents: isFullDepth() ? 30 : 16,
   });

@@ -71,7 +71,10 @@ export function codeAddressOf(copy: Uint8Array): URL {
 }
 
 /** Judges a file, or the code of a copy, as somebody without an account. */
-export async function judgeAsOfficer(server: TestServer, exhibit: Uint8Array | URL): Promise<JudgedContent> {
+export async function judgeAsOfficer(
+  server: Pick<TestServer, "url">,
+  exhibit: Uint8Array | URL,
+): Promise<JudgedContent> {
   const connection = await reachNotary({ url: server.url });
   const context = { pins: { list: () => [], add() {} }, reach: async () => connection };
   if (exhibit instanceof Uint8Array)

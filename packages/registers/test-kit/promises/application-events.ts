@@ -1,15 +1,17 @@
 /** People apply, approve, reject and withdraw, and sometimes choose the wrong record, step or person. */
 import assert from "node:assert/strict";
-import { encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
+import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import { encodeStep } from "@attestry/core/register";
 import fc from "fast-check";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core/test-kit/promises.ts";
 import { answer, hashOf } from "../register.ts";
 import { checkPromises, nameOf } from "./checks.ts";
 import { encodeRequest } from "./encode-request.ts";
 import {
   type Application,
+  blankRecord,
   entriesOf,
   makesSense,
   periodOf,
@@ -127,8 +129,8 @@ async function lodge(world: World, form: Form, applicant: Signer, hasDocument: b
   const { office } = world;
   const { record, name, rule, request } = form;
   const { change, values } = encodeRequest(request, record);
-  const scan = encodeUtf8(`The paper for ${name} ${newText()}`);
-  const document = encodeHex(sha256(scan));
+  const paper = testPdf(`The paper for ${name} ${newText()}`);
+  const document = encodeHex(sha256(paper));
   const about = { register: office.register, rules: office.rulesHash, record: record.number, name, change };
   const by = { applicant: applicant.party, instruments: [document], at: { number: 0, time: 0 } };
   const step = encodeStep({ ...about, ...by, version: record.history.length });
@@ -138,7 +140,7 @@ async function lodge(world: World, form: Form, applicant: Signer, hasDocument: b
   if (signed.state === "refused" || signed.state === "received") return signed.message;
 
   const application: Application = {
-    ...{ number: signed.application, record: record.number, name, rule, request, applicant },
+    ...{ number: signed.application, record: record.number, name, rule, request, applicant, paper },
     ...{ lodgedOn: world.day, periodStart: world.day, signers: new Set(), hasPriority: false, isMistake: false },
     grantors: [],
     deadline: world.day + periodOf(world, rule),
@@ -153,14 +155,13 @@ async function lodge(world: World, form: Form, applicant: Signer, hasDocument: b
   world.pending.add(application);
 
   const isAttached = hasDocument && signed.state === "waiting" && !application.isMistake;
-  if (isAttached) await office.as(applicant).addDocument(office.register, application.number, scan, "paper.txt");
+  if (isAttached) await office.as(applicant).addDocument(office.register, application.number, paper, "paper.pdf");
   world.lodged.set(application, { values: Object.values(request.set ?? {}), ...(isAttached && { document }) });
   return application;
 }
 
 function chooseRecord(world: World, choice: number, isNew: boolean, isOther: boolean): TrueRecord {
-  const blank = { state: "none", owners: [], isJoint: false, entries: [], fields: {}, parcels: [], history: [] };
-  if (isNew) return { ...blank, number: newText() };
+  if (isNew) return blankRecord(newText());
   const focus = isOther ? undefined : world.records.get(world.focus ?? "");
   return focus ?? (pick(world.records.values(), choice) as TrueRecord);
 }

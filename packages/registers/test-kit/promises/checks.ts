@@ -12,7 +12,7 @@ import {
   shareRecord,
   type TrueRecord,
 } from "./model.ts";
-import { hasQueue } from "./people.ts";
+import { canSign, hasQueue } from "./people.ts";
 import { findMissing, findPrecedence, isDue } from "./requirements.ts";
 import { unlessRefused, type World } from "./world.ts";
 
@@ -154,11 +154,15 @@ async function checkRecord({ office, rules }: World, record: TrueRecord): Promis
   };
   const isErased = record.entries.some(({ kind }) => kind === "expungement");
   const fields = Object.entries(isErased ? {} : record.fields).filter(([, value]) => value !== "—");
+  const keyless = record.owners.filter((owner) => !canSign(owner));
+  const parcels = record.owners.length > 0 ? record.parcels : [];
 
   const actual = JSON.stringify({
     version: shown.version,
     state: shown.expiredFrom ?? shown.state,
     owners: shown.holders.map(({ party }) => party).sort(),
+    names: keyless.map(({ party }) => shown.holders.find((holder) => holder.party === party)?.name),
+    parcels: shown.parcels.map(({ number, area }) => [number, area]),
     entries: describeEntries(shown.entries.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))),
     fields: fields.map(([name]) => [name, shown.fields.find((field) => field.name === name)?.value]),
   });
@@ -166,6 +170,8 @@ async function checkRecord({ office, rules }: World, record: TrueRecord): Promis
     version: record.history.length,
     state: record.state,
     owners: record.owners.map(({ party }) => party).sort(),
+    names: keyless.map(({ name }) => name),
+    parcels: parcels.map((number) => [number, record.area]),
     entries: describeEntries(record.entries.map((entry) => ({ ...entry, party: entry.party?.party }))),
     fields,
   });

@@ -1,56 +1,45 @@
-/** The agency notices that a record's last entry was a mistake, and cancels it or corrects one of its values. */
+/** The agency notices a mistake. It cancels a record's last entry, or corrects a value or a file in any entry. */
 import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
-import type { MistakeCorrection } from "@attestry/core/client";
+import type { ApplicationState, MistakeCorrection } from "@attestry/core/client";
 import fc from "fast-check";
-import { anyOne, defineEvent, pick, type StoryEvent } from "../../../core/test-kit/promises.ts";
+import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core/test-kit/promises.ts";
 import { hashOf } from "../register.ts";
 import { takeAnyStep, tell } from "./application-events.ts";
 import { nameOf } from "./checks.ts";
-import { type Application, overtakeAllOn, type TrueRecord } from "./model.ts";
-import { canSign, official, type Signer } from "./people.ts";
+import { blankRecord, overtakeAllOn, type TrueRecord } from "./model.ts";
+import { issueCopy } from "./order-copies.ts";
+import { official, type Signer } from "./people.ts";
+import { listSlips } from "./slips.ts";
 import { newText, unlessRefused, type World } from "./world.ts";
 
-type LastStep = NonNullable<TrueRecord["last"]>;
-
-/** The model follows corrections of one record that no seal, freeze or reservation protects. Other tests try the rest. */
-function isPlain({ office, rules, pending }: World, record: TrueRecord, { application, before }: LastStep): boolean {
-  const { rule, request } = application;
+/** The model follows corrections of a record that no seal, freeze or reservation protects. Other tests try the rest. */
+function isPlain({ office, rules, pending }: World, { number, entries, history }: TrueRecord): boolean {
   const isProtection = ({ kind }: { readonly kind: string }) =>
     ["seal", "expungement"].includes(kind) ||
     (rules.entries[kind]?.stops ?? rules.entries[kind]?.reserves) !== undefined;
 
   return (
     !office.hasLedger &&
-    !rule.from.includes("none") &&
-    [request.successors, request.absorbs, request.endsOthers].every((part) => part === undefined) &&
-    ![...record.entries, ...before.entries].some(isProtection) &&
-    ![...pending].some((other) => other.hasPriority && other.record === record.number) &&
-    !record.history.includes("adopt")
+    !entries.some(isProtection) &&
+    ![...pending].some(
+      (other) => other.hasPriority && [other.record, other.request.absorbs?.number].includes(number),
+    ) &&
+    !history.includes("adopt")
   );
 }
 
-/** Files the correction, and collects its approvals. Promise 4: it takes two officials. Resolves to its step's name. */
-async function correct(
-  world: World,
-  record: TrueRecord,
-  { before }: LastStep,
-  correction: Omit<MistakeCorrection, "reason">,
-): Promise<string> {
-  const { office } = world;
-  const parties = [record, before].flatMap(({ owners, entries }) => [
-    ...owners,
-    ...entries.flatMap(({ party }) => party ?? []),
-  ]);
+/** Promise 4: a correction takes two officials. */
+async function approveCorrection({ office, template }: World, filed: ApplicationState): Promise<ApplicationState> {
   const signers = new Set<Signer>();
 
-  let shown = await office.staff().correctMistake(office.register, record.number, { reason: "A slip.", ...correction });
+  let shown = filed;
   while (shown.state !== "registered") {
     const { as = "clerk", party } = shown.missing?.[0] ?? {};
     const candidates = party
-      ? parties.filter((one) => one.party === party)
-      : [2, 3].map((position) => official(as.replace("order", "court"), position));
-    const next = candidates.filter(canSign).find((person) => !signers.has(person));
+      ? [...template.parties, official("clerk", 2)].filter((one) => one.party === party)
+      : [2, 3].map((position) => official(as === "order" ? "court" : as, position));
+    const next = candidates.find((person) => !signers.has(person));
     assert.ok(next && shown.state !== "refused", `the correction is ${shown.state}: ${shown.message}`);
 
     signers.add(next);
@@ -59,21 +48,49 @@ async function correct(
   }
 
   assert.ok([...signers].filter(({ office }) => office).length >= 2, "fewer than two officials have made a correction");
-  return shown.name;
+  return shown;
 }
 
-/** Promise 2. `checkPromises` then compares the record with what it was before the mistake. */
-async function cancel(world: World, record: TrueRecord, last: LastStep): Promise<string> {
+/** Promise 2: the history shows both entries. Promise 3: an earlier extract ends. Resolves to the correction's number. */
+export async function correct(
+  world: World,
+  record: TrueRecord,
+  correction: Omit<MistakeCorrection, "reason">,
+): Promise<number> {
+  const { register, staff } = world.office;
+  const extract = await unlessRefused(staff().extract(register, record.number));
+
+  const filed = await staff().correctMistake(register, record.number, { reason: "A slip.", ...correction });
+  const { application, name } = await approveCorrection(world, filed);
+  record.history.push(name);
+  record.last = undefined;
+  overtakeAllOn(world, record);
+  world.touched.add(record.number);
+
+  const { steps } = await staff().record(register, record.number);
+  const original = steps.find((step) => step.application === correction.application);
+  assert.ok(original && steps.at(-1)?.corrects?.application === original.application, "the history lacks an entry");
+  assert.equal(original.canceledBy, correction.cancel && application);
+
+  const status = extract && (await staff().extractStatus(encodeHex(sha256(extract.pdf))));
+  assert.ok(status?.standing !== "current", "an extract with the mistake is still current");
+  return application;
+}
+
+/** `checkPromises` then compares the record with what it was before the mistake. */
+async function cancelLastStep(world: World, record: TrueRecord, lines: string[]): Promise<void> {
   const { office, rules } = world;
-  const { application, before } = last;
-  const name = await correct(world, record, last, { application: application.number, cancel: true });
+  if (record.last === undefined) return;
+  const { application, before } = record.last;
+  const { successors, absorbs, set = {} } = application.request;
+  if (before.steps.length === 0 || successors || absorbs || !isPlain(world, record) || !isPlain(world, before)) return;
+
+  await issueCopy(world, record, record.steps.at(-1), lines);
+  lines.push(`the agency cancels ${nameOf(application)}`);
+  await correct(world, record, { application: application.number, cancel: true });
 
   const shown = await office.staff().record(office.register, record.number);
-  assert.ok(
-    shown.steps.some((step) => step.application === application.number && step.canceledBy),
-    `the history does not show that ${nameOf(application)} is canceled`,
-  );
-  for (const [field, value] of Object.entries(application.request.set ?? {})) {
+  for (const [field, value] of Object.entries(set)) {
     const remains = shown.fields.some((one) => one.name === field && one.value === value);
     assert.ok(!remains || before.fields[field] === value || value === "—", `the canceled value of ${field} remains`);
   }
@@ -87,48 +104,45 @@ async function cancel(world: World, record: TrueRecord, last: LastStep): Promise
     assert.ok(position >= 0, `the ${entry.kind} ${entry.id} has not come back`);
     return { ...entry, id: newEntries.splice(position, 1)[0]?.id ?? "" };
   });
-  Object.assign(record, before, { entries });
-  return name;
+  Object.assign(record, before, { entries, last: undefined });
 }
 
-/** A value that is free text, and so may be mistyped as any other. */
-const listTextFields = ({ request }: Application): string[] =>
-  Object.entries(request.set ?? {}).flatMap(([field, value]) => (/^R\d+$/.test(value) ? field : []));
+async function correctSlip(world: World, record: TrueRecord, choice: number, lines: string[]): Promise<void> {
+  const slip = pick(listSlips(world, record), choice);
+  if (slip === undefined || !isPlain(world, record)) return;
+  const { step, what, rightValues } = slip;
+  const certified = step.file ? step : record.steps.at(-1);
 
-async function retype(world: World, record: TrueRecord, last: LastStep, field: string): Promise<string> {
-  const fields = { [field]: newText() };
-  const name = await correct(world, record, last, { application: last.application.number, fields });
-  record.fields = { ...record.fields, ...fields };
-  return name;
+  await issueCopy(world, record, certified, lines);
+  lines.push(`the agency corrects ${what} in ${step.name} #${step.application}`);
+  slip.noteCorrected(await correct(world, record, { application: step.application, ...rightValues }));
+  await issueCopy(world, record, certified, lines);
 }
 
-async function correctLastStep(world: World, record: TrueRecord, choice: number, lines: string[]): Promise<void> {
-  const { office } = world;
-  const { last } = record;
-  if (last === undefined || !isPlain(world, record, last)) return;
+const anyStep = fc.nat({ max: 999 });
 
-  const extract = await unlessRefused(office.staff().extract(office.register, record.number));
-  const field = pick([undefined, ...listTextFields(last.application)], choice);
-  lines.push(`the agency ${field ? `corrects ${field} in` : "cancels"} ${nameOf(last.application)}`);
-  record.history.push(await (field ? retype(world, record, last, field) : cancel(world, record, last)));
-  record.last = undefined;
-  overtakeAllOn(world, record);
-  world.touched.add(record.number);
-
-  // Promise 3.
-  const status = extract && (await office.staff().extractStatus(encodeHex(sha256(extract.pdf))));
-  assert.ok(status?.standing !== "current", "an extract with the mistake is still current");
-}
-
-export const correctionEvent: StoryEvent<World> = defineEvent(
-  3,
-  { record: anyOne, step: fc.nat({ max: 999 }), field: anyOne },
-  (world: World, choices) => {
+export const correctionEvents: readonly StoryEvent<World>[] = [
+  defineEvent(4, { record: anyOne, step: anyStep }, (world: World, choices) => {
     const record = pick(world.records.values(), choices.record) as TrueRecord;
     world.focus = record.number;
-    return tell(`somebody makes a mistake on ${record.number}`, async (lines) => {
+    return tell(`somebody takes a wrong step on ${record.number}`, async (lines) => {
       await takeAnyStep(world, record, choices.step, lines);
-      await correctLastStep(world, record, choices.field, lines);
+      await cancelLastStep(world, record, lines);
     });
-  },
-);
+  }),
+
+  defineEvent(
+    3,
+    { record: anyOne, isNew: oneIn(3), steps: fc.array(anyStep, { maxLength: 2 }), slip: anyOne },
+    (world: World, choices) => {
+      const number = choices.isNew ? newText() : (pick(world.records.keys(), choices.record) as string);
+      const findRecord = () => world.records.get(number) ?? blankRecord(number);
+      return tell(`somebody finds a slip in ${number}`, async (lines) => {
+        if (choices.isNew) await takeAnyStep(world, findRecord(), choices.record, lines);
+        for (const step of world.records.has(number) ? choices.steps : [])
+          await takeAnyStep(world, findRecord(), step, lines);
+        await correctSlip(world, findRecord(), choices.slip, lines);
+      });
+    },
+  ),
+];

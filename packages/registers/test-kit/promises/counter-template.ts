@@ -1,8 +1,12 @@
 /** The recorder's counter. Its clerk applies and decides at once, so each step is registered or clearly refused. */
 import assert from "node:assert/strict";
 import { type CounterClient, createCounterClient } from "@attestry/core/client";
+import { readDayBook } from "@attestry/core/internal/day-book";
 import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core/test-kit/promises.ts";
 import { paper } from "../counter.ts";
+import { judgeAsOfficer } from "../court.ts";
+import { tell } from "./application-events.ts";
+import { correct } from "./correction-events.ts";
 import type { TrueRecord } from "./model.ts";
 import type { Office } from "./office.ts";
 import type { Template } from "./template.ts";
@@ -18,68 +22,82 @@ export const instruments: Template = {
   columns: [["kind", "Kind", "deed"]],
 };
 
-const grantor = { role: "grantor", name: "OAK, BEN" };
-
-type Fields = TrueRecord["fields"];
-
 const counterOf = ({ office }: World): CounterClient => createCounterClient(office.register, office.connection());
 
-const scanNewPaper = async (counter: CounterClient, pages: number): Promise<string> =>
-  (await counter.storeScan(await paper(`Deed ${newText()}`, "", pages))).scan;
+const scanNewPaper = (pages = 1): Promise<Uint8Array> => paper(`Deed ${newText()}`, "", pages);
 
-const openingSteps: Record<
+/** @param name of the grantor */
+async function recordDeed(world: World, file: Uint8Array, name: string): Promise<TrueRecord> {
+  const counter = counterOf(world);
+  const { scan, pages, number: holder } = await counter.storeScan(file);
+  assert.ok(holder === undefined, `a file that is not on record is "already recorded as ${holder}"`);
+
+  const lines = [{ role: "grantor", name }];
+  const deed = { scan, values: { kind: "deed" }, lines, price: 100_000 };
+  const { number } = await counter.record(deed);
+  assert.ok(!world.records.has(number), `a new deed has got the number ${number} again`);
+  assert.deepEqual(await counter.record(deed), { number, isRepeated: true });
+
+  world.looseFiles.delete(file);
+  const entries = [{ kind: "grantor", party: { name, party: "" } }];
+  const record = await noteNewRecord(
+    world,
+    number,
+    { fields: { kind: "deed", pages: String(pages) }, entries },
+    "record",
+  );
+  return Object.assign(record, { scan: file, bill: { pages, price: deed.price } });
+}
+
+/** Each resolves to what it has changed. */
+const changingSteps: Record<
   string,
-  (counter: CounterClient) => Promise<{ number: string; state: string; fields: Fields }>
+  (counter: CounterClient, record: TrueRecord, version: number) => Promise<Partial<TrueRecord>>
 > = {
-  async record(counter) {
-    const instrument = {
-      scan: await scanNewPaper(counter, 1),
-      values: { kind: "deed" },
-      lines: [grantor],
-      price: 100_000,
-    };
-    const { number } = await counter.record(instrument);
-    assert.deepEqual(await counter.record(instrument), { number, isRepeated: true });
-    return { number, state: "recorded", fields: { kind: "deed", pages: "1" } };
+  async "correct-index"(counter, { number, fields }, version) {
+    const values = { book: newText() };
+    await counter.correct(number, { version, note: "Misread", values });
+    return { fields: { ...fields, ...values } };
   },
-  async reject(counter) {
-    const { number } = await counter.reject({ reason: "It is not signed.", request: newText() });
-    return { number, state: "rejected", fields: { reason: "It is not signed." } };
+  async shield(counter, { number }, version) {
+    const hidden = [{ page: 1, left: 0.1, top: version / 100, width: 0.5, height: 0.1 }];
+    await counter.shield(number, { version, hidden });
+    return {};
+  },
+  async rescan(counter, { number, fields }, version) {
+    const file = await scanNewPaper(version + 1);
+    const { scan } = await counter.storeScan(file);
+    await counter.rescan(number, { version, note: "It was the next customer's", scan });
+    return { fields: { ...fields, pages: String(version + 1) }, scan: file };
+  },
+  async "correct-fee"(counter, { number, bill }, version) {
+    const price = 100_000 * (version + 1);
+    await counter.correctFee(number, { version, note: "Misread", price });
+    return { bill: bill && { ...bill, price } };
   },
 };
 
-/** Each resolves to the fields that it has changed. */
-const changingSteps: Record<string, (counter: CounterClient, record: TrueRecord, version: number) => Promise<Fields>> =
-  {
-    async "correct-index"(counter, { number }, version) {
-      const values = { book: newText() };
-      await counter.correct(number, { version, note: "Misread", values });
-      return values;
-    },
-    async shield(counter, { number }, version) {
-      const hidden = [{ page: 1, left: 0.1, top: version / 100, width: 0.5, height: 0.1 }];
-      await counter.shield(number, { version, hidden });
-      return {};
-    },
-    async rescan(counter, { number }, version) {
-      await counter.rescan(number, {
-        version,
-        note: "A page was missing",
-        scan: await scanNewPaper(counter, version + 1),
-      });
-      return { pages: String(version + 1) };
-    },
-    async "correct-fee"(counter, { number }, version) {
-      await counter.correctFee(number, { version, note: "Misread", price: 100_000 * (version + 1) });
-      return {};
-    },
-  };
+/** Updates the model. A file that the change displaces belongs to no instrument. */
+function noteChange({ looseFiles }: World, record: TrueRecord, change: Partial<TrueRecord>): void {
+  if (record.scan && "scan" in change) looseFiles.add(record.scan);
+  Object.assign(record, change);
+}
+
+async function cancelRecording(world: World, record: TrueRecord): Promise<void> {
+  const { register, staff } = world.office;
+  await correct(world, record, { application: record.steps[0]?.application ?? 0, cancel: true });
+  noteChange(world, record, { state: "rejected", scan: undefined, bill: undefined });
+
+  const { records } = await staff().lookUp(register, record.number);
+  const isShown = records.some(({ number, isCanceled }) => number === record.number && isCanceled);
+  assert.ok(isShown, `${record.number} does not read "recorded in error"`);
+}
 
 /** An imported instrument has no scan and no bill. */
-function hasEffect(step: string, { state, history }: TrueRecord): boolean {
+function hasEffect(step: string, { state, history, scan }: TrueRecord): boolean {
+  if (state !== "recorded") return false;
   if (step === "correct-fee") return history.includes("record");
-  if (step === "shield") return history.includes("record") || history.includes("rescan");
-  return state === "recorded";
+  return step !== "shield" || scan !== undefined;
 }
 
 /** The template charges nothing on a price, so no price could be corrected. */
@@ -90,17 +108,31 @@ export async function addTransferTax({ register, staff }: Office): Promise<void>
   await staff().proposeProfile(register, JSON.stringify(profile));
 }
 
-export const counterSteps: readonly string[] = Object.keys({ ...openingSteps, ...changingSteps });
+export const counterSteps: readonly string[] = ["record", "reject", ...Object.keys(changingSteps)];
 
 export const counterEvents: readonly StoryEvent<World>[] = [
-  ...Object.entries(openingSteps).map(([name, take]) =>
-    defineEvent(2, {}, async (world: World) => {
-      const { number, state, fields } = await take(counterOf(world));
-      const entries = state === "recorded" ? [{ kind: grantor.role, party: { name: grantor.name, party: "" } }] : [];
-      await noteNewRecord(world, number, { state: [state, state], fields, entries }, name);
-      return `${name} a paper: ${number}`;
-    }),
-  ),
+  defineEvent(4, {}, async (world: World) => {
+    const [displaced] = world.looseFiles;
+    const { number } = await recordDeed(world, displaced ?? (await scanNewPaper()), `OAK ${newText()}, BEN`);
+    return `record ${displaced ? "a displaced file" : "a paper"}: ${number}`;
+  }),
+
+  defineEvent(1, {}, async (world: World) => {
+    const fields = { reason: "It is not signed." };
+    const { number } = await counterOf(world).reject({ ...fields, request: newText() });
+    await noteNewRecord(world, number, { state: ["rejected", "rejected"], fields }, "reject");
+    return `reject a paper: ${number}`;
+  }),
+
+  defineEvent(2, { record: anyOne, isTwice: oneIn(2) }, async (world: World, choices) => {
+    const name = `OAK ${newText()}, BEN`;
+    for (const _ of choices.isTwice ? [1, 2] : []) await recordDeed(world, await scanNewPaper(), name);
+
+    const record = pick(world.records.values(), choices.isTwice ? 0 : choices.record) as TrueRecord;
+    if (record.state !== "recorded") return undefined;
+    const line = `${choices.isTwice ? "one deed is scanned and recorded twice, and " : ""}the office cancels ${record.number}`;
+    return tell(line, () => cancelRecording(world, record));
+  }),
 
   ...Object.entries(changingSteps).map(([name, take]) =>
     defineEvent(2, { record: anyOne, isPageOutdated: oneIn(5) }, async (world: World, choices) => {
@@ -108,13 +140,33 @@ export const counterEvents: readonly StoryEvent<World>[] = [
       const isOutdated = choices.isPageOutdated && record.history.length > 1;
       const isOrdinary = hasEffect(name, record) && !isOutdated;
       const taking = take(counterOf(world), record, record.history.length - (isOutdated ? 1 : 0));
-      const fields = await (isOrdinary ? taking : unlessRefused(taking));
+      const change = await (isOrdinary ? taking : unlessRefused(taking));
 
       world.touched.add(record.number);
-      if (fields === undefined || !isOrdinary) return `${name} ${record.number}: nothing changes`;
-      record.fields = { ...record.fields, ...fields };
+      if (change === undefined || !isOrdinary) return `${name} ${record.number}: nothing changes`;
+      noteChange(world, record, change);
       record.history.push(name);
       return `${name} ${record.number}`;
     }),
   ),
 ];
+
+/** Promise 2: the day's fees are those of the instruments that stand. Promise 3: a displaced file is not green. */
+export async function checkCounter({ office, records, looseFiles }: World): Promise<void> {
+  const { lines } = await readDayBook(office.staff(), office.register, {});
+  for (const { number, bill } of records.values()) {
+    const fee = bill ? 1000 + 850 * (bill.pages - 1) + bill.price / 1000 : 0;
+    const amounts = lines.flatMap(({ record, bill, previousBill }) =>
+      record === number ? (bill?.total ?? 0) - (previousBill?.total ?? 0) : [],
+    );
+    assert.ok(
+      amounts.reduce((sum, amount) => sum + amount, 0) === fee,
+      `${number} costs ${fee}, not ${amounts.join(" + ")}`,
+    );
+  }
+
+  for (const file of looseFiles) {
+    const { standing } = await judgeAsOfficer(office.connection(), file);
+    assert.ok(standing.state !== "in_force", "a displaced file is green");
+  }
+}

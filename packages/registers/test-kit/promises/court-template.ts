@@ -26,6 +26,7 @@ const end =
 export const courtOrders: Template = {
   register: "court-orders",
   inForce: "in force",
+  certifiesFiles: true,
   parties: [ann, official("clerk"), bob, official("judge")],
   startingRecords: (date) => [
     { fields: caption(date), state: ["stayed", "stayed"] },

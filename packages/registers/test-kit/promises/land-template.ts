@@ -50,9 +50,12 @@ const release =
     };
   };
 
+/** The new titles get no area, which is accepted only if an old one has none. */
+const lacksArea = ({ area }: TrueRecord): boolean => area === undefined;
+
 const divide: OrdinaryStep = ({ record: { owners, isJoint, entries, parcels }, text }) => {
   const parts = ["a", "b"].map((part) => ({ number: text + part, owners, entries, parcels: [text + part] }));
-  return !isJoint && parcels.length > 0 && { closes: true, successors: parts };
+  return !isJoint && parcels.length > 0 && { closes: true, successors: parts, fits: lacksArea };
 };
 
 const merge: OrdinaryStep = ({ record, otherRecords, text }) => {
@@ -62,7 +65,8 @@ const merge: OrdinaryStep = ({ record, otherRecords, text }) => {
   const absorbs = otherRecords.find(hasOwners);
   if (absorbs === undefined || !hasOwners(record) || record.parcels.length === 0) return false;
   const merged = { number: text, owners, entries: [...record.entries, ...absorbs.entries], parcels: [text] };
-  return { closes: true, absorbs, successors: [merged], fits: (title) => [title, absorbs].every(hasOwners) };
+  const fits = (title: TrueRecord) => [title, absorbs].every(hasOwners) && [title, absorbs].some(lacksArea);
+  return { closes: true, absorbs, successors: [merged], fits };
 };
 
 const takeOwnersPlace: OrdinaryStep = (choices) => {

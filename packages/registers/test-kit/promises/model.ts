@@ -40,6 +40,16 @@ export interface Entry {
   readonly endsOn?: number | undefined;
 }
 
+/** An entry of a record's history, as it reads after its corrections. */
+export interface TrueStep {
+  readonly application: number;
+  readonly name: string;
+  /** The names of the fields that it has set. */
+  readonly fields: readonly string[];
+  /** Its document, and the application that names it. */
+  file?: { readonly content: Uint8Array; readonly application: number };
+}
+
 export interface TrueRecord {
   readonly number: string;
   state: string;
@@ -50,6 +60,13 @@ export interface TrueRecord {
   entries: readonly Entry[];
   fields: Readonly<Record<string, string>>;
   parcels: readonly string[];
+  /** Of each parcel. */
+  area?: number | undefined;
+  /** At a recorder's counter: its present scan, and what its fee is charged on. */
+  scan?: Uint8Array | undefined;
+  bill?: { readonly pages: number; readonly price: number } | undefined;
+  /** The steps that stand: neither corrections nor what they have canceled. */
+  steps: readonly TrueStep[];
   /** The names of its registered steps. Their count is the record's version. */
   readonly history: string[];
   /** Its last step, if that was an application, and what the record was before. */
@@ -85,6 +102,7 @@ export interface Application {
   readonly rule: StepRule;
   readonly request: Request;
   readonly applicant: Signer;
+  readonly paper: Uint8Array;
   /** The working day on which it arrived. */
   readonly lodgedOn: number;
   /** It made no sense when it arrived, so the register may refuse it as soon as an official examines it. */
@@ -113,12 +131,13 @@ export interface Model {
   day: number;
 }
 
-export function addRecord(
-  model: Model,
-  record: Pick<TrueRecord, "number" | "state"> & Partial<TrueRecord>,
-): TrueRecord {
-  const blank = { owners: [], isJoint: false, entries: [], fields: {}, parcels: [], history: [] };
-  model.records.set(record.number, { ...blank, ...record });
+export function blankRecord(number: string): TrueRecord {
+  const contents = { owners: [], isJoint: false, entries: [], fields: {}, parcels: [] };
+  return { number, state: "none", ...contents, steps: [], history: [] };
+}
+
+export function addRecord(model: Model, record: Pick<TrueRecord, "number"> & Partial<TrueRecord>): TrueRecord {
+  model.records.set(record.number, { ...blankRecord(record.number), ...record });
   return model.records.get(record.number) as TrueRecord;
 }
 
@@ -233,13 +252,9 @@ export function overtakeAllOn(model: Model, record: TrueRecord): void {
 
 /** Carries out a registered application. */
 export function register(model: Model, application: Application): void {
-  const { name, rule, request } = application;
-  const opening = {
-    number: application.record,
-    state: "",
-    owners: request.owners ?? [],
-    parcels: [application.record],
-  };
+  const { number, name, rule, request, paper } = application;
+  const opening = { number: application.record, owners: request.owners ?? [], parcels: [application.record] };
+  const step = { application: number, name, fields: Object.keys(request.set ?? {}) };
   const record = model.records.get(application.record) ?? addRecord(model, opening);
   const entriesBefore = recordsOf(model, application).flatMap(({ entries }) => entries);
   const before = { ...record };
@@ -247,6 +262,7 @@ export function register(model: Model, application: Application): void {
   changeOwners(record, application);
   changeEntries(model, record, application);
   record.fields = { ...record.fields, ...request.set };
+  record.steps = [...record.steps, { ...step, file: { content: paper, application: number } }];
   for (const changed of recordsOf(model, application)) {
     changed.state = rule.to ?? changed.state;
     changed.history.push(name);
@@ -254,7 +270,7 @@ export function register(model: Model, application: Application): void {
   }
   for (const successor of request.successors ?? []) {
     const entries = successor.entries.flatMap(({ id }) => entriesBefore.filter((entry) => entry.id === id));
-    addRecord(model, { ...successor, entries, state: "open", history: [name] });
+    addRecord(model, { ...successor, entries, state: "open", steps: [step], history: [name] });
   }
 
   model.pending.delete(application);

@@ -19,7 +19,7 @@ export const ann = createCitizen("Ann Archer");
 export const bob = createCitizen("Bob Baker");
 export const bank = createCitizen("First Bank");
 
-const offices = "officer senior surveyor court clerk conveyancer hospital judge appeal server".split(" ");
+const offices = "officer senior surveyor court clerk conveyancer hospital judge appeal server recorder".split(" ");
 
 /** Each office has three holders. Only the first has private business with the register. */
 const officials: readonly Signer[] = offices.flatMap((office) =>

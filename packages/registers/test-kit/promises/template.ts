@@ -29,6 +29,8 @@ export interface Template {
   readonly register: string;
   /** The state of a record in force. */
   readonly inForce: string;
+  /** Whether the office certifies the files of its entries, as a court does. */
+  readonly certifiesFiles?: boolean;
   /** Those who have private business with the register. */
   readonly parties: readonly Signer[];
   /** The records that each story imports first. */

@@ -19,6 +19,20 @@ export interface World extends Model {
   lastApproval?: { readonly application: Application; readonly affects: readonly number[] } | undefined;
   /** Expectations that hold, and need not be checked again. */
   readonly checked: Set<string>;
+  /** The certified copies that a court has handed out. */
+  readonly copies: OrderCopy[];
+  /** The files that a recorder has taken in, and that are no instrument's scan any more. */
+  readonly looseFiles: Set<Uint8Array>;
+}
+
+export interface OrderCopy {
+  readonly record: TrueRecord;
+  /** The judge's document. */
+  readonly content: Uint8Array;
+  /** The address in its QR code. */
+  readonly code: URL;
+  /** The order's fields when it was printed. */
+  readonly printed: TrueRecord["fields"];
 }
 
 let textCount = 0;
@@ -70,13 +84,17 @@ export async function noteNewRecord(
       kind,
       party: party && withId(party, shown.entries[index]?.party),
     })),
+    steps: [{ application: shown.steps[0]?.application ?? 0, name: step, fields: Object.keys(rest.fields ?? {}) }],
     history: [step],
   });
 }
 
 export async function startStory(office: Office, template: Template): Promise<World> {
   const model: Model = { rules: office.rules, records: new Map(), pending: new Set(), day: 0 };
-  const world: World = { ...model, office, template, touched: new Set(), lodged: new Map(), checked: new Set() };
+  const world: World = {
+    ...{ ...model, office, template, touched: new Set(), lodged: new Map(), checked: new Set() },
+    ...{ copies: [], looseFiles: new Set() },
+  };
 
   const starting = template.startingRecords(office.date).map((record) => [newText(), record] as const);
   const records = starting.map(([number, record]) => toOldRecord(number, record));
