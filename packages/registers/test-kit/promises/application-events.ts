@@ -211,10 +211,19 @@ const apply = defineEvent(
 );
 
 /** Takes any ordinary step on the record, with all the approvals that can be had. */
-export async function takeAnyStep(world: World, record: TrueRecord, choice: number, lines: string[]): Promise<void> {
+export async function takeAnyStep(
+  world: World,
+  record: TrueRecord,
+  choice: number,
+  lines: string[],
+  isWanted: (request: Request) => boolean = () => true,
+): Promise<void> {
   const person = choose(world.template.parties, choice) as Signer;
   const forms = listForms(world, record, person, choice, false).filter(({ request }) => request.fits?.(record) ?? true);
-  const form = choose(forms, choice);
+  const form = choose(
+    forms.filter(({ request }) => isWanted(request)),
+    choice,
+  );
   if (form === undefined) return;
 
   const applicant = form.request.by ?? findUsualApplicant(world, form.rule, false);

@@ -7,7 +7,7 @@ import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core
 import { hashOf } from "../register.ts";
 import { takeAnyStep, tell } from "./application-events.ts";
 import { nameOf } from "./checks.ts";
-import { blankRecord, overtakeAllOn, type TrueRecord } from "./model.ts";
+import { blankRecord, overtakeAllOn, type Request, type TrueRecord } from "./model.ts";
 import { issueCopy } from "./order-copies.ts";
 import { official, type Signer } from "./people.ts";
 import { listSlips } from "./slips.ts";
@@ -121,27 +121,40 @@ async function correctSlip(world: World, record: TrueRecord, choice: number, lin
 
 const anyStep = fc.nat({ max: 999 });
 
+/** The mistakes that do most harm: a right goes to the wrong person, or the wrong record is closed. */
+const isGrave = ({ move, add = [], closes, endsOthers }: Request): boolean =>
+  endsOthers === undefined && (move !== undefined || closes === true || add.some(({ party }) => party));
+
+const pickPlain = (world: World, choice: number): TrueRecord | undefined =>
+  pick(
+    [...world.records.values()].filter((record) => isPlain(world, record)),
+    choice,
+  );
+
 export const correctionEvents: readonly StoryEvent<World>[] = [
-  defineEvent(4, { record: anyOne, step: anyStep }, (world: World, choices) => {
-    const record = pick(world.records.values(), choices.record) as TrueRecord;
+  defineEvent(4, { record: anyOne, step: anyStep, isGrave: oneIn(2) }, (world: World, choices) => {
+    const record = pickPlain(world, choices.record);
+    if (record === undefined) return undefined;
+
     world.focus = record.number;
     return tell(`somebody takes a wrong step on ${record.number}`, async (lines) => {
-      await takeAnyStep(world, record, choices.step, lines);
+      await takeAnyStep(world, record, choices.step, lines, choices.isGrave ? isGrave : undefined);
       await cancelLastStep(world, record, lines);
     });
   }),
 
   defineEvent(
-    3,
-    { record: anyOne, isNew: oneIn(3), steps: fc.array(anyStep, { maxLength: 2 }), slip: anyOne },
+    4,
+    { record: anyOne, isNew: oneIn(4), steps: fc.array(anyStep, { maxLength: 2 }), slip: anyOne },
     (world: World, choices) => {
-      const number = choices.isNew ? newText() : (pick(world.records.keys(), choices.record) as string);
-      const findRecord = () => world.records.get(number) ?? blankRecord(number);
-      return tell(`somebody finds a slip in ${number}`, async (lines) => {
-        if (choices.isNew) await takeAnyStep(world, findRecord(), choices.record, lines);
-        for (const step of world.records.has(number) ? choices.steps : [])
-          await takeAnyStep(world, findRecord(), step, lines);
-        await correctSlip(world, findRecord(), choices.slip, lines);
+      const number = (!choices.isNew && pickPlain(world, choices.record)?.number) || newText();
+      return tell(`the office works on ${number}`, async (lines) => {
+        if (!world.records.has(number)) await takeAnyStep(world, blankRecord(number), choices.record, lines);
+        const record = world.records.get(number);
+        if (record === undefined) return;
+
+        for (const step of choices.steps) await takeAnyStep(world, record, step, lines);
+        await correctSlip(world, record, choices.slip, lines);
       });
     },
   ),

@@ -49,11 +49,10 @@ async function recordDeed(world: World, file: Uint8Array, name: string): Promise
   return Object.assign(record, { scan: file, bill: { pages, price: deed.price } });
 }
 
-/** Each resolves to what it has changed. */
-const changingSteps: Record<
-  string,
-  (counter: CounterClient, record: TrueRecord, version: number) => Promise<Partial<TrueRecord>>
-> = {
+/** Resolves to what it has changed. */
+type ChangingStep = (counter: CounterClient, record: TrueRecord, version: number) => Promise<Partial<TrueRecord>>;
+
+const changingSteps: Record<string, ChangingStep> = {
   async "correct-index"(counter, { number, fields }, version) {
     const values = { book: newText() };
     await counter.correct(number, { version, note: "Misread", values });
@@ -100,6 +99,19 @@ function hasEffect(step: string, { state, history, scan }: TrueRecord): boolean 
   return step !== "shield" || scan !== undefined;
 }
 
+async function takeStep(world: World, record: TrueRecord, name: string, isPageOutdated = false): Promise<string> {
+  const isOrdinary = hasEffect(name, record) && !isPageOutdated;
+  const take = changingSteps[name] as ChangingStep;
+  const taking = take(counterOf(world), record, record.history.length - (isPageOutdated ? 1 : 0));
+  const change = await (isOrdinary ? taking : unlessRefused(taking));
+
+  world.touched.add(record.number);
+  if (change === undefined || !isOrdinary) return `${name} ${record.number}: nothing changes`;
+  noteChange(world, record, change);
+  record.history.push(name);
+  return `${name} ${record.number}`;
+}
+
 /** The template charges nothing on a price, so no price could be corrected. */
 export async function addTransferTax({ register, staff }: Office): Promise<void> {
   const profile = JSON.parse((await staff().profile(register)).text);
@@ -111,10 +123,13 @@ export async function addTransferTax({ register, staff }: Office): Promise<void>
 export const counterSteps: readonly string[] = ["record", "reject", ...Object.keys(changingSteps)];
 
 export const counterEvents: readonly StoryEvent<World>[] = [
-  defineEvent(4, {}, async (world: World) => {
-    const [displaced] = world.looseFiles;
-    const { number } = await recordDeed(world, displaced ?? (await scanNewPaper()), `OAK ${newText()}, BEN`);
-    return `record ${displaced ? "a displaced file" : "a paper"}: ${number}`;
+  defineEvent(5, { isWrongScan: oneIn(2), file: anyOne }, (world: World, choices) => {
+    const displaced = pick(world.looseFiles, choices.file);
+    return tell(`a customer brings ${displaced ? "a displaced file" : "a deed"}`, async (lines) => {
+      const record = await recordDeed(world, displaced ?? (await scanNewPaper()), `OAK ${newText()}, BEN`);
+      lines.push(`record ${record.number}`);
+      if (choices.isWrongScan) lines.push(await takeStep(world, record, "rescan"));
+    });
   }),
 
   defineEvent(1, {}, async (world: World) => {
@@ -130,23 +145,14 @@ export const counterEvents: readonly StoryEvent<World>[] = [
 
     const record = pick(world.records.values(), choices.isTwice ? 0 : choices.record) as TrueRecord;
     if (record.state !== "recorded") return undefined;
-    const line = `${choices.isTwice ? "one deed is scanned and recorded twice, and " : ""}the office cancels ${record.number}`;
+    const line = `the office cancels ${record.number}${choices.isTwice ? ", a deed that it has recorded twice" : ""}`;
     return tell(line, () => cancelRecording(world, record));
   }),
 
-  ...Object.entries(changingSteps).map(([name, take]) =>
-    defineEvent(2, { record: anyOne, isPageOutdated: oneIn(5) }, async (world: World, choices) => {
+  ...Object.keys(changingSteps).map((name) =>
+    defineEvent(2, { record: anyOne, isPageOutdated: oneIn(5) }, (world: World, choices) => {
       const record = pick(world.records.values(), choices.record) as TrueRecord;
-      const isOutdated = choices.isPageOutdated && record.history.length > 1;
-      const isOrdinary = hasEffect(name, record) && !isOutdated;
-      const taking = take(counterOf(world), record, record.history.length - (isOutdated ? 1 : 0));
-      const change = await (isOrdinary ? taking : unlessRefused(taking));
-
-      world.touched.add(record.number);
-      if (change === undefined || !isOrdinary) return `${name} ${record.number}: nothing changes`;
-      noteChange(world, record, change);
-      record.history.push(name);
-      return `${name} ${record.number}`;
+      return takeStep(world, record, name, choices.isPageOutdated && record.history.length > 1);
     }),
   ),
 ];
