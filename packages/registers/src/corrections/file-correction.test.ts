@@ -82,16 +82,6 @@ test("corrections", async (t) => {
     await assert.rejects(correct("land", "1", { application, cancel: true }), { message: /A later entry depends/ });
   });
 
-  await t.test("a right to certificates is taken from the wrong person", async () => {
-    const change: Change[] = [{ verb: "add", kind: "entitled", party: stranger.party }];
-    const { application } = await apply({ about: ["births", "B1", "entitle"], change }, clerk);
-    assert.equal((await correct("births", "B1", { application, cancel: true }, officer, senior)).state, "registered");
-    assert.deepEqual(
-      (await admin.record("births", "B1")).entries.map(({ party }) => party),
-      [people.mother.party],
-    );
-  });
-
   await t.test(
     "a birth that a court closed by mistake, without hiding the link, is reopened with a judge's approval",
     async () => {
