@@ -29,71 +29,105 @@ export interface ApplicationPage {
 /** Maximum applications per response. */
 const pageSize = definePageSize(50);
 
+/** A query, with what is needed to answer it. */
+interface Listing {
+  readonly context: ReadContext;
+  readonly view: RegisterView;
+  /** Without the officials who were removed. */
+  readonly rules: Rules;
+  readonly query: ApplicationQuery;
+  /** The application whose set the query asks for. */
+  readonly related: RegisterApplication | undefined;
+}
+
 /** Newest first. Unlisted applications are omitted unless they are asked for: they affect nobody yet. */
 export async function listApplications(
   context: ReadContext,
   view: RegisterView,
   query: ApplicationQuery,
 ): Promise<ApplicationPage> {
-  const { record, party, state, before, with: relatedNumber, own: isOwnOnly = false, q } = query;
-  const { viewer, grants } = view;
   const rules = await withoutRemovedOfficials(context, view.rules);
-  const results: Shown<ApplicationSummary>[] = [];
-  if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers"))
-    return { applications: [] };
-  const seesOthers = isPartlyGranted(grants, "application");
-  if ((isOwnOnly || !seesOthers) && viewer.parties.length === 0) return { applications: [] };
-  const relatedApplication = relatedNumber === undefined ? undefined : await view.readApplication(relatedNumber);
-  if (relatedNumber !== undefined) {
-    const relatedSummary = relatedApplication && (await view.showApplicationSummary(relatedApplication));
-    if (relatedSummary === undefined) return { applications: [] };
+  if (!mayList(rules, view, query)) return { applications: [] };
+
+  const related = query.with === undefined ? undefined : await view.readApplication(query.with);
+  const relatedSummary = related && (await view.showApplicationSummary(related));
+  if (query.with !== undefined && relatedSummary === undefined) return { applications: [] };
+
+  const applications: Shown<ApplicationSummary>[] = [];
+  for await (const summary of findMatches({ context, view, rules, query, related })) {
+    if (applications.length === pageSize())
+      return { applications, next: (applications.at(-1) as ApplicationSummary).application };
+    applications.push(summary);
   }
-  // Anybody can make a key, so a key alone does not allow a search through a whole register's history.
-  const isFiltered = isOwnOnly || q !== undefined || party !== undefined || relatedApplication !== undefined;
-  const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
-  if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
+  return { applications };
+}
+
+function mayList(rules: Rules, { viewer, grants }: RegisterView, { state, own }: ApplicationQuery): boolean {
+  if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers")) return false;
+  return viewer.parties.length > 0 || (!own && isPartlyGranted(grants, "application"));
+}
+
+async function* findMatches(listing: Listing): AsyncGenerator<Shown<ApplicationSummary>> {
+  const { context, view, rules, query } = listing;
+  const { record, party, q } = query;
 
   // A work queue lists each set once. Otherwise the corrections of a large import would bury everything else.
   const listedSets = new Set<number | undefined>();
   const listsSetsOnce = isWorkQueue(rules, query);
-
   const summarize = async (application: RegisterApplication): Promise<Shown<ApplicationSummary> | undefined> => {
     if (listedSets.has(parseStepMeaning(application.step).mistake?.set)) return undefined;
-    if (party !== undefined && signersOf(application.approvals).includes(party)) return undefined;
-    if (relatedApplication !== undefined && !isInSameSet(rules, relatedApplication, application)) return undefined;
-    if (
-      isOwnOnly &&
-      !namesAnyParty(application.step, viewer.parties) &&
-      !(await mustAnswerRequest(context, application, viewer))
-    )
-      return undefined;
-    return view.showApplicationSummary(application, true);
+    return (await isAskedFor(listing, application)) ? view.showApplicationSummary(application, true) : undefined;
   };
-  /** The parties whose applications can match the query. Undefined if anybody's application can match. */
-  function findConcernedParties(): readonly RegisterParty[] | undefined {
-    if (party !== undefined && !isOfficial(rules, { parties: [party] })) return [party];
-    if (relatedApplication !== undefined) return [relatedApplication.step.applicant];
-    return isOwnOnly || (!seesOthers && !isOfficial(rules, viewer)) ? viewer.parties : undefined;
-  }
-  const parties = isPendingOnly && record === undefined ? findConcernedParties() : undefined;
-  const pages =
-    parties === undefined
-      ? readPages(context, rules.register, { record, state: isPendingOnly ? "waiting" : state, before })
-      : readPendingPages(context, rules.register, parties, before);
-  for await (const page of pages) {
+
+  for await (const page of readCandidates(listing)) {
     const summaries = await mapSkippingDamaged(page, summarize, record);
     for (const [index, { step }] of page.entries()) {
       const summary = summaries[index];
       if (summary === undefined || (q !== undefined && !matchesSearchText(summary, q))) continue;
       if (listedSets.has(summary.set)) continue;
       if (party !== undefined && !(await canDecide(context, rules, step, party, summary.missing ?? []))) continue;
-      if (results.length === pageSize())
-        return { applications: results, next: (results.at(-1) as ApplicationSummary).application };
-      results.push(summary);
+      yield summary;
       if (listsSetsOnce && summary.set !== undefined) listedSets.add(summary.set);
     }
   }
-  return { applications: results };
+}
+
+/** The filters that need no summary. */
+async function isAskedFor(
+  { context, view: { viewer }, rules, query: { party, own }, related }: Listing,
+  application: RegisterApplication,
+): Promise<boolean> {
+  if (party !== undefined && signersOf(application.approvals).includes(party)) return false;
+  if (related !== undefined && !isInSameSet(rules, related, application)) return false;
+  return !own || namesAnyParty(application.step, viewer.parties) || mustAnswerRequest(context, application, viewer);
+}
+
+/** Pages of the applications that can match the query. */
+async function* readCandidates(listing: Listing): AsyncGenerator<readonly RegisterApplication[]> {
+  const { context, rules, query } = listing;
+  const { record, party, state, before } = query;
+  if (!isPendingOnly(listing)) return yield* readPages(context, rules.register, { record, state, before });
+  if (party === undefined && (state ?? "waiting") !== "waiting") return;
+
+  const parties = record === undefined ? findConcernedParties(listing) : undefined;
+  yield* parties === undefined
+    ? readPages(context, rules.register, { record, state: "waiting", before })
+    : readPendingPages(context, rules.register, parties, before);
+}
+
+/** Anybody can make a key, so a key alone does not allow a search through a whole register's history. */
+function isPendingOnly({ view, query: { record, party, state, own, q }, related }: Listing): boolean {
+  const isFiltered = own || [q, party, related].some((filter) => filter !== undefined);
+  return state !== "received" && (isFiltered || (!isPartlyGranted(view.grants, "application") && record === undefined));
+}
+
+/** The parties whose applications can match the query. Undefined if anybody's application can match. */
+function findConcernedParties({ view, rules, query, related }: Listing): readonly RegisterParty[] | undefined {
+  const { viewer, grants } = view;
+  const { party, own } = query;
+  if (party !== undefined && !isOfficial(rules, { parties: [party] })) return [party];
+  if (related !== undefined) return [related.step.applicant];
+  return own || (!isPartlyGranted(grants, "application") && !isOfficial(rules, viewer)) ? viewer.parties : undefined;
 }
 
 /** Whether the query asks for everything that waits for the office, or for one official. */
