@@ -1,25 +1,18 @@
 /** A registrar imports an older register: chooses its files, checks the records that they would make, and imports them. */
 
-import { applyAnswer, isReason } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
 import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
-import { Button } from "../../../parts/button.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
-import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { Progress } from "../../../parts/progress.tsx";
 import { StaffOnly } from "../../../parts/staff-only.tsx";
 import type { Session } from "../../../session.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
-import { CorrectionSetNotice } from "../correction-set-notice.tsx";
 import type { ImportWords } from "../display-context.ts";
 import { readRoute, searchHref } from "../register-hrefs.ts";
 import { registerTitleOf } from "../terms.ts";
-import { CorrectionOffer } from "./correction-offer.tsx";
-import { formatImportReason } from "./format-reason.ts";
-import { ImportQuestions } from "./import-questions.tsx";
-import { ImportFindings, SampleRecords } from "./import-report.tsx";
+import { ImportCounts, ImportDetails, ImportFailure } from "./import-outcome.tsx";
 import { SettingsForm } from "./settings-form.tsx";
 import { useImport } from "./use-import.ts";
 import type { ImportRequest, ImportSettings } from "./worker.ts";
@@ -69,9 +62,7 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
     setRequest({ register, session, table, parcels, settings: next, dryRun: true });
   };
   const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose;
-  const reason = error?.data["reason"];
   const isImporting = request?.dryRun === false;
-  const isCorrecting = request?.correctionReason !== undefined;
   useEffect(() => {
     if (isImporting && report !== undefined) draft.discard();
   }, [report]);
@@ -123,64 +114,21 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
           fraction={sendProgress && sendProgress.done / Math.max(1, sendProgress.total)}
         />
       )}
-      {error?.code.startsWith("USAGE") ? (
-        <p class="stopped" role="alert">
-          {isReason(reason) ? formatImportReason(words, reason) : <span lang="en">{error.message}</span>}
-        </p>
-      ) : (
-        error && <ProblemAlert error={error} />
-      )}
-      {error && isImporting && <p>{words.interrupted}</p>}
+      {error && <ImportFailure words={words} error={error} isImporting={isImporting} />}
       <div role="status">
         {mustChoose && <p>{words.mustChoose}</p>}
-        {report?.corrections && (isCorrecting || report.corrections.filed === 0) && (
-          <CorrectionSetNotice words={words.set} register={register} corrections={report.corrections} />
-        )}
-        {report && (!isCorrecting || report.imported > 0) && (
-          <h2>{isImporting ? words.imported(report.imported) : words.importable(report.imported)}</h2>
-        )}
-        {report?.inForce !== undefined && report.imported > 0 && (
-          <p>{words.inForceCount(report.inForce, report.imported - report.inForce)}</p>
-        )}
+        {request && report && <ImportCounts words={words} request={request} report={report} />}
       </div>
       {request && report && (
-        <>
-          {report.unchanged > 0 && <p>{words.unchanged(report.unchanged)}</p>}
-          {!isImporting && readResult && (
-            <ImportQuestions
-              words={words}
-              questions={report.questions}
-              refused={report.refused}
-              onAnswer={(answer) => {
-                const mapping = JSON.stringify(applyAnswer(JSON.parse(readResult.mapping), answer));
-                startPreview(request.table, request.parcels, { ...settings, mapping });
-              }}
-            />
-          )}
-          {!isImporting && (
-            <CorrectionOffer
-              words={words}
-              report={report}
-              isDisabled={settings !== request.settings}
-              onCorrect={(correctionReason) => setRequest({ ...request, dryRun: false, correctionReason })}
-            />
-          )}
-          <ImportFindings words={words} report={report} />
-          {!isCorrecting && (
-            <SampleRecords words={words} records={report.sample} register={isImporting ? register : undefined} />
-          )}
-          {!isImporting && report.imported > 0 && (
-            <>
-              <p>{settings === request.settings ? words.permanenceNote : words.settingsChanged}</p>
-              <Button
-                variant="primary"
-                label={words.submit(report.imported)}
-                disabled={settings !== request.settings}
-                onClick={() => setRequest({ ...request, dryRun: false })}
-              />
-            </>
-          )}
-        </>
+        <ImportDetails
+          words={words}
+          request={request}
+          report={report}
+          readResult={readResult}
+          hasNewSettings={settings !== request.settings}
+          onMapping={(mapping) => startPreview(request.table, request.parcels, { ...settings, mapping })}
+          onRequest={setRequest}
+        />
       )}
     </div>
   );
