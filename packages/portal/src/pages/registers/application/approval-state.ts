@@ -18,7 +18,7 @@ import type { People } from "../people.ts";
 import type { ApproveSection } from "./approve-section.tsx";
 import type { ApplicationData } from "./load-application.ts";
 
-interface ApprovalState {
+export interface ApprovalState {
   readonly isPending: boolean;
   /** What the step would make of the record. */
   readonly stepPreview: ReturnType<typeof preview> | undefined;

@@ -3,10 +3,8 @@
  * approve with a passkey. The data to sign is computed here, from the same step that the page shows.
  */
 
-import { recordStateOf } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
-import { expungementKind, isCorrectionName, isOwnRequestKind, opensOriginal } from "@attestry/core/internal/register";
-import { isForOthers } from "@attestry/core/register";
+import { expungementKind } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
@@ -18,38 +16,30 @@ import { fetchSession, hasPermissionIn } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { ApplicationWarnings } from "../application-warnings.tsx";
-import { Approvals } from "../approvals.tsx";
-import { CertificateButtons } from "../certificate-buttons.tsx";
-import { ChangeList } from "../change-list.tsx";
-import { DeclaredRecords } from "../declared-records.tsx";
 import type { ApplicationWords } from "../display-context.ts";
-import { FrozenRecords } from "../frozen-records.tsx";
 import { NextAction } from "../next-action.tsx";
 import { shortCode } from "../party-name.tsx";
 import { PassPrompt } from "../pass-prompt.tsx";
 import { isRecognized } from "../recognition.ts";
-import { RecordComparison, resultingRecordsOf } from "../record-comparison.tsx";
 import { recordTitleOf } from "../record-title.ts";
 import { readRoute, recordHref, searchHref } from "../register-hrefs.ts";
 import { SharePanel } from "../share-panel.tsx";
-import { formatTerm, localizeText, nextStepOf, registerTitleOf } from "../terms.ts";
+import { formatTerm, registerTitleOf } from "../terms.ts";
 import { Answers } from "./answers.tsx";
 import { ApplicationDocuments } from "./application-documents.tsx";
 import { ApplicationProgress } from "./application-progress.tsx";
+import { Changes, Decision, RegisteredOutcome } from "./application-sections.tsx";
 import { approvalStateOf } from "./approval-state.ts";
-import { ApproveSection } from "./approve-section.tsx";
 import { CorrectionSummary } from "./correction-summary.tsx";
 import { DeclineForm } from "./decline-form.tsx";
 import { DocumentPreview } from "./document-preview.tsx";
-import { InformationRequests, RequestForm } from "./information-requests.tsx";
+import { InformationRequests } from "./information-requests.tsx";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
 import { sharedHrefOf, useEncryptedFragment, useLinkValues } from "./link-values.ts";
-import { type ApplicationData, listedChangesOf, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
+import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
-import { AffectedApplications, ChangedSinceNotice } from "./overlap-notices.tsx";
-import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
-import { RelatedApplications } from "./related-applications.tsx";
-import { SignedData, WordingNote } from "./signed-data.tsx";
+import { ChangedSinceNotice } from "./overlap-notices.tsx";
+import { SignedData } from "./signed-data.tsx";
 import { findVisibilityBlocker, UnnamedNotice } from "./unnamed-notice.tsx";
 import "../../../style/registers.scss";
 
@@ -169,7 +159,7 @@ function WithheldView({ words, applicationData, headingRef, onChanged }: Applica
 }
 
 function FullView({ words, applicationData, headingRef, onChanged }: ApplicationViewProps): VNode {
-  const { application, step, rules, record, mergedRecords } = applicationData;
+  const { application, step, rules } = applicationData;
   const { value: session } = useRemote(fetchSession, "session");
   const { terms } = words;
   const rule = rules.steps[step.name];
@@ -178,29 +168,15 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const linkValues = useLinkValues(session);
   const people = peopleOf(applicationData, linkValues);
   const displayContext = { terms, people };
-  const recordBefore = record && recordStateOf(record);
   const approvalState = approvalStateOf(applicationData, people, unsentFiles.length > 0);
-  const {
-    isPending,
-    stepPreview,
-    requiredApprovals,
-    missingApprovals,
-    effectiveApplication,
-    involvedParties,
-    isByOffice,
-    needsViewerApproval,
-    viewerStatus,
-  } = approvalState;
+  const { isPending, effectiveApplication, needsViewerApproval, viewerStatus } = approvalState;
+  const partProps = { words, applicationData, people, approvalState };
+
   // The page can show the parties' names and documents only to somebody whom the notary knows.
   const isStranger =
     !isRecognized(rules, session) && !(session && hasPermissionIn(session, step.register, "register:read"));
   const blocker = isPending ? findVisibilityBlocker(applicationData, people, isStranger) : undefined;
-  const isRequest = record?.entries.some(
-    ({ id, kind }) => id.startsWith(`${application.application}.`) && isOwnRequestKind(rules, kind),
-  );
-  const isCorrection = isCorrectionName(step.name);
-  const changes = listedChangesOf(step);
-  const formerPeople = isCorrection && isPending ? peopleBefore(applicationData) : undefined;
+
   const isImpossible = application.reason === "IMPOSSIBLE";
   // While the ledger takes a step, its record may already be the resulting one.
   const effect =
@@ -210,6 +186,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   const needsEffectNotice = isMismatch
     ? application.reason !== "VERSION"
     : effect?.status === "confirmed" || viewerStatus !== "done";
+
   const offersPass = isPending && isStranger && session !== undefined;
   const identifyPrompt = (
     <PassPrompt
@@ -219,6 +196,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       hidesIfUnavailable={isPending}
     />
   );
+
   const main = (
     <div>
       {isPending && rule?.change.includes(`add ${expungementKind}`) && (
@@ -234,18 +212,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       </ApplicationProgress>
       <CorrectionSummary words={words} applicationData={applicationData} people={people} />
       <ChangedSinceNotice words={words} applicationData={applicationData} />
-      {application.state === "registered" && record && (
-        <>
-          {people.isYou(step.applicant) && !isByOffice && (
-            <p>{isRequest ? words.myRecords.requestOpen : localizeText(terms.profile?.states[record.state]?.hint)}</p>
-          )}
-          <CertificateButtons terms={terms} record={record} />
-          {(isRequest || nextStepOf(step.register, record.state)) && (
-            <DeclaredRecords terms={terms} register={step.register} onlyNumber={record.number} />
-          )}
-        </>
-      )}
-      {application.state === "registered" && isForOthers(step) && <FrozenRecords terms={terms} links={record?.links} />}
+      {application.state === "registered" && <RegisteredOutcome {...partProps} />}
       <ApplicationWarnings
         terms={terms}
         register={step.register}
@@ -263,29 +230,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         session={session}
         onDone={onChanged}
       />
-      {isPending && <RecordFacts words={words} applicationData={applicationData} />}
-      {application.state === "registered" && opensOriginal(rule) && (
-        <OriginalFacts words={words} applicationData={applicationData} />
-      )}
-      <h2>{words.changes}</h2>
-      <ChangeList
-        {...displayContext}
-        changes={changes}
-        formerPeople={formerPeople}
-        recordBefore={recordBefore}
-        replacesKey={rule?.replaces}
-        history={record?.steps.find((recordStep) => recordStep.application === application.application)?.changes}
-      />
-      {changes.length === 0 && <p>{rule?.to === undefined ? words.noChange : words.onlyState}</p>}
-      {isPending && <WordingNote words={words} step={step} people={people} />}
-      {stepPreview?.decision === "possible" && (
-        <RecordComparison
-          {...displayContext}
-          before={recordBefore === undefined ? [] : [recordBefore, ...mergedRecords.map(recordStateOf)]}
-          formerPeople={formerPeople}
-          after={resultingRecordsOf(stepPreview)}
-        />
-      )}
+      <Changes {...partProps} />
       {needsEffectNotice && <LedgerEffectNotice words={words.ledgerEffect} effect={effect} />}
       {isPending && !isMismatch && (
         <UnnamedNotice words={words.unnamed} applicationData={applicationData} people={people} />
@@ -301,42 +246,13 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         onRead={setPreviewFile}
         onAdded={onChanged}
       />
-      {(rule?.replaces || application.set !== undefined) && !blocker && (
-        <RelatedApplications words={words} applicationData={applicationData} onSigned={onChanged} />
-      )}
-      <AffectedApplications words={words} applicationData={applicationData} />
-      {isPending && !isImpossible && !isMismatch && !(blocker === "official" && viewerStatus === "yours") && (
-        <ApproveSection
-          words={words}
-          applicationData={applicationData}
-          involvedParties={involvedParties}
-          viewerStatus={viewerStatus}
-          needsPass={blocker === "pass"}
-          onSigned={onChanged}
-        />
-      )}
-      {isPending && (
-        <DeclineForm
-          words={words}
-          applicationData={applicationData}
-          session={session}
-          involvedParties={involvedParties}
-          needsViewerApproval={needsViewerApproval}
-          onDone={onChanged}
-        />
-      )}
-      <RequestForm words={words.requests} applicationData={applicationData} session={session} onDone={onChanged} />
-      {requiredApprovals.length > 0 && (
-        <>
-          <h2>{words.approvals}</h2>
-          <Approvals
-            {...displayContext}
-            requiredApprovals={requiredApprovals}
-            missingApprovals={missingApprovals}
-            approvalRules={rule?.needs ?? []}
-          />
-        </>
-      )}
+      <Decision
+        {...partProps}
+        session={session}
+        blocker={blocker}
+        isApprovable={isPending && !isImpossible && !isMismatch}
+        onChanged={onChanged}
+      />
       {isPending && !isImpossible && (
         <SharePanel
           words={terms.handOver}
