@@ -82,7 +82,9 @@ export async function prepareApplicationWork(office: GrowingOffice): Promise<Wor
         await oldOwner.readDocument("land", oldSale.number, oldSale.deedHash);
       },
       async "get one's extract, and check it"() {
-        const pdf = await oldOwner.ownExtract("land", oldSale.record);
+        // A title's current extracts are saved as one list, so on the same title each run would cost more than the last.
+        const { owner, record } = await uncounted(lodgeDisputedSale);
+        const pdf = await clientOf(server, owner).ownExtract("land", record);
         await get(`/v1/extracts/${encodeHex(sha256(pdf))}`);
       },
       "ask an applicant for more": async () =>
