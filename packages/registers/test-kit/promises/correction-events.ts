@@ -7,7 +7,7 @@ import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core
 import { hashOf } from "../register.ts";
 import { takeAnyStep, tell } from "./application-events.ts";
 import { nameOf } from "./checks.ts";
-import { blankRecord, overtakeAllOn, type Request, type TrueRecord } from "./model.ts";
+import { type Application, blankRecord, overtakeAllOn, type Request, type TrueRecord } from "./model.ts";
 import { issueCopy } from "./order-copies.ts";
 import { official, type Signer } from "./people.ts";
 import { listSlips } from "./slips.ts";
@@ -18,14 +18,13 @@ function isPlain({ office, rules, pending }: World, { number, entries, history }
   const isProtection = ({ kind }: { readonly kind: string }) =>
     ["seal", "expungement"].includes(kind) ||
     (rules.entries[kind]?.stops ?? rules.entries[kind]?.reserves) !== undefined;
+  // A correction waits its turn, also behind an application that only the holder of an entry has signed.
+  const goesFirst = ({ record, request, hasPriority, applicant, signers }: Application) =>
+    [record, request.absorbs?.number].includes(number) &&
+    (hasPriority || entries.some(({ party }) => party && (party === applicant || signers.has(party))));
 
   return (
-    !office.hasLedger &&
-    !entries.some(isProtection) &&
-    ![...pending].some(
-      (other) => other.hasPriority && [other.record, other.request.absorbs?.number].includes(number),
-    ) &&
-    !history.includes("adopt")
+    !office.hasLedger && !entries.some(isProtection) && ![...pending].some(goesFirst) && !history.includes("adopt")
   );
 }
 
