@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { type StoryEvent, testPromises } from "../../core/test-kit/promises.ts";
-import { isFullDepth, skipUnlessRelease } from "../../core/test-kit/runs.ts";
+import { runs as runsAtDepth, skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import { applicationEvents } from "../test-kit/promises/application-events.ts";
 import { checkPromises } from "../test-kit/promises/checks.ts";
 import { births, deaths, licenses, marriages } from "../test-kit/promises/civil-templates.ts";
@@ -82,7 +82,7 @@ async function tellStories(t: TestContext, run: Run): Promise<void> {
     },
     checkPromises: (world) => checkPromises(world).then(() => run.check?.(world)),
     stories,
-    maxEvents: isFullDepth() ? 30 : 16,
+    maxEvents: Math.min(30, 6 + runsAtDepth(40)), // 9 in npm test, 16 in the gate
   });
 }
 
