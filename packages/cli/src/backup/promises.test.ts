@@ -57,8 +57,11 @@ const routineEvents = [
     const { office, backup } = agency;
     if (backup.isOnServersDisk || office.database) return undefined;
     const { time } = await record(office);
-    const hasFailed = async () => !canBackUp(agency) && (await readBackupChecks(agency)).some((item) => item.problem);
-    await waitUntil(async () => ((await readGreenTime(agency)) ?? 0) >= time || hasFailed());
+    await waitUntil(async () => {
+      if (canBackUp(agency)) return ((await readGreenTime(agency)) ?? 0) >= time;
+      await checkPromises(agency); // the checks must not be green on their way to the failure
+      return (await readBackupChecks(agency)).some((item) => item.problem);
+    });
     return "record a file, and wait for the backup";
   }),
 
