@@ -28,7 +28,7 @@ export interface Comparison {
   readonly warnings: readonly string[];
 }
 
-interface RestoreFacts {
+export interface RestoreFacts {
   readonly wholeBackup: BackupRepository;
   /** The newest snapshot of all writers. */
   readonly newest: Snapshot;

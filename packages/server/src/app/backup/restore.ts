@@ -10,12 +10,8 @@ import { createDataFolder } from "@attestry/platform/internal/data-folder";
 import {
   markAsRestored,
   readRetirementReason,
-  readUnconfirmedRestores,
-  restoredRetirementPrefix,
   restoringFolderName,
   retiredFileName,
-  retireFolder,
-  saveWriterState,
 } from "@attestry/platform/internal/folder";
 import { loadSettings } from "@attestry/platform/internal/settings-file";
 import { readNewObjectStore } from "./choose-object-store.ts";
@@ -23,18 +19,15 @@ import { type Comparison, type ComparisonOptions, compareCopy } from "./compare-
 import { importTables, prepareDatabase } from "./database/copy-tables.ts";
 import { databaseInUseError, isDatabaseInUse } from "./database/surviving-database.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
-import type { MissingEntries } from "./find-missing-entries.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { chooseSnapshot } from "./increments/read-backup.ts";
 import { rememberSnapshot } from "./known-snapshots.ts";
-import { nameSuccessor } from "./pending-successor.ts";
 import { readLastIncrement } from "./repository/increment.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
-import { listSnapshotNumbers, readSnapshot, type Snapshot, termOf } from "./repository/snapshot.ts";
-import { requireConfirmation } from "./require-confirmation.ts";
+import { listSnapshotNumbers, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
 import { type ContentOptions, keepContent, type RestoredContent, restoreContent } from "./restore-content.ts";
 import { restoreState } from "./restore-state.ts";
-import { beginSuccessor, type Successor } from "./successor.ts";
+import { type Settlement, settleCopy } from "./settle-copy.ts";
 import { countCompleteObjects } from "./vault-objects.ts";
 import { readSource } from "./writer/read-source.ts";
 import type { WriterChoice } from "./writer/rivals.ts";
@@ -55,18 +48,13 @@ export interface RestoreOptions extends ContentOptions, ComparisonOptions, Write
   readonly allowUnprotected?: boolean | undefined;
 }
 
-export interface RestoreResult extends RestoredContent, Partial<Comparison> {
+/** A run with `prepare` makes no comparison and no settlement. */
+export interface RestoreResult extends RestoredContent, Partial<Comparison>, Partial<Settlement> {
   readonly snapshot: Snapshot;
   /** The time up to which erasures are known, which is that of the newest snapshot. */
   readonly erasuresUntil: string;
   /** False if the backup has no passphrase, so that anybody could have made it. */
   readonly isProtected: boolean;
-  /** This member and the following ones are undefined after a run with `prepare`, as are those of `Comparison`. */
-  readonly successor?: Successor | undefined;
-  /** Whether a notary that starts on this copy will accept new statements, once it is confirmed. */
-  readonly registers?: boolean;
-  /** Whether the copy is closed until an administrator confirms it. Only a planned move is not. */
-  readonly needsConfirmation?: boolean;
 }
 
 export interface ListedSnapshot extends Snapshot {
@@ -121,79 +109,36 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
     keptDatabase === undefined
       ? await restoreContent(repository, choice, options, newObjectStore)
       : await keepContent({ ...options, database: keptDatabase }, snapshot);
-  const { treeSize, time: backupTime } = content.survivingDatabase ?? snapshot;
-  await markAsRestored(data, treeSize);
-  const problems = [
-    ...content.problems,
-    ...snapshot.problems,
-    ...choice.unreadableSnapshots,
-    ...choice.damagedSideFiles,
-  ];
-  const erasuresUntil = content.survivingDatabase?.time ?? choice.newestSnapshot.time;
+  await markAsRestored(data, (content.survivingDatabase ?? snapshot).treeSize);
+  const problems = [content.problems, snapshot.problems, choice.unreadableSnapshots, choice.damagedSideFiles].flat();
+  const erasuresUntil = (content.survivingDatabase ?? choice.newestSnapshot).time;
   const result = { ...content, snapshot, erasuresUntil, problems, isProtected: repository.isProtected };
   if (options.prepare === true) return result;
 
-  const comparison = await compareCopy(options, {
-    wholeBackup,
-    newest: facts.newest,
-    choice,
-    keptDatabase,
-    oldDatabase,
-  });
-  const { missing } = comparison;
-  const isRehearsal = options.isRehearsal === true || snapshot.writer?.isRehearsal === true;
-  const origin =
-    options.successor && isRehearsal ? nameSuccessor(options.successor, new Date(), true) : options.successor;
-  const successor =
-    origin === undefined
-      ? undefined
-      : await beginSuccessor({ ...options, database: keptDatabase }, origin, missing.missingHead);
-  const isUncertain = keptDatabase === undefined && choice.unreadableSnapshots.length > 0;
-  const reasonToRetire = successor
-    ? undefined
-    : (findReasonToRetire(missing, treeSize, isUncertain) ?? retirementReason);
-  if (reasonToRetire !== undefined) await retireFolder(data, reasonToRetire);
-
-  const isPlannedMove = snapshot.isFinal && !options.isRehearsal && !successor && !reasonToRetire && !keptDatabase;
-  const oldNotary = isRehearsal ? ("running" as const) : undefined;
-  const isolated = {
-    origin: snapshot.origin,
-    source: facts.source,
-    oldNotary,
-    hasOwnStore: newObjectStore !== undefined,
-  };
-  // A second restore of a final snapshot gets the same term, and so cannot displace the office that has moved.
-  const movedState = { ...facts.state, term: termOf(snapshot) + 1 };
-  await saveWriterState(data, isPlannedMove && !isRehearsal ? movedState : { ...facts.state, isolated });
+  const copy = { ...facts, ...content, wholeBackup, choice, keptDatabase, oldDatabase, retirementReason };
+  const comparison = await compareCopy(options, copy);
+  const settlement = await settleCopy(
+    options,
+    { ...copy, hasOwnStore: newObjectStore !== undefined },
+    comparison.missing,
+  );
   await rememberSnapshot(options, facts.newest.number);
-  if (!isPlannedMove) {
-    const lostSubjects = [...new Set(missing.lostProofs.map(({ subject }) => subject))];
-    // A database at another address than in the settings may have been recovered from a backup of its own.
-    const isOwnDatabase = keptDatabase !== undefined && (oldDatabase ?? keptDatabase) === keptDatabase;
-    await requireConfirmation(options, {
-      backupTime,
-      erased: content.erased,
-      lostSubjects,
-      ...(successor && { decision: "successor" }),
-      ...(isOwnDatabase && { hasKeptDatabase: true }),
-    });
-    await saveWriterState(data, { ...facts.state, isolated, isUnstarted: true });
-  }
 
   if (database !== undefined && keptDatabase === undefined) await importTables(data, database);
   cleanup.dispose();
   rmSync(join(data, restoringFolderName), { recursive: true });
   syncFolderSync(data);
-  const needsConfirmation = !isPlannedMove || readUnconfirmedRestores(data).length > 0;
-  return { ...result, ...comparison, successor, registers: reasonToRetire === undefined, needsConfirmation };
+  return { ...result, ...comparison, ...settlement };
 }
 
 /** The given database if it has a log, with which the copy then goes on. An empty one is prepared instead. */
 async function findKeptDatabase(options: RestoreOptions): Promise<string | undefined> {
-  const { data, database, isRehearsal, snapshot, writer, prepare, objectStore } = options;
+  const { data, database, isRehearsal, snapshot, writer, successor, prepare, objectStore } = options;
   if (database === undefined || (await prepareDatabase(data, database))) return undefined;
-  if (isRehearsal || prepare || (snapshot ?? objectStore) !== undefined || writer === 1)
-    throw databaseInUseError("A rehearsal, a move and an earlier state each need a database of their own.");
+  if (isRehearsal || prepare || (snapshot ?? successor ?? objectStore) !== undefined || writer === 1)
+    throw databaseInUseError(
+      "A rehearsal, a move, a successor and an earlier state each need a database of their own.",
+    );
   if (await isDatabaseInUse(database)) {
     const message =
       "A server is running on this database, so nothing was changed. To practice, name an empty database.";
@@ -231,19 +176,4 @@ function acquireRestoreFolder(data: string, cleanup: DisposableStack): void {
   cleanup.defer(acquireFolderLock(join(data, restoringFolderName), `Another restore is writing to ${data}.`));
   for (const name of names)
     if (name !== restoringFolderName && name !== "objects") rmSync(join(data, name), { recursive: true });
-}
-
-/**
- * Why the restored copy must not register; undefined if it may. A source that did not answer also counts as a reason,
- * since it may have seen more entries.
- */
-function findReasonToRetire(
-  { missingHead, sourceResponses }: MissingEntries,
-  treeSize: number,
-  hasUnreadableSnapshots: boolean,
-): string | undefined {
-  const prefix = `${restoredRetirementPrefix} ${treeSize} entries`;
-  if (missingHead !== undefined) return `${prefix}, and lacks the log's checkpoint of size ${missingHead.size}.`;
-  const isUncertain = hasUnreadableSnapshots || sourceResponses.some((answer) => "problem" in answer);
-  return isUncertain ? `${prefix}, and it is unknown whether the log had more.` : undefined;
 }
