@@ -46,6 +46,7 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   await item("restore").getByRole("button", { name: "Try a restore" }).click();
   await item("restore").getByText("A backup was restored and audited").waitFor();
   await item("backup").getByText("The last backup is from").waitFor();
+  await item("backup").getByText("on the server’s own disk").waitFor();
 
   const [download] = await Promise.all([
     page.waitForEvent("download"),
@@ -66,8 +67,7 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   const done = items.filter(({ result }) => result === "pass").map(({ check }) => check);
   assert.deepEqual(done, ["staff", "officers", "backup", "trust-file", "restore"]);
   const diagnoses = await diagnose({ data, url });
-  for (const { check, result } of items)
-    assert.equal(diagnoses.find((one) => one.check === check)?.result, result, check);
+  for (const { code, result } of items) assert.equal(diagnoses.find((one) => one.code === code)?.result, result, code);
   assert.equal((await server.fetch("/v1/checklist")).status, 401);
   await page.goto("about:blank");
   await server.close();

@@ -70,7 +70,9 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
   forbidCaching(app);
   const buildChecklist = async (): Promise<Omit<Checklist, "items"> & { items: CheckItem[] }> => {
     const [draft, all] = await Promise.all([readTrustDraft(notary, access), checks.list()]);
-    const items = checklistChecks.flatMap((name) => all.filter(({ check }) => check === name));
+    // An office is not done with its backup while that is on the server's own disk.
+    const tasks = all.map((item) => (item.code === "backup-on-own-disk" ? { ...item, check: "backup" } : item));
+    const items = checklistChecks.flatMap((name) => tasks.filter(({ check }) => check === name));
     return { items, trustFile: draft.text, trustOmissions: draft.sources.omissions };
   };
 
