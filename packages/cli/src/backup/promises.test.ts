@@ -37,6 +37,8 @@ const otherDisk = "/dev/shm";
 const hasOtherDisk = existsSync(otherDisk) && statSync(otherDisk).dev !== statSync(tmpdir()).dev;
 const noOtherDisk = !hasOtherDisk && `needs ${otherDisk} as a second disk for the backup`;
 const postgres = postgresForTests();
+/** Each start and each snapshot costs a process, so `npm test` tells one story of three events. */
+const maxEvents = Math.min(12, runs(32));
 
 /** Stops the office, does something to it, and starts it again. */
 async function whileStopped(agency: Agency, act: () => unknown): Promise<void> {
@@ -288,11 +290,11 @@ async function tellStories(t: TestContext, stories: number, createDatabase?: () 
   }
 
   const events = [...routineEvents, ...mishaps, ...disasters];
-  await testPromises<Agency>({ events, startStory, checkPromises, stories, maxEvents: Math.min(12, runs(32)) });
+  await testPromises<Agency>({ events, startStory, checkPromises, stories, maxEvents });
 }
 
 test("green backup checks mean that a restore works, and no copy loses entries silently", { skip: noOtherDisk }, (t) =>
-  tellStories(t, 16),
+  tellStories(t, maxEvents > 3 ? 16 : 1),
 );
 
 test("the same holds with PostgreSQL", { skip: noOtherDisk || (postgres.skip ?? skipUnlessRelease()) }, (t) =>
