@@ -221,7 +221,8 @@ export async function openRegisters({
     startRequest: () => createContext(state.startRequest()),
   });
   const context = createContext(state);
-  const numberGaps = createNumberGaps(context, notary.restrictedMode.restores);
+  const listLosses = () => notary.restrictedMode.restores.list().filter(({ hasKeptDatabase }) => !hasKeptDatabase);
+  const numberGaps = createNumberGaps(context, { list: listLosses });
   const renewals = createRuleRenewals(context, logger);
   let baseUrl = publicUrl ?? "";
   const mailAlerts = createMailAlerts({ context, store, mail, baseUrl: () => baseUrl, logger });

@@ -152,6 +152,6 @@ function readMarkerName({ volumeNote }: DataFolder): string | undefined {
 
 function describeMissingVolume(name: string): string {
   if (name.startsWith(storePrefix))
-    return `The object store lacks this notary's records, or has only another's, so nothing is stored or erased. Correct "objects" in the vault's settings, and restart. If the records are lost, run attestry repair --from a backup; to use this store as it is, which removes what else is in it, create the folder objects/${name} in the data folder.`;
-  return `The data folder's objects/ is not the volume with this notary's records, so nothing is stored or erased. Mount that volume. If it is lost, run attestry repair --from a backup; to go on without its records, create the folder objects/${name}.`;
+    return `The object store lacks this notary's records, or has only another's, so nothing is stored or erased. Correct "objects" in the vault's settings, and restart. If the records are lost, run attestry repair --from BACKUP; to use this store as it is, which removes what else is in it, create the folder objects/${name} in the data folder.`;
+  return `The data folder's objects/ is not the volume with this notary's records, so nothing is stored or erased. Mount that volume. If it is lost, run attestry repair --from BACKUP; to go on without its records, create the folder objects/${name}.`;
 }

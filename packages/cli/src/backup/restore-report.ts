@@ -44,9 +44,11 @@ export function printRestoreResult(result: RestoreResult, options: RestoreOption
 
 function* describeDatabase({ survivingDatabase }: RestoreResult, data: string): Generator<string> {
   if (survivingDatabase === undefined) return;
-  const { treeSize, time } = survivingDatabase;
+  const { treeSize, time, isCurrent } = survivingDatabase;
   yield `✓ The database has survived, with ${formatEntryCount(treeSize)} until ${time}. The copy continues with it, so all work on the copy is real.`;
-  yield `  If that database was itself recovered from a backup, first run: attestry restore --copied${formatOptions({ "--data": data })}`;
+  yield isCurrent
+    ? `  If that database was itself recovered from a backup, first run: attestry restore --copied${formatOptions({ "--data": data })}`
+    : "? Nothing shows that the server used this database to the end, so it may be an earlier copy.";
 }
 
 function* describeMissing(result: RestoreResult): Generator<string> {

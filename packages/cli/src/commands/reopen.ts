@@ -85,6 +85,8 @@ async function reopen({ output }: CommandContext, options: Options, command: Com
     await connect().decide();
   const client = connect(); // a copy that did not know that it was old has a new admin.token by now
   if (takeOver) await client.takeOver();
+  if (takeOver && firstReview.takeover === "replaced")
+    output.note("A new snapshot has begun. Until it ends, the backup still has the other copy's state.");
   for (const answer of options.lastNumber?.map(parseLastNumberOption) ?? []) await client.giveLastNumber(answer);
   const review = await (confirm === undefined ? client.review() : client.confirm(confirm));
   const asksNumbers = review.closed === undefined ? options.lastNumber !== undefined : review.closed !== "behind";

@@ -1,7 +1,7 @@
 /** Building queries, migrating and comparing tables, for every kind of database. */
 
 export { openTables } from "../db/open-tables.ts";
-export { hasRunningNotary, maxBeatAgeMs, type ProgramVersions } from "../db/shared/older-notaries.ts";
+export { hasRunningNotary, maxBeatAgeMs, type ProgramVersions, readLastBeatTime } from "../db/shared/older-notaries.ts";
 export { checkMayMigrate, createSharedTables, openSharedTables, prepareTables } from "../db/shared/shared-tables.ts";
 export { createVersionWatch } from "../db/shared/version-watch.ts";
 export {

@@ -19,7 +19,7 @@ export interface UnconfirmedRestore {
   readonly erased: readonly LaterErasure[];
   /** Absent while it is open how the log goes on. */
   readonly decision?: "successor" | undefined;
-  /** Whether the copy goes on with the server's own database, so that there is nothing to decide. */
+  /** Whether the copy goes on with the server's current database, so that no entry and no number was lost. */
   readonly hasKeptDatabase?: boolean | undefined;
   /** The subjects of known proofs whose entries the copy lacks. They may name records' numbers. */
   readonly lostSubjects?: readonly string[] | undefined;

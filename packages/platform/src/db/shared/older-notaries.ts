@@ -69,6 +69,11 @@ export async function hasRunningNotary(database: Database): Promise<boolean> {
   return (await listRunningNotaries(database)).length > 0;
 }
 
+/** When a notary last wrote its heartbeat, in milliseconds of Unix time; 0 if none has. @throws as the database's queries */
+export async function readLastBeatTime(database: Database): Promise<number> {
+  return Math.max(0, ...(await readHeartbeats(database)).map(({ time }) => time));
+}
+
 /**
  * The notaries that write a heartbeat now. If one has ended without saying so, it waits for the limit of silence.
  * @throws as the database's queries

@@ -18,6 +18,7 @@ import {
   restoreObject,
   storageIdOf,
 } from "./vault-objects.ts";
+import type { Heartbeat } from "./writer/heartbeats.ts";
 
 export interface ContentOptions extends BackupLocation, ObjectStoreChoice {
   readonly data: string;
@@ -57,8 +58,9 @@ export async function restoreContent(
 export async function keepContent(
   options: ContentOptions & { readonly database: string },
   snapshot: Snapshot,
+  lastHeartbeat: Heartbeat | undefined,
 ): Promise<RestoredContent> {
-  const survivingDatabase = await adoptDatabase(options, snapshot);
+  const survivingDatabase = await adoptDatabase(options, snapshot, lastHeartbeat);
   const recordsPlace = readVaultConfig(dataFolder(options.data).vaultConfig).objects ? "object-store" : "database";
   return { survivingDatabase, recordsPlace, hasLeftObjectStore: false, erased: [], notArrived: [], problems: [] };
 }

@@ -108,7 +108,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const content =
     keptDatabase === undefined
       ? await restoreContent(repository, choice, options, newObjectStore)
-      : await keepContent({ ...options, database: keptDatabase }, snapshot);
+      : await keepContent({ ...options, database: keptDatabase }, snapshot, facts.lastHeartbeat);
   await markAsRestored(data, (content.survivingDatabase ?? snapshot).treeSize);
   const problems = [content.problems, snapshot.problems, choice.unreadableSnapshots, choice.damagedSideFiles].flat();
   const erasuresUntil = (content.survivingDatabase ?? choice.newestSnapshot).time;

@@ -70,18 +70,16 @@ export async function settleCopy(
 
 function closeCopy(
   location: CopyLocation,
-  { survivingDatabase, choice, erased, keptDatabase, oldDatabase }: RestoredCopy,
+  { survivingDatabase, choice, erased }: RestoredCopy,
   { lostProofs }: MissingEntries,
   isSuccessor: boolean,
 ): Promise<void> {
-  // A database at another address than in the settings may have been recovered from a backup of its own.
-  const isOwnDatabase = keptDatabase !== undefined && (oldDatabase ?? keptDatabase) === keptDatabase;
   return requireConfirmation(location, {
     backupTime: (survivingDatabase ?? choice.snapshot).time,
     erased,
     lostSubjects: [...new Set(lostProofs.map(({ subject }) => subject))],
     ...(isSuccessor && { decision: "successor" }),
-    ...(isOwnDatabase && { hasKeptDatabase: true }),
+    ...(survivingDatabase?.isCurrent && { hasKeptDatabase: true }),
   });
 }
 

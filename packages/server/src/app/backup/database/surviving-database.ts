@@ -1,8 +1,8 @@
 /** Lets a restored data folder go on with the database that has outlived its server. */
 import { AttestryError, decodeHex, isAttestryError } from "@attestry/core";
 import { dataFolder } from "@attestry/platform/internal/data-folder";
-import { openSharedDatabase } from "@attestry/platform/internal/db";
-import { hasRunningNotary } from "@attestry/platform/internal/sql";
+import { type Database, openSharedDatabase } from "@attestry/platform/internal/db";
+import { hasRunningNotary, readLastBeatTime } from "@attestry/platform/internal/sql";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { pullSharedKeys } from "../../keys/shared/shared-keys.ts";
 import type { Snapshot } from "../repository/snapshot.ts";
@@ -13,7 +13,12 @@ export interface DatabaseState {
   readonly treeSize: number;
   /** Of its newest entry, in ISO 8601. */
   readonly time: string;
+  /** Whether the server was still using it at its last heartbeat in the backup. An earlier dump was not. */
+  readonly isCurrent: boolean;
 }
+
+/** How much later than its last heartbeat in the database a server may write one to the backup, in milliseconds. */
+const maxDelayMs = { running: 3000, stopped: 30_000 };
 
 /** @param reason why the restore cannot go on with that log */
 export function databaseInUseError(reason: string): AttestryError {
@@ -21,13 +26,16 @@ export function databaseInUseError(reason: string): AttestryError {
 }
 
 /** Whether a server has recently shown in the database that it runs. */
-export async function isDatabaseInUse(url: string): Promise<boolean> {
+export const isDatabaseInUse = (url: string): Promise<boolean> => ask(url, hasRunningNotary);
+
+async function ask<Answer>(url: string, question: (database: Database) => Promise<Answer>): Promise<Answer> {
   await using resources = new AsyncDisposableStack();
-  return await hasRunningNotary(resources.adopt(await openSharedDatabase(url), (resource) => resource.close()));
+  return await question(resources.adopt(await openSharedDatabase(url), (resource) => resource.close()));
 }
 
 /**
  * Drops the snapshot's tables from the folder, and takes any newer keys from the database, which it only reads.
+ * @param lastHeartbeat the newest one in the backup
  * @throws CONFLICT_EXISTS unless the database has all entries of the snapshot
  */
 export async function adoptDatabase(
@@ -37,6 +45,7 @@ export async function adoptDatabase(
     passphrase,
   }: { readonly data: string; readonly database: string; readonly passphrase?: string | undefined },
   { origin, treeSize, rootHash }: Snapshot,
+  lastHeartbeat: { readonly time: number; readonly isStopped: boolean } | undefined,
 ): Promise<DatabaseState> {
   removeSharedFiles(data);
   await using log = await pullSharedKeys({ folder: dataFolder(data), database, passphrase })
@@ -49,5 +58,8 @@ export async function adoptDatabase(
     throw databaseInUseError(`It is ${log.store.origin}, and the backup is of ${origin}.`);
   if (!(await log.hasHead({ size: treeSize, rootHash: decodeHex(rootHash) })))
     throw databaseInUseError("It lacks entries that the backup has.");
-  return { treeSize: log.head.size, time: toIsoTime(log.head.time) };
+
+  const delayMs = (lastHeartbeat?.time ?? Number.POSITIVE_INFINITY) - (await ask(database, readLastBeatTime));
+  const isCurrent = delayMs <= maxDelayMs[lastHeartbeat?.isStopped ? "stopped" : "running"];
+  return { treeSize: log.head.size, time: toIsoTime(log.head.time), isCurrent };
 }

@@ -4,7 +4,7 @@ import { findLongestState } from "../increments/read-backup.ts";
 import { describeLocation } from "../repository/open-backup-store.ts";
 import { type BackupRepository, noBackupError } from "../repository/repository.ts";
 import { listSnapshotNumbers, readNewestSnapshot, type Snapshot, termOf } from "../repository/snapshot.ts";
-import { readActivity } from "./heartbeats.ts";
+import { type Heartbeat, readActivity } from "./heartbeats.ts";
 import { chooseWriter, type WriterChoice } from "./rivals.ts";
 
 export interface SourceFacts {
@@ -14,6 +14,7 @@ export interface SourceFacts {
   readonly snapshot: number | undefined;
   /** Of all writers. */
   readonly newest: Snapshot;
+  readonly lastHeartbeat: Heartbeat | undefined;
   readonly source: RestoreSource;
   /** The copy's state, without its isolation. */
   readonly state: WriterState;
@@ -35,6 +36,7 @@ export async function readSource(
     repository,
     snapshot,
     newest,
+    lastHeartbeat: activity.heartbeats.toSorted((a, b) => a.time - b.time).at(-1),
     source: { location: describeLocation(options.location), activityId: activity.id, seenAt, hasHeartbeat },
     state: { term: nextTerm(known.term), changedAt: seenAt, known, isChosen: repository !== wholeBackup },
   };

@@ -92,7 +92,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
       : `The backup has everything until ${time}, ${count} seconds ago.`,
   ),
   "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
-    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "They are still being written."}`,
+    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "The backup has not caught up yet."}`,
     "Check the backup's storage, and the connection to it. The server keeps trying, and catches up automatically (docs/operate/backup.md#when-something-is-wrong).",
   ]),
   "backup-copying": warn(
