@@ -52,11 +52,32 @@ test("documents after a correction", async (t) => {
   const standingsOf = (original: Uint8Array, copy: Uint8Array) =>
     Promise.all([original, copy, codeAddressOf(copy)].map(standingOf));
 
-  await t.test("a new copy of an order prints the corrected name", needsText, async () => {
-    await court.enter("PO-1", { respondent: "Dale Vraga" });
-    await correct(orders, "PO-1", "enter", { fields: { respondent: "Dale Varga" } });
-    assert.match(textOf(await court.issueCopy("PO-1")), /Dale Varga/);
-  });
+  await t.test(
+    "an order with a misspelled name stays in force and served, and shows the right name",
+    needsText,
+    async () => {
+      const original = await court.enter("PO-1", { respondent: "Dale Vraga" });
+      const code = codeAddressOf(await court.issueCopy("PO-1"));
+      await court.take("PO-1", "serve", { change: [{ verb: "add", kind: "service" }] }, clerk);
+      await correct(orders, "PO-1", "enter", { fields: { respondent: "Dale Varga" } });
+
+      const { standing, behindSteps } = await judgeAsOfficer(server, code);
+      const order = { service: "served", servedOn: today, correctedOn: today };
+      assert.deepEqual(standing, { state: "in_force", order });
+      assert.equal(behindSteps?.[0]?.caption?.find(({ name }) => name === "respondent")?.value, "Dale Varga");
+
+      const newCopy = await court.issueCopy("PO-1");
+      assert.match(textOf(newCopy), /Dale Varga/);
+      for (const exhibit of [original, newCopy, codeAddressOf(newCopy)])
+        assert.deepEqual((await judgeAsOfficer(server, exhibit)).standing, {
+          state: "in_force",
+          order: { service: "served", servedOn: today },
+        });
+
+      await correct(orders, "PO-1", "enter", { fields: { petitioner: "Marisol Quimby" } });
+      assert.deepEqual((await judgeAsOfficer(server, newCopy)).standing, { state: "in_force", order });
+    },
+  );
 
   await t.test(
     "a judge's correction of the caption reaches earlier copies, but names nobody who was added",
