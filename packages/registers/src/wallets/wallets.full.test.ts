@@ -10,9 +10,11 @@ import { contentOf } from "../../../core/src/client/judge/read-content.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { createFileSigner } from "../../../platform/src/keys/file-signer.ts";
 import { startCertificateAuthority } from "../../../platform/test-kit/certificate-authority.ts";
+import { backUp, restore } from "../../../server/src/app/backup/index.ts";
 import type { ServerOptions } from "../../../server/src/app/server.ts";
 import { findingsOf } from "../../../server/test-kit/backup.ts";
 import { startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
+import { startOnFolder } from "../../../server/test-kit/reopening.ts";
 import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
 import { clientOf } from "../../test-kit/register.ts";
 import { createWallet } from "../../test-kit/wallet.ts";
@@ -135,4 +137,22 @@ test("the agency's certificate signs, without its root", async (t) => {
     ["Deeds", "State Issuing CA"],
   );
   assert.equal(await judge(credential), "verified");
+});
+
+test("a rehearsal signs neither a credential nor a PDF with the agency's certificate", async (t) => {
+  const { keyFile, certificates } = await (await startCertificateAuthority(t, temporaryFolder(t))).certify("Deeds");
+  const pdfCertificate = { key: await createFileSigner(keyFile), certificates };
+  const { server, people } = await startCounty(t, { pdfCertificate });
+  const [location, data] = [temporaryFolder(t), temporaryFolder(t)];
+  await backUp({ data: server.data, location });
+  await restore({ location, data, isRehearsal: true });
+  const copy = await startOnFolder(t, { data, pdfCertificate });
+  const origin = await copy.client.decide();
+  await copy.client.confirm("all");
+
+  const isSigned = async (office: typeof server) =>
+    (await (await office.fetch("/v1/entries/0/certificate.pdf")).text()).includes("/ByteRange");
+  assert.deepEqual([await isSigned(server), await isSigned(copy)], [true, false]);
+  const renamed = { ...copy, notary: { ...copy.notary, origin } };
+  await assert.rejects(clientOf(renamed, people.owner).walletOffer("land", "1"), /This is a rehearsal/);
 });
