@@ -154,6 +154,12 @@ const life = fc.record<Life>({
   survives: fc.boolean(),
 });
 
+/** The catalogue saves a copy's place, but its answer is lost. */
+const lostAnswerOfCopy: Life[] = [
+  { calls: 18, done: 72_525_214, bytes: 2_621_381, survives: true },
+  { calls: 17, done: 250_024_438, bytes: 1, survives: true },
+];
+
 test("no nonce is reused after any crash, and nothing acknowledged is lost", async (t) => {
   const nonces = watchNonces(t);
   const base = await openTestVault(t, { folder: temporaryFolder(t) });
@@ -178,7 +184,7 @@ test("no nonce is reused after any crash, and nothing acknowledged is lost", asy
       assert.deepEqual(nonces.reused(), []);
       base.clock.now += 1000;
     }),
-    { numRuns: runs(25) },
+    { numRuns: runs(25), examples: [[lostAnswerOfCopy]] },
   );
   await base.sweep();
   const storageIds = (await base.catalogue.listObjects(undefined, 100)).map(({ storageId }) => storageId).sort();

@@ -136,24 +136,26 @@ async function copySession(sessionBase: SessionBase, options: ResumeOptions): Pr
   const stream = createSegmentStream(dataKey, row.id);
   const writeWindow = createWriteWindow(bufferPool);
   await objects.remove(storageId); // from an earlier attempt
-  try {
-    const storedContent = await readStoredContent(sessionBase, options, (index, plaintext) =>
-      writeWindow.begin((output) =>
-        objects.writeSegment(storageId, index, stream.encryptSegment(index, plaintext, false, output)),
-      ),
-    ).finally(() => writeWindow.drain());
-    const tail = encryptTail(row.id, dataKey, storedContent.nextSegmentIndex, storedContent.tail);
-    await options.saveCopy({ storageId, header: stream.header, tail });
-    // harmless: clean-up; if this fails, the clean-up removes the old copy
-    await objects.remove(row.storageId).catch(() => {});
-    return createUploadSession({
-      ...sessionBase,
-      ...storedContent,
-      stream,
-      row: { ...row, storageId, header: stream.header, tail },
+
+  const storedContent = await readStoredContent(sessionBase, options, (index, plaintext) =>
+    writeWindow.begin((output) =>
+      objects.writeSegment(storageId, index, stream.encryptSegment(index, plaintext, false, output)),
+    ),
+  )
+    .finally(() => writeWindow.drain())
+    .catch(async (error: unknown) => {
+      await objects.remove(storageId).catch(() => {}); // harmless: clean-up
+      throw error;
     });
-  } catch (error) {
-    await objects.remove(storageId).catch(() => {}); // harmless: clean-up
-    throw error;
-  }
+
+  // After an error the catalogue may name either copy, so both stay until the clean-up finds one unused.
+  const copy = {
+    storageId,
+    header: stream.header,
+    tail: encryptTail(row.id, dataKey, storedContent.nextSegmentIndex, storedContent.tail),
+  };
+  await options.saveCopy(copy);
+  // harmless: clean-up; if this fails, the clean-up removes the old copy
+  await objects.remove(row.storageId).catch(() => {});
+  return createUploadSession({ ...sessionBase, ...storedContent, stream, row: { ...row, ...copy } });
 }
