@@ -156,6 +156,7 @@ async function courtOrders(office: ArrivalOffice): Promise<void> {
     signers = [judge],
   ): Promise<void> {
     await take(number, name, { ...details, document: await paper(name) }, ...signers);
+    if (name === "expunge") await server.checks.list(); // waits for the erasure, which runs in the background
     await ask(stage, order);
   }
   await ask("arrived", order);
