@@ -34,8 +34,10 @@ import {
 } from "../../test-kit/backups/checks.ts";
 
 const otherDisk = "/dev/shm";
-const hasOtherDisk = existsSync(otherDisk) && statSync(otherDisk).dev !== statSync(tmpdir()).dev;
-const noOtherDisk = !hasOtherDisk && `needs ${otherDisk} as a second disk for the backup`;
+const isOwnDisk = (path: string) =>
+  [path, otherDisk].every(existsSync) && statSync(path).dev !== statSync(otherDisk).dev;
+const ownDisk = [tmpdir(), "/tmp"].find(isOwnDisk); // the runner may have put its temporary folder on the other disk
+const noOtherDisk = ownDisk === undefined && `needs ${otherDisk} as a second disk for the backup`;
 const postgres = postgresForTests();
 /** Each start and each snapshot costs a process, so `npm test` tells one story of three events. */
 const maxEvents = Math.min(12, runs(32));
@@ -270,7 +272,7 @@ async function tellStories(t: TestContext, stories: number, createDatabase?: () 
 
   async function startStory(): Promise<Agency> {
     if (last !== undefined) await endAgency(last);
-    const [home = "", share = ""] = [tmpdir(), otherDisk].map((disk) => mkdtempSync(join(disk, "attestry-")));
+    const [home = "", share = ""] = [String(ownDisk), otherDisk].map((disk) => mkdtempSync(join(disk, "attestry-")));
     const database = await createDatabase?.();
     const office = { data: join(home, "office"), database, passphraseFile: undefined, entries: [] };
     last = {
