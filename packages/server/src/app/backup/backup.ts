@@ -35,7 +35,7 @@ import { listErasures } from "./erasures.ts";
 import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { checkKnownSnapshots, type LocationHealth, rememberSnapshot } from "./known-snapshots.ts";
-import { lockSnapshot, type SnapshotLocks } from "./lock-snapshot.ts";
+import { lockSnapshot } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
 import { type SkippedFile, saveOmissions } from "./omissions.ts";
@@ -160,8 +160,10 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   await checkNumberIsFree(repository, snapshot);
   await writeSnapshot(repository, snapshot);
   const repairedCount = repairedKeyCount + writer.stats.repairedCount;
-  // harmless: optional; the backup of a full or read-only disk is complete without this note
-  await rememberSnapshot(options, snapshot.number, assessLocation(options, repairedCount)).catch(() => {});
+  const isRemembered = await rememberSnapshot(options, snapshot.number, assessLocation(options, repairedCount)).then(
+    () => true,
+    () => false, // harmless: reported; the snapshot is complete, but the checks do not count it without its warnings
+  );
   const locks = await lockSnapshot(options, repository, snapshot, copyPath);
   await awaitTurn?.();
   const keptErasedCount = await writer.removeObjects(
@@ -169,7 +171,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
     locks.isLocked,
   );
   const keptSnapshotCount = problems.length === 0 ? await pruneBackup(repository, writer, author, options.keep) : 0;
-  await saveNotes(options, snapshot, skippedFiles, locks);
+  await saveNotes(options, snapshot, skippedFiles, isRemembered && !locks.isStateUnsaved);
   return {
     snapshot,
     bytesWritten: writer.stats.bytesWritten,
@@ -204,11 +206,11 @@ async function saveNotes(
   { data, isExtra }: BackupOptions,
   { time, problems, pendingObjects = [] }: Snapshot,
   skippedFiles: readonly SkippedFile[],
-  locks: SnapshotLocks,
+  areWarningsSaved: boolean,
 ): Promise<void> {
   if (isExtra) return; // the checks and the schedule are about the server's own backup
   await saveOmissions(data, { skippedFiles, pendingCount: pendingObjects.length });
-  if (problems.length === 0 && !locks.isStateUnsaved) await saveBackupTime(data, time);
+  if (problems.length === 0 && areWarningsSaved) await saveBackupTime(data, time);
 }
 
 async function checkOptions({
