@@ -1,6 +1,7 @@
 /** `attestry backup`: adds a snapshot of everything that a notary stores to a folder, to S3 or to Blob Storage. */
 
 import { describeRootOwned } from "@attestry/files/internal/owner";
+import type { BackupResult } from "@attestry/server/backup";
 import type { Command } from "commander";
 import {
   describeSnapshot,
@@ -87,8 +88,8 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   );
   if (rootOwned !== undefined) output.note(sanitize(rootOwned)); // root's backup succeeds, while the notary's own fail
   const { backUp } = await import("@attestry/server/backup");
-  const { snapshot, bytesWritten, repaired, skippedFiles, warnings, isProtected, keptByStorage, locks } =
-    await withPassphrase(settings, backUp).finally(progress.finish);
+  const result = await withPassphrase(settings, backUp).finally(progress.finish);
+  const { snapshot, bytesWritten, repaired, skippedFiles, warnings, isProtected, keptByStorage, locks } = result;
   const ok = snapshot.problems.length === 0;
   output.printJson({
     ok,
@@ -107,17 +108,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
   for (const { path, reason } of skippedFiles)
     output.line(sanitize(`  Left out ${path}, which is not one of the server's files, and cannot be read: ${reason}.`));
   for (const warning of warnings) output.note(sanitize(`Warning: ${warning}`));
-  if (repaired > 0) output.line(`  Damaged files in the backup: ${formatNumber(repaired)}. Check its storage.`);
-  if (keptByStorage.erased > 0)
-    output.line(
-      `  Erased records that the backup still has, because its storage locks them: ${formatNumber(keptByStorage.erased)}.`,
-    );
-  if (keptByStorage.snapshots > 0)
-    output.line(`  Old snapshots that are kept until their lock ends: ${formatNumber(keptByStorage.snapshots)}.`);
-  if (snapshot.writer?.abandoned?.length)
-    output.line(
-      `  Snapshots that are kept, since they have entries that this server lacks: ${snapshot.writer.abandoned.join(", ")}.`,
-    );
+  for (const line of describeStorage(result)) output.line(line);
   if (snapshot.isFinal) {
     const restoreCommand = formatRestoreCommand(settings, "NEW_FOLDER", options.passphraseFile);
     output.line(sanitize(`  This folder can no longer register anything. Next, on the new machine: ${restoreCommand}`));
@@ -131,4 +122,19 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     );
   }
   return ok ? 0 : 1;
+}
+
+/** What the snapshot has repaired in the backup, and what it has not removed. */
+function* describeStorage({
+  snapshot,
+  repaired,
+  keptByStorage: { erased, snapshots },
+}: BackupResult): Generator<string> {
+  const abandoned = snapshot.writer?.abandoned ?? [];
+  if (repaired > 0) yield `  Damaged files in the backup: ${formatNumber(repaired)}. Check its storage.`;
+  if (erased > 0)
+    yield `  Erased records that the backup still has, because its storage locks them: ${formatNumber(erased)}.`;
+  if (snapshots > 0) yield `  Old snapshots that are kept until their lock ends: ${formatNumber(snapshots)}.`;
+  if (abandoned.length > 0)
+    yield `  Snapshots that are kept, since they have entries that this server lacks: ${abandoned.join(", ")}.`;
 }
