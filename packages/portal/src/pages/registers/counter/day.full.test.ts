@@ -227,6 +227,8 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
   await t.test("anybody searches the index, and gets a certified copy of what is public", async () => {
     await citizen.goto(`${server.url}/registers?in=instruments&q=ben+oak`);
     await follow(citizen, "1998000017");
+    // The search results show the same date and release, so wait until the record's page has replaced them.
+    await citizen.locator("#results").waitFor({ state: "detached" });
     await shows(citizen, "May 26, 1998");
     await shows(citizen, "Release 1999000003");
     await citizen.goBack();
@@ -237,6 +239,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     assert.doesNotMatch(await citizen.locator("main").innerText(), /quill/i);
     await look(citizen, "counter-search");
     await follow(citizen, deed);
+    await citizen.locator("#results").waitFor({ state: "detached" });
     await shows(citizen, words.withheld);
     const copyText = textOf(await saved(citizen, words.papers["certified-copy"]));
     assert.match(copyText, /Certified Copy.*Parts are blacked out.*Page 1 of/s);
