@@ -29,6 +29,7 @@ interface Options extends AdministratorOptions {
   readonly reason?: string;
   readonly since?: string;
   readonly recordClass?: string;
+  readonly maxSilence?: string;
 }
 
 export function configure(command: Command): void {
@@ -44,7 +45,14 @@ export function configure(command: Command): void {
   const addCommand = addClientOptions(command.command("add").description("Creates a code that enrolls one device."));
   addCommand.argument("<name>", "the device's name: public, so no personal data");
   addCommand.option("--record-class <name>", "the class of everything that the device stores (attestry vault classes)");
-  addExamplesHelp(addCommand, { "attestry devices add cam-7": "prints a code that enrolls it once, valid for a day" });
+  addCommand.option(
+    "--max-silence <time>",
+    'warn if it is off for longer: 15min, 4d or "unlimited" (default: 7d at most)',
+  );
+  addExamplesHelp(addCommand, {
+    "attestry devices add cam-7": "prints a code that enrolls it once, valid for a day",
+    "attestry devices add gate-1 --max-silence 15min": "a fixed camera, which is always on",
+  });
   setAction<Options>(addCommand, ({ output }, options, name) => addDevice(options, name as string, output));
   const setClassCommand = addClientOptions(
     command.command("set-class").description("Sets the record class of what a device stores from now on."),
@@ -103,16 +111,11 @@ function configureSetSilence(devices: Command): void {
     "attestry devices set-silence cam-7 unlimited": "it is retired, but its key stays valid",
   });
   addNotesHelp(command, [
-    "By default a device may be silent for 15 minutes once it has been on for a whole day. Any other device may be off for " +
-      "60 days, or for one day if uploads were waiting. After a clean stop it may be silent for any time, or for an " +
-      "hour if it had been on for a week. A time that you set also applies after a clean stop.",
+    "By default a device may be silent for 7 days, or for one day if it has never reported or lost contact with uploads waiting.",
   ]);
   setAction<Options>(command, async ({ output }, options, name, time) => {
     checkFormat("<name>", name as string, tokenName);
-    const maxSilence =
-      time === "unlimited" || time === "default"
-        ? time
-        : (parseDurationMs(String(time), "<time>", 300, 366 * 86_400) as number) / 1000;
+    const maxSilence = parseMaxSilence("<time>", time as string);
     await createDeviceClient(adminConnectionOf(options))
       .setMaxSilence(name as string, maxSilence)
       .catch(rethrowRefusalAsUsageError("devices set-silence"));
@@ -120,6 +123,12 @@ function configureSetSilence(devices: Command): void {
     output.line(sanitize(`The longest silence of ${name} is now: ${time}.`));
     return 0;
   });
+}
+
+/** @throws USAGE */
+function parseMaxSilence(option: string, text: string): number | "unlimited" | "default" {
+  if (text === "unlimited" || text === "default") return text;
+  return (parseDurationMs(text, option, 300, 366 * 86_400) as number) / 1000;
 }
 
 function adminConnectionOf(options: Options): HttpOptions {
@@ -141,9 +150,11 @@ async function listDevices(options: Options, output: Output): Promise<ExitCode> 
 async function addDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   checkFormat("<name>", name, tokenName);
   checkFormat("--record-class", options.recordClass, recordClassName);
+  const maxSilence =
+    options.maxSilence === undefined ? undefined : parseMaxSilence("--max-silence", options.maxSilence);
   const connection = adminConnectionOf(options);
   const invitation = await createDeviceClient(connection)
-    .invite(name, options.recordClass)
+    .invite(name, options.recordClass, maxSilence)
     .catch(rethrowRefusalAsUsageError("devices add"));
   output.printJson(invitation);
   output.line(`On ${sanitize(name)}, until ${sanitize(formatMinute(invitation.expiresAt))}, type:\n`);
@@ -192,14 +203,19 @@ function formatMinute(time: string): string {
   return time.replace("T", " ").replace(/:\d\d(\.\d+)?Z$/, " UTC");
 }
 
+function formatSilence(seconds: number | undefined): string {
+  if (seconds === undefined) return "any time";
+  return seconds > 86_400 && seconds % 86_400 === 0 ? `${seconds / 86_400} days` : formatDuration(seconds);
+}
+
 function describeWarnings({ recordClass, revokedAt, health, maxSilence, isSilenceStated }: DeviceState): string[] {
   if (revokedAt !== undefined) return [];
-  const limit = maxSilence === undefined ? "any time" : formatDuration(maxSilence);
+  const limit = formatSilence(maxSilence);
   return [
     ...(health === "silent"
       ? [`  ! It has been silent for more than ${limit}. Check its power and its connection.`]
       : []),
-    ...(isSilenceStated ? [`  may be silent for ${limit}`] : []),
+    `  may be silent for ${limit}${isSilenceStated ? "" : " (the default)"}`,
     ...(recordClass === undefined ? [] : [`  stores in the class ${recordClass}`]),
   ];
 }

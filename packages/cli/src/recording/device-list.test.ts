@@ -29,4 +29,5 @@ test("the list does not say that a device which went off without a word has stor
   assert.match(stdout, /^dead .* off or offline · backlog unknown · disk/m);
   assert.match(stdout, /^bus .* off or offline · 2 recordings to store/m);
   assert.match(stdout, /^body .* switched off · all registered · no uploads waiting/m);
+  assert.match(stdout, /^dead .*\n {2}may be silent for 7 days \(the default\)$/m);
 });

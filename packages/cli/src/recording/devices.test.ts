@@ -13,7 +13,9 @@ const admin = ["--server", notary.url, "--data", notary.data];
 const device = ["--server", notary.url, "--data", join(home, "device")];
 
 test("a code enrolls one device, which records, stores and reports its health, until it is revoked", async () => {
-  const { values } = await runJson(["devices", "add", "cam-7", ...admin], { home });
+  const tooShort = await run(["devices", "add", "cam-7", "--max-silence", "1min", ...admin], { home });
+  assert.deepEqual([tooShort.code, /--max-silence/.test(tooShort.stderr)], [2, true]);
+  const { values } = await runJson(["devices", "add", "cam-7", "--max-silence", "15min", ...admin], { home });
   const enrolled = await run(["devices", "enroll", values[0].code, ...device], { home });
   assert.match(enrolled.stdout, /This device is cam-7 at /);
   assert.equal(statSync(join(home, "device/device.token")).mode & 0o777, 0o600);
@@ -31,13 +33,14 @@ test("a code enrolls one device, which records, stores and reports its health, u
   let [state] = await list();
   while (state.report === undefined) [state] = await list();
   assert.deepEqual([state.name, state.report.sources, state.report.recording], ["cam-7", 1, 1]);
+  assert.deepEqual([state.maxSilence, state.isSilenceStated], [900, true]);
   assert.ok(Math.abs(state.clockAhead) < 30);
   assert.match((await run(["devices", ...admin], { home })).stdout, /^cam-7 {2}seen .* · 1 of 1 source records · /);
   recorder.stdin?.end("two");
   assert.deepEqual(await once(recorder, "exit"), [0, null]);
   assert.equal((await list())[0].health, "stopped");
   assert.equal((await run(["devices", "set-silence", "cam-7", "4d", ...admin], { home })).code, 0);
-  assert.match((await run(["devices", ...admin], { home })).stdout, /switched off.*\n {2}may be silent for 96 h/);
+  assert.match((await run(["devices", ...admin], { home })).stdout, /switched off.*\n {2}may be silent for 4 days\n/);
   const file = readdirSync(out).find((name) => /^front-\d+T\d+Z$/.test(name)) ?? "";
   const objects = await runJson(["vault", "list", ...admin], { home });
   const subjects = JSON.stringify(objects.values);

@@ -17,8 +17,12 @@ export interface DeviceRun {
 }
 
 export interface DeviceClient {
-  /** Makes a code for a new device (role administrator). @throws CONFLICT_EXISTS when the name is in use */
-  invite(name: string, recordClass?: string): Promise<DeviceCode>;
+  /**
+   * Makes a code for a new device (role administrator).
+   * @param maxSilence as for `setMaxSilence`
+   * @throws CONFLICT_EXISTS when the name is in use
+   */
+  invite(name: string, recordClass?: string, maxSilence?: number | "unlimited" | "default"): Promise<DeviceCode>;
   /** Sets the record class of what the device stores from now on (role administrator). */
   setClass(name: string, recordClass: string): Promise<DeviceState>;
   /** Says for how many seconds the device may be silent before the checks warn (role administrator). @throws NOT_FOUND */
@@ -37,7 +41,8 @@ export interface DeviceClient {
 export function createDeviceClient(options: HttpOptions): DeviceClient {
   const send = createSend(options);
   return {
-    invite: (name, recordClass) => postJson<DeviceCode>(send, "/v1/devices/codes", { name, recordClass }),
+    invite: (name, recordClass, maxSilence) =>
+      postJson<DeviceCode>(send, "/v1/devices/codes", { name, recordClass, maxSilence }),
     setClass: (name, recordClass) => postJson<DeviceState>(send, "/v1/devices/class", { name, recordClass }),
     enrol: (code, key) =>
       postJson<EnrolledDevice>(send, "/v1/devices", { code, key: encodeBase64Url(encodeCoseKey(key)) }),

@@ -6,8 +6,8 @@ import { continueReports, type DeviceHealth, judgeDevice, type ReceivedReport } 
 
 const [minute, hour, day] = [60, 3600, 86_400];
 const now = 1_800_000_000;
-const [shift, alwaysOn] = [{ runningFor: 8 * hour }, { runningFor: day }];
-const stopAfterWeek = { runningFor: 7 * day, isStopping: true };
+const shift = { runningFor: 8 * hour };
+const cleanStop = { ...shift, isStopping: true };
 const unlimited = Number.POSITIVE_INFINITY;
 
 interface Case {
@@ -23,20 +23,20 @@ const cases: Readonly<Record<string, Case>> = {
   "has just reported": { ago: minute, run: shift, health: "working" },
   "reports a problem": { ago: minute, run: shift, hasProblem: true, health: "failing" },
   "lost its power in the evening": { ago: 16 * hour, run: shift, health: "away" },
-  "lost its power before a vacation": { ago: 60 * day, run: shift, health: "away" },
-  "lost its power, and never came back": { ago: 60 * day + 1, run: shift, health: "silent" },
+  "died on its first day, a week ago": { ago: 7 * day, run: shift, health: "away" },
+  "died on its first day, over a week ago": { ago: 7 * day + 1, run: shift, health: "silent" },
+  "was on for a month, and is off for a weekend": { ago: 3 * day, run: { runningFor: 30 * day }, health: "away" },
+  "may be off for a vacation": { ago: 20 * day, run: shift, stated: 30 * day, health: "away" },
   "went off for the night with an upload": { ago: day, run: shift, backlog: { uploads: 1 }, health: "away" },
   "stays off with an upload": { ago: day + 1, run: shift, backlog: { uploads: 1 }, health: "silent" },
   "stays off with overdue segments": { ago: day + 1, run: shift, backlog: { waitedFor: hour }, health: "silent" },
   "is of version 0.5, and off for a weekend": { ago: 3 * day, health: "away" },
-  "may be off for a weekend": { ago: 3 * day, run: shift, stated: 4 * day, health: "away" },
-  "was stopped cleanly": { ago: 90 * day, run: { ...alwaysOn, isStopping: true }, health: "stopped" },
-  "had run for a week, and is in maintenance": { ago: hour, run: stopAfterWeek, health: "stopped" },
-  "had run for a week, and was never started again": { ago: hour + 1, run: stopAfterWeek, health: "silent" },
-  "is shut down each Friday": { ago: 3 * day, run: { runningFor: 5 * day, isStopping: true }, health: "stopped" },
+  "was stopped cleanly a week ago": { ago: 7 * day, run: cleanStop, health: "stopped" },
+  "was stopped cleanly, and never started again": { ago: 7 * day + 1, run: cleanStop, health: "silent" },
+  "was stopped on Friday with an upload": { ago: 3 * day, run: cleanStop, backlog: { uploads: 1 }, health: "stopped" },
   "was stopped cleanly, but must always be on": { ago: hour, run: { isStopping: true }, stated: 900, health: "silent" },
-  "is always on, and is restarting": { ago: 15 * minute, run: alwaysOn, health: "away" },
-  "is always on, and was killed": { ago: 16 * minute, run: alwaysOn, health: "silent" },
+  "is always on, and is restarting": { ago: 15 * minute, run: shift, stated: 900, health: "away" },
+  "is always on, and was killed": { ago: 16 * minute, run: shift, stated: 900, health: "silent" },
   "lost its camera just before its power": { ago: hour, run: { problemsFor: 60 }, hasProblem: true, health: "away" },
   "went off with an old problem": { ago: hour, run: { problemsFor: 120 }, hasProblem: true, health: "failing" },
   "is retired with a problem": { ago: 90 * day, hasProblem: true, stated: unlimited, health: "away" },
@@ -65,48 +65,6 @@ const start = { runningFor: 0 };
 const repeat = (reports: Reports): Reports => Array.from({ length: 20 }, () => reports).flat();
 
 const histories: Readonly<Record<string, readonly [Reports, silence: number, DeviceHealth]>> = {
-  "is always on, was restarted, and then died": [
-    [
-      [0, alwaysOn],
-      [5 * minute, start],
-    ],
-    16 * minute,
-    "silent",
-  ],
-  "was once left on, and now works shifts": [
-    [
-      [0, alwaysOn],
-      [8 * hour, start],
-    ],
-    16 * hour,
-    "away",
-  ],
-  "is always on, came back from two outages, and then died": [
-    [
-      [0, { runningFor: 30 * day }],
-      [hour, start],
-      [2 * day, shift],
-    ],
-    day + 1,
-    "silent",
-  ],
-  "was always on, and has worked shifts for a week": [
-    [
-      [0, { runningFor: 30 * day }],
-      [7 * day + 1, shift],
-    ],
-    3 * day,
-    "away",
-  ],
-  "was left on until Tuesday, and lost its power on Friday": [
-    [
-      [0, alwaysOn],
-      [3 * day, shift],
-    ],
-    3 * day,
-    "away",
-  ],
-  "is of version 0.5, was on for days, and then died": [repeat(repeat([[10 * minute, {}]])), day + 1, "silent"],
   "is of version 0.5, and works shifts": [repeat([[16 * hour, {}], ...repeat([[10 * minute, {}]])]), 3 * day, "away"],
   "crashes after each start": [repeat([[minute, start]]), 0, "failing"],
   "has stopped crashing": [[...repeat([[minute, start]]), [5 * minute, { runningFor: 5 * minute }]], 0, "working"],
@@ -122,7 +80,6 @@ const histories: Readonly<Record<string, readonly [Reports, silence: number, Dev
     "working",
   ],
   "loses its power at each of many stops": [repeat([[10 * minute, start]]), 0, "working"],
-  "is of version 0.5, and has been on for days": [repeat(repeat([[10 * minute, {}]])), 16 * hour, "away"],
 };
 
 for (const [title, [reports, silence, health]] of Object.entries(histories))

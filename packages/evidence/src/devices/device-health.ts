@@ -8,10 +8,6 @@ export interface ReceivedReport {
   readonly run?: DeviceRun | undefined;
   /** When it arrived, in whole seconds of Unix time. */
   readonly at: number;
-  /** Since when the device has been on. That may be before this run: a restart of its recorder is no night off. */
-  readonly onSince?: number | undefined;
-  /** Until when an outage does not make it a device that works shifts, because it had been on for days before. */
-  readonly alwaysOnUntil?: number | undefined;
   /** Since when each of its runs has ended early, and without a clean stop. */
   readonly unsteadySince?: number | undefined;
 }
@@ -31,16 +27,12 @@ export interface DeviceFacts {
   readonly statedSilenceSeconds: number | undefined;
 }
 
-export const daySeconds = 86_400;
+const daySeconds = 86_400;
 const weekSeconds = 7 * daySeconds;
-/** Longer than a vacation, so that a device that never comes back is still reported. */
-const maxLeaveSeconds = 60 * daySeconds;
 /** A recorder reports every minute. */
 const awayAfterSeconds = 300;
-const alwaysOnSilenceSeconds = 900;
 /** A camera may lose its power a little before its recorder does. */
 const shutdownSeconds = 120;
-const maintenanceSeconds = 3600;
 /** A run that lasts for this long has had the time to find and report its own problems. */
 const steadyRunSeconds = 300;
 /** The time from a recorder's last report to its next start, if a service manager restarts it. */
@@ -50,34 +42,19 @@ const maxUnsteadySeconds = 900;
 /** Adds to a report what only the earlier ones show, since a recorder forgets all at each start. */
 export function continueReports(previous: ReceivedReport | undefined, received: ReceivedReport): ReceivedReport {
   const { report, run, at } = received;
-  const startedAt = at - (run?.runningFor ?? 0);
-  const pauseSeconds = startedAt - (previous?.at ?? Number.NEGATIVE_INFINITY);
-  const onSince = Math.min(startedAt, pauseSeconds <= alwaysOnSilenceSeconds ? (previous?.onSince ?? at) : at);
-  const onFor = at - onSince;
-  const alwaysOnUntil =
-    onFor >= daySeconds
-      ? Math.max(at + Math.min(onFor, weekSeconds), previous?.alwaysOnUntil ?? 0)
-      : previous?.alwaysOnUntil;
-  const continued = { ...received, onSince, alwaysOnUntil };
-  if (run?.runningFor === undefined || run.isStopping || run.runningFor >= steadyRunSeconds) return continued;
+  if (run?.runningFor === undefined || run.isStopping || run.runningFor >= steadyRunSeconds) return received;
+
+  const pauseSeconds = at - run.runningFor - (previous?.at ?? Number.NEGATIVE_INFINITY);
   const unsteadySince = pauseSeconds <= restartSeconds ? (previous?.unsteadySince ?? at) : at;
   const ownProblems = at - unsteadySince >= maxUnsteadySeconds ? ["Its recorder keeps restarting."] : [];
   const problems = [...ownProblems, ...report.problems].slice(0, maxProblems);
-  return { ...continued, report: { ...report, problems }, unsteadySince };
+  return { ...received, report: { ...report, problems }, unsteadySince };
 }
 
-/**
- * A device that has been on for a day is not switched off each evening. One that has been on for a week is not
- * switched off for weekends either, so even its clean stop is no shift's end. Any other device may be off duty,
- * whether or not it could report its stop.
- */
-export function defaultSilenceSecondsOf({ report, run, at, onSince, alwaysOnUntil = 0 }: ReceivedReport): number {
-  const onFor = onSince === undefined ? (run?.runningFor ?? 0) : at - onSince;
-  if (run?.isStopping) return onFor >= weekSeconds ? maintenanceSeconds : Number.POSITIVE_INFINITY;
-  // A recorder that does not report its run cannot report a clean stop either.
-  if (onFor >= daySeconds) return run?.runningFor === undefined ? daySeconds : alwaysOnSilenceSeconds;
+/** A week, or a day if the device lost contact while it held recordings that the notary lacks. */
+export function defaultSilenceSecondsOf({ report, run }: ReceivedReport): number {
   const hasBacklog = report.uploads > 0 || report.waitedFor > awayAfterSeconds;
-  return hasBacklog || at <= alwaysOnUntil ? daySeconds : maxLeaveSeconds;
+  return hasBacklog && !run?.isStopping ? daySeconds : weekSeconds;
 }
 
 export function maxSilenceSecondsOf({ statedSilenceSeconds, lastReport }: DeviceFacts): number {

@@ -3,7 +3,7 @@ import { v } from "@attestry/core/internal/schema";
 import { openKeyedNotes, type SealedNotes } from "@attestry/notary/internal/peers";
 import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { continueReports, daySeconds, defaultSilenceSecondsOf, isBrief, type ReceivedReport } from "./device-health.ts";
+import { continueReports, defaultSilenceSecondsOf, isBrief, type ReceivedReport } from "./device-health.ts";
 
 export interface DeviceReports {
   add(name: string, received: ReceivedReport): Promise<void>;
@@ -19,8 +19,6 @@ const fileSchema = v.array(
     v.string(),
     v.object({
       at: count,
-      onSince: v.optional(count),
-      alwaysOnUntil: v.optional(count),
       unsteadySince: v.optional(count),
       report: v.object({
         time: v.string(),
@@ -47,14 +45,13 @@ const fileSchema = v.array(
 
 /** What decides a device's health, besides the time of its last contact, which its token's last use also has. */
 function summarize(received: ReceivedReport): string {
-  const { report, run, unsteadySince, alwaysOnUntil = 0 } = received;
+  const { report, run, unsteadySince } = received;
   return [
     report.problems.length,
     report.sources - report.recording,
     isBrief(run),
     defaultSilenceSecondsOf(received),
     unsteadySince,
-    Math.floor(alwaysOnUntil / daySeconds),
     run?.isStopping,
   ].join();
 }

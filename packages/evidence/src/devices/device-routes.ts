@@ -53,7 +53,7 @@ const runSchema = Type.Object({
 });
 const maxSilenceSchema = Type.Union(
   [Type.Integer({ minimum: 300, maximum: 366 * 86_400 }), Type.Literal("unlimited"), Type.Literal("default")],
-  { description: "Seconds, from 5 minutes to 366 days" },
+  { description: "Seconds, from 5 minutes to 366 days. The default is at most 7 days" },
 );
 const deviceSchema = defineResource("DeviceState", "A device, with its last report", {
   name: nameSchema,
@@ -127,13 +127,21 @@ export async function deviceRoutes(
     config: { permission: "access:manage" },
     schema: {
       summary: "Create a one-time enrollment code for a device, valid for a day",
-      body: Type.Object({ name: nameSchema, recordClass: Type.Optional(recordClassSchema) }, strict),
+      body: Type.Object(
+        {
+          name: nameSchema,
+          recordClass: Type.Optional(recordClassSchema),
+          maxSilence: Type.Optional(maxSilenceSchema),
+        },
+        strict,
+      ),
       response: { 200: codeSchema },
     },
     async handler(request) {
-      const { code, expiresAt } = await devices.invite(principalOf(request), request.body.name);
-      await setClass(request, request.body.name, request.body.recordClass);
-      return { name: request.body.name, code, expiresAt: toIsoTime(expiresAt) };
+      const { name, recordClass, maxSilence } = request.body;
+      const { code, expiresAt } = await devices.invite(principalOf(request), name, maxSilence);
+      await setClass(request, name, recordClass);
+      return { name, code, expiresAt: toIsoTime(expiresAt) };
     },
   });
 

@@ -31,7 +31,11 @@ export interface Device extends DeviceFacts {
 
 export interface Devices {
   /** @throws CONFLICT_EXISTS when a device or token of that name exists */
-  invite(principal: Principal, name: string): Promise<{ readonly code: string; readonly expiresAt: number }>;
+  invite(
+    principal: Principal,
+    name: string,
+    maxSilence?: MaxSilence,
+  ): Promise<{ readonly code: string; readonly expiresAt: number }>;
   /** @throws POLICY_UNAUTHORISED for an invalid code, CONFLICT_EXISTS for a key that is enrolled under another name */
   enroll(code: string, key: PublicKey): Promise<{ readonly name: string; readonly token: string }>;
   report(principal: Principal, report: DeviceReport, run: DeviceRun): Promise<void>;
@@ -93,13 +97,13 @@ export function loadDevices({ access, issuers, reportsPath, sharedNotes, now, lo
   }
 
   return {
-    async invite(principal, name) {
+    async invite(principal, name, maxSilence = "default") {
       await checkNameIsFree(name);
       const secret = generateSecret();
       const key = hashSecret(secret);
       const expiresAt = now() + enrollmentCodeTtlSeconds;
       const inviter = { inviterName: principal.name, inviterKind: signInMethodOf(principal.kind) };
-      await actions.record(principal, "device-invited", { name }, { key });
+      await actions.record(principal, "device-invited", { name, maxSilence }, { key });
       await invitations.add({ key, name, ...inviter, expiresAt }, now());
       return { code: codePrefix + secret, expiresAt };
     },

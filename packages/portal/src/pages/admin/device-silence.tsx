@@ -12,7 +12,7 @@ interface DeviceSilenceFormProps {
   onDone(): void;
 }
 
-const maxSilenceByChoice = {
+export const maxSilenceByChoice = {
   alwaysOn: 900,
   nights: 86_400,
   weekends: 4 * 86_400,
@@ -20,12 +20,26 @@ const maxSilenceByChoice = {
   unlimited: "unlimited",
   default: "default",
 } as const;
-type Choice = keyof typeof maxSilenceByChoice;
+export type SilenceChoice = keyof typeof maxSilenceByChoice;
+
+interface SilenceFieldProps {
+  readonly context: AdminContext;
+  readonly id: string;
+  readonly hint?: string;
+  readonly value: SilenceChoice;
+  onChange(choice: SilenceChoice): void;
+}
+
+export function SilenceField({ context, onChange, ...field }: SilenceFieldProps): VNode {
+  const { length, choices } = context.words.devices.silence;
+  const choose = (value: string): void => onChange(value as SilenceChoice);
+  return <ChoiceField {...field} label={length} options={Object.entries(choices)} onChange={choose} />;
+}
 
 export function DeviceSilenceForm({ context, devices, onDone }: DeviceSilenceFormProps): VNode {
   const words = context.words.devices;
   const [name, setName] = useState("");
-  const [choice, setChoice] = useState<Choice>("weekends");
+  const [choice, setChoice] = useState<SilenceChoice>("weekends");
   return (
     <ActionForm
       words={context.words}
@@ -42,13 +56,7 @@ export function DeviceSilenceForm({ context, devices, onDone }: DeviceSilenceFor
         value={name}
         onChange={setName}
       />
-      <ChoiceField
-        id="silence-length"
-        label={words.silence.length}
-        options={Object.entries(words.silence.choices)}
-        value={choice}
-        onChange={(value) => setChoice(value as Choice)}
-      />
+      <SilenceField context={context} id="silence-length" value={choice} onChange={setChoice} />
     </ActionForm>
   );
 }

@@ -65,6 +65,8 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   await page.getByRole("button", { name: "Create a code" }).click();
   await page.locator("#device-name:focus[aria-invalid=true]").waitFor();
   await page.getByLabel("Name of the device").fill("cam-7");
+  await page.getByLabel("It may be silent for").selectOption("15 minutes: it is always on");
+  await look(page, "admin-devices-new");
   await page.getByRole("button", { name: "Create a code" }).click();
   const command = (await page.locator(".secret .key").textContent()) ?? "";
   const [, code = "", url = ""] = /^attestry devices enroll (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
@@ -86,6 +88,8 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   const [first = "", second = ""] = await page.locator(".fleet tbody tr").allInnerTexts();
   assert.match(first, /^drone-2\s+Has a problem.*Nothing.*Its disk is almost full\. Connect it so that/s);
   assert.match(second, /^cam-7\s+Recording.*Recordings to upload: 2 \(340 MB\).*None/s);
+  assert.match(first, /Warning after 7 days/);
+  assert.match(second, /Warning after 15 minutes/);
   await page.getByText("Set how long a device may be off").click();
   await page.locator("#silence-device").selectOption("cam-7");
   await look(page, "admin-devices");

@@ -10,6 +10,7 @@ import { useDraft, useDraftState } from "../../use-draft.ts";
 import { CollapsibleForm } from "./admin-components.tsx";
 import type { AdminContext } from "./admin-context.ts";
 import { ClassChoice } from "./device-class.tsx";
+import { maxSilenceByChoice, type SilenceChoice, SilenceField } from "./device-silence.tsx";
 import { SecretNotice } from "./secret-notice.tsx";
 
 export function NewDevice({ context }: { readonly context: AdminContext }): VNode {
@@ -51,6 +52,7 @@ function CodeForm({
   const draft = useDraft("new device");
   const [nameInput, setNameInput] = useDraftState(draft, "nameInput", "");
   const [recordClass, setClass] = useDraftState(draft, "recordClass", "general");
+  const [silence, setSilence] = useDraftState<SilenceChoice>(draft, "silence", "default");
   const [isSubmitted, setSubmitted] = useState(false);
   const name = nameInput.trim();
   const isInvalid = !isOfForm(name, tokenName);
@@ -59,7 +61,9 @@ function CodeForm({
     return !isInvalid;
   };
   const createCode = () =>
-    context.devices.invite(name, recordClass === "general" ? undefined : recordClass).then(onDone);
+    context.devices
+      .invite(name, recordClass === "general" ? undefined : recordClass, maxSilenceByChoice[silence])
+      .then(onDone);
   return (
     <ActionForm draft={draft} words={context.words} label={words.createCode} validate={validate} action={createCode}>
       <TextField
@@ -71,6 +75,13 @@ function CodeForm({
         onInput={setNameInput}
       />
       <ClassChoice context={context} id="device-class" value={recordClass} onChange={setClass} />
+      <SilenceField
+        context={context}
+        id="device-silence"
+        hint={words.silence.text}
+        value={silence}
+        onChange={setSilence}
+      />
     </ActionForm>
   );
 }

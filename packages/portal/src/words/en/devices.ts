@@ -73,7 +73,7 @@ export const devices = {
       weekends: "4 days: it is off on weekends",
       weeks: "30 days: it is seldom used",
       unlimited: "Any time: it is retired or a spare",
-      default: "The default",
+      default: "The default: 7 days at most",
     },
     save: "Save the time",
     limit: (time: string): string => `Warning after ${time}`,

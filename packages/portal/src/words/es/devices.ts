@@ -76,7 +76,7 @@ export const devices: typeof en = {
       weekends: "4 días: se apaga los fines de semana",
       weeks: "30 días: se usa poco",
       unlimited: "Sin límite: está retirado o de reserva",
-      default: "El tiempo predeterminado",
+      default: "El tiempo predeterminado: 7 días como máximo",
     },
     save: "Guardar el tiempo",
     limit: (time) => `Aviso después de ${time}`,

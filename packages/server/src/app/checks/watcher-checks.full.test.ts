@@ -13,11 +13,12 @@ test("devices are judged by their reports and their silence, also after a restar
   const options = { data: temporaryFolder(t), registers: [], clock: () => Date.now() + aheadMs };
   const first = await startTestServer(t, options);
   const admin = createDeviceClient({ url: first.url, token: first.token });
-  async function enroll(name: string) {
-    const { token } = await admin.enrol((await admin.invite(name)).code, createIssuer().signer.publicKey);
+  async function enroll(name: string, maxSilence?: number) {
+    const { code } = await admin.invite(name, undefined, maxSilence);
+    const { token } = await admin.enrol(code, createIssuer().signer.publicKey);
     return createDeviceClient({ url: first.url, token });
   }
-  await (await enroll("fixed")).report(wellReport, { runningFor: 90_000 });
+  await (await enroll("fixed", 900)).report(wellReport, { runningFor: 60 });
   await (await enroll("body")).report(wellReport, { runningFor: 30_000, isStopping: true });
   await (await enroll("unplugged")).report(wellReport, { runningFor: 30_000 });
   await (await enroll("bus")).report({ ...wellReport, uploads: 1 }, { runningFor: 30_000 });
@@ -55,11 +56,14 @@ test("a restart of a recorder or of the notary hides no dead camera", async (t) 
   const options = { data: temporaryFolder(t), registers: [], clock: () => Date.now() + aheadMs, checkTimes };
   const first = await startTestServer(t, options);
   const admin = createDeviceClient({ url: first.url, token: first.token });
-  async function enroll(name: string) {
-    const { token } = await admin.enrol((await admin.invite(name)).code, createIssuer().signer.publicKey);
+  async function enroll(name: string, maxSilence?: number) {
+    const { code } = await admin.invite(name, undefined, maxSilence);
+    const { token } = await admin.enrol(code, createIssuer().signer.publicKey);
     return createDeviceClient({ url: first.url, token });
   }
-  const [upgraded, stopped, looping] = [await enroll("upgraded"), await enroll("stopped"), await enroll("looping")];
+  const upgraded = await enroll("upgraded", 900);
+  const stopped = await enroll("stopped", 3600);
+  const looping = await enroll("looping");
   await upgraded.report(wellReport, { runningFor: 90_000, isStopping: true });
   await upgraded.report(wellReport, { runningFor: 0 });
   await stopped.report(wellReport, { runningFor: 30 * 86_400, isStopping: true });
@@ -77,6 +81,35 @@ test("a restart of a recorder or of the notary hides no dead camera", async (t) 
     "device-silent stopped",
     "device-failing looping",
   ]);
+});
+
+test("without a setting, a device is reported within a week, however it went silent", async (t) => {
+  let aheadMs = 0;
+  const server = await startTestServer(t, { registers: [], clock: () => Date.now() + aheadMs });
+  const admin = createDeviceClient({ url: server.url, token: server.token });
+  async function enroll(name: string, maxSilence?: "unlimited") {
+    const { code } = await admin.invite(name, undefined, maxSilence);
+    const { token } = await admin.enrol(code, createIssuer().signer.publicKey);
+    return createDeviceClient({ url: server.url, token });
+  }
+  await (await enroll("died")).report(wellReport, { runningFor: 60 });
+  await (await enroll("stopped")).report(wellReport, { runningFor: 60, isStopping: true });
+  await enroll("unstarted");
+
+  aheadMs = 6 * 24 * hourMs;
+  assert.deepEqual(await listFindings(server, "devices"), ["device-silent unstarted"]);
+  aheadMs = 7 * 24 * hourMs + 60_000;
+  const silent = ["device-silent died", "device-silent stopped", "device-silent unstarted"];
+  assert.deepEqual(await listFindings(server, "devices"), silent);
+
+  // A new device does not inherit the setting of a revoked device with the same name.
+  await enroll("spare", "unlimited");
+  assert.partialDeepStrictEqual((await admin.list()).at(-1), { name: "spare", isSilenceStated: true });
+  const access = createAccessClient({ url: server.url, token: server.token });
+  await access.revokeToken((await access.listTokens()).find(({ name }) => name === "spare")?.id ?? "");
+  await enroll("spare");
+  aheadMs += 25 * hourMs;
+  assert.deepEqual(await listFindings(server, "devices"), [...silent, "device-silent spare"]);
 });
 
 test("a check that throws or hangs fails the status", async (t) => {
