@@ -146,7 +146,7 @@ async function clip({ output }: CommandContext, options: Options, path: string):
   }).catch((error: unknown) => {
     throw toClipError(error, path, proof);
   });
-  warnOfRangesAfterEnd(options, proof, output);
+  warnOfCutsAfterEnd(options, proof, output);
   if (proof.receipts.length === 0)
     output.note(
       `${sanitize(proofPath)} has no receipt yet, so ${sanitize(out)} cannot be verified. Let attestry record register the recording, then create the clip again.`,
@@ -174,26 +174,24 @@ function warnOfDifferences(excerpt: ClipSummary, out: string, output: Output): v
 }
 
 /**
- * Warns of a range that begins after the recording's end. Such a time is probably mistyped, and the clip then shows the
+ * Warns of a cut that begins after the recording's end. Such a time is probably mistyped, and the clip then shows the
  * seconds that were meant to be withheld.
  */
-function warnOfRangesAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
+function warnOfCutsAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
   const lastMark = recording?.marks.at(-1)?.mark;
   const isTimed = recording !== undefined && startOf(recording).unit === "seconds";
   const ends =
     lastMark?.kind === "end"
       ? { seconds: isTimed ? lastMark.from / 1000 : undefined, bytes: lastMark.offset }
       : undefined;
-  for (const name of ["without", "blur", "mute"] as const) {
-    for (const text of options[name] ?? []) {
-      const { from, unit } = parseRangeOption(`--${name}`, text);
-      const end = frames !== undefined && unit === "seconds" ? durationOf(frames) : ends?.[unit];
-      if (end === undefined || from < end) continue;
-      const endText = formatSpan({ from: end, to: end }, { unit });
-      output.note(
-        `--${name} ${text} had no effect: the recording ends at ${endText}. Check it before you release the file.`,
-      );
-    }
+  for (const text of options.without ?? []) {
+    const { from, unit } = parseRangeOption("--without", text);
+    const end = frames !== undefined && unit === "seconds" ? durationOf(frames) : ends?.[unit];
+    if (end === undefined || from < end) continue;
+    const endText = formatSpan({ from: end, to: end }, { unit });
+    output.note(
+      `--without ${text} had no effect: the recording ends at ${endText}. Check it before you release the file.`,
+    );
   }
 }
 

@@ -7,6 +7,7 @@ import type { DecodedPicture } from "./picture-codec.ts";
 import {
   boxesOf,
   checkHasTargets,
+  checkRangesBeginInTime,
   createRecipeMismatchError,
   isChanged,
   type Rendering,
@@ -14,10 +15,11 @@ import {
   withChannels,
   withheldSpansOf,
 } from "./render-job.ts";
-import { editSound } from "./sound-codec.ts";
+import { editSound, measureSound } from "./sound-codec.ts";
 import { createEvenCanvas, decodeFromZero } from "./track-source.ts";
 
 const maxAacChannels = 6;
+const usualPictureSeconds = 0.04;
 
 /** @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function renderConverted(job: RenderJob, file: MediaFile): Promise<Rendering> {
@@ -37,6 +39,10 @@ export async function renderConverted(job: RenderJob, file: MediaFile): Promise<
     tracks.filter(({ channel }) => isChanged(recipe, channel)).map(({ kind }) => kind),
   );
 
+  let decodedSeconds = 0;
+  const noteDecoded = (seconds: number): void => {
+    decodedSeconds = Math.max(decodedSeconds, seconds);
+  };
   let isEmpty = true;
   async function* noteOutput<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
     for await (const item of items) {
@@ -50,18 +56,22 @@ export async function renderConverted(job: RenderJob, file: MediaFile): Promise<
       const canvas = createEvenCanvas(source);
       const boxes = boxesOf(recipe, track.channel);
       const paint = ({ pixels, time, until }: ShownPicture): void => paintBoxes(pixels, canvas, boxes, time, until);
-      const pictures = cutPictures(decodeFromZero(source, canvas), recipe, paint);
+      const pictures = cutPictures(measurePictures(decodeFromZero(source, canvas), noteDecoded), recipe, paint);
       return pictureTrackOf(noteOutput(pictures), canvas, track.probed, "release");
     }
     const { sampleFormat, decode } = openFileSound(file, track, job);
     const mutedSpans = isChanged(recipe, track.channel) ? recipe.mutes : [];
     const edits = { startSeconds: 0, mutedSpans, cutSpans: withheldSpansOf(recipe) };
-    return soundTrackOf(noteOutput(editSound(decode(), sampleFormat, edits, () => {})), sampleFormat, maxAacChannels);
+    const samples = editSound(measureSound(decode(), sampleFormat, noteDecoded), sampleFormat, edits, () => {});
+    return soundTrackOf(noteOutput(samples), sampleFormat, maxAacChannels);
   }
   const bytes = await encodeMovie(tracks.map(redactTrack), job).catch((error: unknown) => {
     const isOutside = isEmpty && withheldSpansOf(recipe).length > 0 && !job.signal?.aborted;
     throw isOutside ? createRecipeMismatchError("There is nothing between these positions.") : error;
   });
+  // Decoding stops at `to`, so the recording's end is known only if it comes earlier.
+  if (decodedSeconds < (recipe.to ?? Number.POSITIVE_INFINITY)) checkRangesBeginInTime(job, decodedSeconds);
+
   const hasPicture = tracks.some(({ kind }) => kind === "picture");
   const skippedTracks = file.tracks.filter(({ isDecodable }) => !isDecodable);
   return {
@@ -75,6 +85,19 @@ export async function renderConverted(job: RenderJob, file: MediaFile): Promise<
 
 type ShownPicture = DecodedPicture & { readonly until: number };
 
+/** Passes the pictures on, and reports when each ends. The last one is taken to last as long as the one before it. */
+async function* measurePictures(
+  pictures: AsyncIterable<ShownPicture>,
+  onSeconds: (seconds: number) => void,
+): AsyncGenerator<ShownPicture> {
+  let shownSeconds = usualPictureSeconds;
+  for await (const picture of pictures) {
+    if (Number.isFinite(picture.until)) shownSeconds = picture.until - picture.time;
+    onSeconds(picture.time + shownSeconds);
+    yield picture;
+  }
+}
+
 /** The pictures that are on screen in released time, painted, at their times in the release. */
 async function* cutPictures(
   pictures: AsyncIterable<ShownPicture>,
@@ -86,7 +109,7 @@ async function* cutPictures(
   for await (const picture of pictures) {
     if (picture.time >= (recipe.to ?? Number.POSITIVE_INFINITY)) return;
     const time = releasedSecondsBefore(picture.time, withheldSpans);
-    const until = Number.isFinite(picture.until) ? picture.until : picture.time + 0.04;
+    const until = Number.isFinite(picture.until) ? picture.until : picture.time + usualPictureSeconds;
     if (releasedSecondsBefore(until, withheldSpans) - time < 0.0009) continue;
     paint(picture);
     yield { pixels: picture.pixels, time: isFirst ? 0 : time };

@@ -84,6 +84,25 @@ export function checkHasTargets({ boxes, mutes }: Recipe, kinds: readonly (strin
       throw createRecipeMismatchError(`There is no ${kind} to change in these channels of the recording.`);
 }
 
+/**
+ * Refuses a box or a muted range that begins after the recording's end. Its time is probably mistyped, so the copy would
+ * show what was meant to be hidden.
+ * @throws USAGE
+ */
+export function checkRangesBeginInTime({ recipe, externalEdit, isRepeat }: RenderJob, endSeconds: number): void {
+  if (isRepeat) return; // version 0.6.0 signed such recipes
+  for (const [verb, ranges] of [
+    ["cover", [...recipe.boxes, ...(externalEdit?.spans ?? [])]],
+    ["mute", recipe.mutes],
+  ] as const) {
+    const lateRange = ranges.find(({ from }) => from !== undefined && from >= endSeconds);
+    if (lateRange !== undefined)
+      throw createRecipeMismatchError(
+        `The recording ends after ${endSeconds.toFixed(2)} seconds, so there is nothing to ${verb} at ${lateRange.from} seconds. Correct that time.`,
+      );
+  }
+}
+
 /** All time that the recipe does not release. */
 export function withheldSpansOf({ from = 0, to, without = [] }: Recipe): RecordingSpan[] {
   return [

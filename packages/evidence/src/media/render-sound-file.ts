@@ -1,9 +1,15 @@
 /** Clips and mutes a WAV or MP3 file. The copy is made from bare samples, so it has no tags and no cover art. */
 import { AttestryError } from "@attestry/core";
 import { probeTracks } from "./probe.ts";
-import { createRecipeMismatchError, type Rendering, type RenderJob, withheldSpansOf } from "./render-job.ts";
+import {
+  checkRangesBeginInTime,
+  createRecipeMismatchError,
+  type Rendering,
+  type RenderJob,
+  withheldSpansOf,
+} from "./render-job.ts";
 import { bytesOf } from "./scratch-file.ts";
-import { decodeSound, editSound, encodeSound, type SampleFormat, sampleFormatOf } from "./sound-codec.ts";
+import { decodeSound, editSound, encodeSound, measureSound, type SampleFormat, sampleFormatOf } from "./sound-codec.ts";
 
 /** @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function renderSoundFile(job: RenderJob, format: "wav" | "mp3"): Promise<Rendering> {
@@ -23,17 +29,8 @@ export async function renderSoundFile(job: RenderJob, format: "wav" | "mp3"): Pr
   const sampleFormat = sampleFormatOf(track);
   let decodedSeconds = 0;
   let releasedSeconds = 0;
-  async function* measureDuration(
-    chunks: AsyncIterable<Uint8Array>,
-    add: (seconds: number) => void,
-  ): AsyncGenerator<Uint8Array> {
-    for await (const chunk of chunks) {
-      add(chunk.length / (4 * sampleFormat.sampleRate * sampleFormat.channels));
-      yield chunk;
-    }
-  }
-  const decodedSound = measureDuration(decodeSound({ input, signal }, sampleFormat), (seconds) => {
-    decodedSeconds += seconds;
+  const decodedSound = measureSound(decodeSound({ input, signal }, sampleFormat), sampleFormat, (seconds) => {
+    decodedSeconds = seconds;
   });
   const edits = { startSeconds: 0, mutedSpans: recipe.mutes, cutSpans: withheldSpansOf(recipe) };
   const editedSound = editSound(decodedSound, sampleFormat, edits, () => job.onProgress(bytesRead / content.size));
@@ -49,18 +46,13 @@ export async function renderSoundFile(job: RenderJob, format: "wav" | "mp3"): Pr
     "0",
   ];
   const outputArgs = format === "wav" ? ["-f", `s${bits}le`] : [...mp3Args, "-f", "mp3"];
-  const releasedSound = measureDuration(editedSound, (seconds) => {
-    releasedSeconds += seconds;
+  const releasedSound = measureSound(editedSound, sampleFormat, (seconds) => {
+    releasedSeconds = seconds;
   });
   const body = await scratch.store(encodeSound(releasedSound, sampleFormat, { outputArgs, signal }));
   if (releasedSeconds === 0) throw createRecipeMismatchError("There is no sound between these positions.");
-  const lateMute = recipe.mutes.find(
-    ({ from }) => from >= decodedSeconds && from < (recipe.to ?? Number.POSITIVE_INFINITY),
-  );
-  if (lateMute !== undefined)
-    throw createRecipeMismatchError(
-      `The sound ends after ${decodedSeconds.toFixed(2)} seconds, so there is nothing to mute at ${lateMute.from}.`,
-    );
+  // Decoding stops at `to`, so the sound's end is known only if it comes earlier.
+  if (decodedSeconds < (recipe.to ?? Number.POSITIVE_INFINITY)) checkRangesBeginInTime(job, decodedSeconds);
   const header = format === "wav" ? [encodeWavHeader(sampleFormat, bits, body.size)] : [];
   return {
     recipe,

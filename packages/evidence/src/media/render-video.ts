@@ -29,6 +29,7 @@ import { type ProbedTrack, probeTracks } from "./probe.ts";
 import {
   boxesOf,
   checkHasTargets,
+  checkRangesBeginInTime,
   createRecipeMismatchError,
   isChanged,
   type Rendering,
@@ -44,6 +45,7 @@ const fragmentArgs = ["-movflags", "empty_moov+delay_moov+default_base_moof", "-
 /** @param job its recipe names the channels @throws USAGE, USAGE_FILE, VERIFY_DIGEST, UNAVAILABLE_STORAGE */
 export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<Rendering> {
   checkRecipeFits(job.recipe, video);
+  checkRangesBeginInTime(job, video.signedFrames.duration / 1000);
   const { channels = [] } = job.recipe;
   // A video begins and ends where its frames allow. What it then has beyond the chosen seconds is hidden.
   const spans = channels.flatMap((channel): RecordingSpan[] => {

@@ -69,6 +69,20 @@ export async function* editSound(
   }
 }
 
+/** Passes the samples on, and reports how many seconds of them have passed so far. */
+export async function* measureSound(
+  samples: AsyncIterable<Uint8Array>,
+  { sampleRate, channels }: SampleFormat,
+  onSeconds: (seconds: number) => void,
+): AsyncGenerator<Uint8Array> {
+  let byteCount = 0;
+  for await (const chunk of samples) {
+    byteCount += chunk.length;
+    onSeconds(byteCount / (4 * sampleRate * channels));
+    yield chunk;
+  }
+}
+
 export function encodeSound(
   samples: AsyncIterable<Uint8Array>,
   { sampleRate, channels }: SampleFormat,

@@ -84,6 +84,7 @@ test("redacted copies without ffmpeg", async (t) => {
       { pages: { areas: [] } },
       { pages: { areas: [{ ...area, reason: " " }] } },
       { pages: { areas: [{ ...area, left: 0.9 }] } },
+      { pages: { areas: [{ ...area, left: 1, width: 0.0005 }] } },
       { pages: { areas: [area] }, elsewhere },
       { pages: { areas: [area] }, recipe: { boxes: [], mutes: [] } },
       { elsewhere: { ...elsewhere, file: report } },

@@ -29,7 +29,11 @@ export function planPaperCopy(papers: StoredPapers, changes: PageChanges): Edite
   const { areas, removed = [], turned = [] } = changes;
   if (areas.length + removed.length === 0)
     throw new AttestryError("MALFORMED_REQUEST", "Nothing is hidden yet. Black out an area, or remove a page.");
-  if (areas.some(({ left, top, width, height }) => Math.max(left + width, top + height) > 1.001))
+  if (
+    areas.some(
+      ({ left, top, width, height }) => Math.max(left, top) >= 1 || Math.max(left + width, top + height) > 1.001,
+    )
+  )
     throw new AttestryError("MALFORMED_REQUEST", "Each area lies within its page.");
   const removedPages = new Set(removed.map(({ page }) => page));
   const keptAreas = areas.filter(({ page }) => !removedPages.has(page));

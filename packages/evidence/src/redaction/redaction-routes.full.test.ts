@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { parseProofFile, type Recipe } from "@attestry/core";
+import { parseProofFile, type Recipe, type RecipeBox } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
@@ -62,6 +62,20 @@ test("a redaction that cannot be made is refused for its reason, and files nothi
   await assert.rejects(editor.describe(), { data: { problem: "no_ffmpeg" } });
   await assert.rejects(editor.openWorkingCopy(soundRequest), { data: { problem: "no_ffmpeg" } });
   assert.equal((await vault.find({})).objects.length, 2);
+});
+
+test("a box that would cover nothing is refused, and files nothing", { skip: withoutFfmpeg }, async (t) => {
+  const [server, path] = [await startVaultServer(t), join(temporaryFolder(t), "door.mp4")];
+  ffmpeg("-f", "lavfi", "-i", "testsrc2=s=64x64:r=5:d=2", path);
+  const { id } = await server.store(readFileSync(path));
+  const vault = createVaultClient({ url: server.url, token: server.token });
+  const redact = (box: Partial<RecipeBox>) =>
+    vault.redact(id, { purpose: "a", recipe: { boxes: [{ reason: "a", moments: [moment], ...box }], mutes: [] } });
+
+  await assert.rejects(redact({ moments: [{ ...moment, x: 1 }] }), /within the picture/);
+  await assert.rejects(redact({ moments: [{ ...moment, height: 0 }] }), /a width and a height/);
+  await assert.rejects(redact({ from: 2, to: 3 }), { message: /nothing to cover at 2/, data: { problem: "unfit" } });
+  assert.equal((await vault.find({})).objects.length, 1);
 });
 
 test("sound that a copy lacks, since it came before the first picture, is named in the answer and signed", {

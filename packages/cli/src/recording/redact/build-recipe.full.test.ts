@@ -67,7 +67,7 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
     const late = await run(["clip", "talk.wav", "--mute", "7s-8s", ...reason, "--out", "x.wav", ...notaryArgs], {
       home,
     });
-    assert.match(late.stderr, /The sound ends after 6\.00 seconds/);
+    assert.match(late.stderr, /The recording ends after 6\.00 seconds/);
     assert.deepEqual([late.code, existsSync(at("x.wav"))], [2, false]);
     await succeed("clip", "talk.wav", "--from", "1.45s", "--to", "2.45s", "--out", "x.wav");
     assert.ok(Math.abs(decode("x.wav", "-f", "s16le").length / 2 - 22_050) <= 2);
@@ -126,6 +126,57 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
     );
     const other = await run(["verify", "face.mp4", "--original", "talk.wav", ...offline], { home });
     assert.deepEqual([other.code, /talk\.wav is not the original/.test(other.stderr)], [1, true]);
+  });
+
+  test("is refused if a box or a muted range would hide nothing", async () => {
+    const inputs = ["-f", "lavfi", "-i", "testsrc2=s=64x64:r=5:d=3", "-f", "lavfi", "-i", "sine=d=3:r=16000"];
+    for (const name of ["door.mp4", "door.avi"]) {
+      ffmpeg(...inputs, "-g", "5", at(name));
+      await record(name);
+    }
+    writeFileSync(at("late.json"), JSON.stringify({ boxes: [{ reason: "a victim", from: 8, to: 9, moments }] }));
+
+    const blur = ["--blur", "1s-2s"];
+    const cases: readonly (readonly [args: readonly string[], message: RegExp])[] = [
+      [["door.mp4", "--box", "0.1,0.1,0.5,0.5"], /in percent.* --box 10,10,50,50$/m],
+      [["scene.jpg", "--box", "0,0,1,1"], /in percent.* --box 0,0,100,100$/m],
+      [["door.mp4", "--box", "100,10,20,20"], /lies within the picture/],
+      [["door.mp4", "--box", "40,10,0,20"], /has a width and a height/],
+      [["door.mp4", ...blur, "--mute", "8s-9s"], /ends after 3\.\d+ seconds, so there is nothing to mute at 8/],
+      [["door.mp4", ...blur, "--recipe", "late.json"], /nothing to cover at 8/],
+      [["door.mp4", ...blur, "--blur", "8s-9s", "--redacted", "door.mp4"], /nothing to cover at 8/],
+      [["door.avi", "--mute", "8s-9s"], /nothing to mute at 8/],
+      [["door.avi", "--recipe", "late.json"], /nothing to cover at 8/],
+    ];
+    const outcomes = await Array.fromAsync(cases.entries(), async ([index, [args, message]]) => {
+      const out = `refused-${index}.mp4`;
+      const { code, stderr } = await run(["clip", ...args, ...reason, "--out", out, ...notaryArgs], { home });
+      return code === 2 && message.test(stderr) && !existsSync(at(out)) ? [] : [`${args.join(" ")}: ${code} ${stderr}`];
+    });
+    assert.deepEqual(outcomes.flat(), []);
+  });
+
+  test("may have a small box, a range that runs past the end, and a range in a part that is not released", async () => {
+    for (const name of ["door.mp4", "door.avi"]) {
+      await succeed("clip", name, "--box", "40,10,0.5,0.5", "--mute", "2.9s-9s", ...reason, "--out", `end-${name}.mp4`);
+      const start = ["--to", "1.5s", "--blur", "2.5s-3s", ...reason, "--out", `start-${name}.mp4`];
+      assert.match(await succeed("clip", name, ...start), /lies outside the released part/);
+    }
+    // The last picture begins at 2.8 seconds, and this video has no sound.
+    await succeed("clip", "cctv.avi", "--blur", "2.9s-3s", ...reason, "--out", "last-picture.mp4");
+  });
+
+  test("that an earlier version signed with a range after the end can still be compared with its original", async () => {
+    for (const name of ["door.mp4", "door.avi"]) {
+      const signed = parseProofFile(readFileSync(at(`end-${name}.mp4.proof`)));
+      const { recipe = assert.fail("no recipe") } = signed.statement;
+      const mutes = [...recipe.mutes, { reason: "a name", from: 8, to: 9 }];
+      const proof = { ...signed, statement: { ...signed.statement, recipe: { ...recipe, mutes } } };
+      await using scratch = await openScratchFile(home);
+      const original = { content: contentOf(readFileSync(at(name))), scratch, onProgress() {} };
+      const copy = { content: contentOf(readFileSync(at(`end-${name}.mp4`))), proof };
+      assert.deepEqual(await compareWithOriginal(copy, original), { result: "same" });
+    }
   });
 
   test("is told from one in which more was changed, whatever encoded it", async () => {

@@ -82,6 +82,17 @@ function parseBox(text: string, reason: string): RecipeBox {
       "USAGE",
       `--box takes left, top, width and height in percent, like 40,10,20,25, not "${text}".`,
     );
-  const [x = 0, y = 0, width = 0, height = 0] = text.split(",").map((percent) => Number(percent) / 100);
+
+  const percents = text.split(",").map(Number);
+  // A recipe file has fractions. Read as percent, those give a speck in the upper left corner.
+  if (percents.every((percent) => percent <= 1)) {
+    const suggestion = percents.map((fraction) => Math.round(fraction * 10_000) / 100).join(",");
+    throw new AttestryError(
+      "USAGE",
+      `--box is in percent, so ${text} would cover almost nothing. If those are fractions of the picture, use --box ${suggestion}`,
+    );
+  }
+
+  const [x = 0, y = 0, width = 0, height = 0] = percents.map((percent) => percent / 100);
   return { reason, moments: [{ at: 0, x, y, width, height }] };
 }

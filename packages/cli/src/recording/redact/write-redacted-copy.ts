@@ -138,17 +138,19 @@ function planByRecipe(request: RedactedCopyRequest, note: PrintNote): ComposeCop
       for (const channel of redactedCopy.skippedChannels ?? [])
         note(`Channel ${channel} is left out: it cannot be decoded, and so cannot be redacted.`);
     warnOfSideEffects(redactedCopy, out, note);
-    const endSeconds = Math.max(...(redactedCopy.clip?.parts.map(({ to }) => to) ?? [Number.POSITIVE_INFINITY]));
-    if (
-      request.recipeFile !== undefined &&
-      [...signedRecipe.boxes, ...signedRecipe.mutes].some(({ from = 0 }) => from >= endSeconds)
-    )
-      note(
-        `A box or range of ${request.recipeFile} begins after the release's end. Check it before you release the file.`,
-      );
+    warnOfUnreleasedRanges(redactedCopy, note);
     const { recipe, ...withoutRecipe } = redactedCopy;
     return externalEdit === undefined ? redactedCopy : withoutRecipe;
   };
+}
+
+/** One recipe may serve several parts of a recording, so such a range is allowed. But its time may be mistyped. */
+function warnOfUnreleasedRanges({ clip, recipe }: RedactedCopy, note: PrintNote): void {
+  const parts = clip?.parts ?? [{ from: recipe.from ?? 0, to: recipe.to ?? Number.POSITIVE_INFINITY }];
+  const isReleased = ({ from = 0, to = Number.POSITIVE_INFINITY }: Pick<Recipe, "from" | "to">): boolean =>
+    parts.some((part) => from < part.to && to > part.from);
+  if (![...recipe.boxes, ...recipe.mutes].every(isReleased))
+    note("A box or muted range lies outside the released part. Check its times before you release the file.");
 }
 
 function warnOfDataChannels(
