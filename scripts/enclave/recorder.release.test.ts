@@ -103,7 +103,7 @@ function feed(recorder: ReturnType<typeof start>, file: string, bytes: Uint8Arra
   });
 }
 
-test("the manifest lets sealed files survive a power cut, and allows no other process", () => {
+test("the manifest turns on the recovery of sealed files, and allows no other process", () => {
   assert.match(manifest, /type = "encrypted".*enable_recovery = true/);
   assert.match(manifest, /^sys\.disallow_subprocesses = true$/m);
 });
@@ -212,7 +212,7 @@ describe("the enclave", { skip: standIn.skip }, () => {
       const { code, stderr } = await start(config).ended;
       assert.equal(code, 0, stderr);
     }
-    assert.equal((await verify("sources/note.txt", "--proof", "recordings/note.txt.proof")).verdict, "verified");
-    assert.ok(existsSync(join(home, "recordings/note.txt.proof.1")));
+    assert.equal((await verify("sources/note.txt", "--proof", "recordings/note.txt.proof.1")).verdict, "verified");
+    assert.ok(existsSync(join(home, "recordings/note.txt.proof")));
   });
 });

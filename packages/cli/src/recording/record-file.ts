@@ -4,7 +4,7 @@
  */
 
 import { createReadStream } from "node:fs";
-import { basename, extname } from "node:path";
+import { extname } from "node:path";
 import {
   detectContentKind,
   headerLength,
@@ -34,10 +34,6 @@ export interface FileToSign {
 
 const chunkBytes = 1024 * 1024;
 const fallbackSegmentSize: SegmentSize = { unit: "bytes", size: 1024 * 1024 };
-
-export async function recordFile(path: string, context: SourceContext): Promise<void> {
-  if (!context.resumedPaths.includes(path)) await signFile(path, { name: basename(path), version: 1 }, context);
-}
 
 /** @throws USAGE_FILE when the file cannot be read; also any error that stops the device */
 export async function signFile(

@@ -8,7 +8,7 @@ import { fileError } from "../file-errors.ts";
 import { standardInput } from "../files/walk-files.ts";
 import { recordFolder } from "./dock/record-folder.ts";
 import { recordAddress } from "./record-address.ts";
-import { recordFile } from "./record-file.ts";
+import { recordFile } from "./record-single-file.ts";
 import { isAddress, isMqttAddress, type SourceSettings } from "./recorder-settings.ts";
 import { type SourceContext, splitIntoUnits } from "./source-context.ts";
 

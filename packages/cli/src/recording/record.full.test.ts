@@ -138,6 +138,44 @@ test("for an existing file only the proof is written, and no excerpt is cut from
   assert.match(stderr, /was changed in this part/);
 });
 
+test("two cards' files of one name get different record numbers, and the first proof stays", async () => {
+  const proofs = join(home, "drone-proofs");
+  const [first = "", second = ""] = [1, 2].map((card) => {
+    mkdirSync(join(home, `card-${card}`));
+    writeFileSync(join(home, `card-${card}/DJI_0001.MP4`), videoOf(framesOf(4, card)));
+    return join(home, `card-${card}/DJI_0001.MP4`);
+  });
+  async function record(file: string): Promise<string> {
+    const { code, stderr } = await run(["record", file, "--name", "drone-3", "--out", proofs, ...notaryArgs], { home });
+    assert.equal(code, 0, stderr);
+    return stderr;
+  }
+  async function recordNumberOf(file: string): Promise<string> {
+    const { verdict, statement } = await verified(file, "--proof", proofs);
+    assert.equal(verdict, "verified");
+    return statement.subject;
+  }
+
+  await record(first);
+  const firstProof = readFileSync(join(proofs, "DJI_0001.MP4.proof"));
+  const notes = await record(second);
+  assert.deepEqual(readFileSync(join(proofs, "DJI_0001.MP4.proof")), firstProof);
+  const recordNumbers = [await recordNumberOf(first), await recordNumberOf(second)];
+  assert.notEqual(recordNumbers[0], recordNumbers[1]);
+  assert.match(notes, /any earlier proof stays/);
+
+  // Only the second card has subtitles, and they belong to its video.
+  const subtitles = second.replace(/MP4$/, "SRT");
+  writeFileSync(subtitles, "1\n00:00:00,000 --> 00:00:01,000\n");
+  await record(subtitles);
+  assert.equal(await recordNumberOf(subtitles), recordNumbers[1]?.replace(/MP4$/, "SRT"));
+
+  // Recording a file again keeps its record number and the other file's proof.
+  await record(first);
+  await record(second);
+  assert.deepEqual([await recordNumberOf(first), await recordNumberOf(second)], recordNumbers);
+});
+
 test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; a truncated one is signed as bytes", async () => {
   const frames = framesOf(10).filter(({ track }) => track === 0);
   const at = (name: string): string => join(home, name);
