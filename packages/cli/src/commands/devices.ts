@@ -208,8 +208,13 @@ function formatSilence(seconds: number | undefined): string {
   return seconds > 86_400 && seconds % 86_400 === 0 ? `${seconds / 86_400} days` : formatDuration(seconds);
 }
 
-function describeWarnings({ recordClass, revokedAt, health, maxSilence, isSilenceStated }: DeviceState): string[] {
+function describeWarnings(device: DeviceState): string[] {
+  const { name, recordClass, revokedAt, health, maxSilence, isSilenceStated, isUnenrolled } = device;
   if (revokedAt !== undefined) return [];
+  if (isUnenrolled)
+    return [
+      `  ! Its code has expired. Add it again. If it is not needed: attestry devices set-silence ${quotePath(name)} unlimited`,
+    ];
   const limit = formatSilence(maxSilence);
   return [
     ...(health === "silent"
@@ -246,6 +251,7 @@ function describeDevice(device: DeviceState): string[] {
   if (revokedAt !== undefined) return [`${name}  revoked ${formatMinute(revokedAt)}`];
   const formatAgo = (time: string): string =>
     `${formatDuration(Math.max(0, (Date.now() - Date.parse(time)) / 1000))} ago`;
+  if (device.isUnenrolled) return [`${name}  added ${formatAgo(enrolledAt)}, never enrolled`];
   if (lastSeen === undefined) return [`${name}  enrolled ${formatAgo(enrolledAt)}, not seen yet`];
   if (report === undefined) return [`${name}  seen ${formatAgo(lastSeen)}`];
   const { sources, recording, diskFree, diskSize, problems } = report;

@@ -31,3 +31,18 @@ test("the list does not say that a device which went off without a word has stor
   assert.match(stdout, /^body .* switched off · all registered · no uploads waiting/m);
   assert.match(stdout, /^dead .*\n {2}may be silent for 7 days \(the default\)$/m);
 });
+
+test("the list has a device whose code expired unused, until an administrator says that it is not needed", async (t) => {
+  let aheadMs = 0;
+  const { url, token } = await startTestServer(t, { registers: [], clock: () => Date.now() + aheadMs });
+  const home = temporaryHome(t);
+  writeFileSync(join(home, "token"), token, { mode: 0o600 });
+  const devices = async (...args: string[]): Promise<string> =>
+    (await run(["devices", ...args, "--server", url, "--token-file", "token"], { home })).stdout;
+
+  await devices("add", "cam-7");
+  aheadMs = 25 * 3_600_000;
+  assert.match(await devices(), /^cam-7 {2}added .*, never enrolled\n {2}! Its code has expired/);
+  await devices("set-silence", "cam-7", "unlimited");
+  assert.match(await devices(), /^No devices/);
+});

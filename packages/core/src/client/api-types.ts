@@ -708,6 +708,8 @@ export interface DeviceState {
   readonly name: string;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly enrolledAt: string;
+  /** Present if its code expired unused. Then enrolledAt is when it was added */
+  readonly isUnenrolled?: boolean;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly lastSeen?: string;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */

@@ -58,6 +58,9 @@ const maxSilenceSchema = Type.Union(
 const deviceSchema = defineResource("DeviceState", "A device, with its last report", {
   name: nameSchema,
   enrolledAt: timeSchema,
+  isUnenrolled: Type.Optional(
+    Type.Boolean({ description: "Present if its code expired unused. Then enrolledAt is when it was added" }),
+  ),
   lastSeen: Type.Optional(timeSchema),
   revokedAt: Type.Optional(timeSchema),
   recordClass: Type.Optional(recordClassSchema),
@@ -222,13 +225,14 @@ export async function deviceRoutes(
 }
 
 function toDeviceJson(device: Device): DeviceState {
-  const { credential, lastReport, lastSeenAt, health, statedSilenceSeconds } = device;
+  const { credential, lastReport, lastSeenAt, health, statedSilenceSeconds, isUnenrolled } = device;
   const { name, addedAt, revokedAt } = credential;
   const maxSilence = maxSilenceSecondsOf(device);
   const deviceTimeMs = lastReport === undefined ? Number.NaN : Date.parse(lastReport.report.time);
   return {
     name,
     enrolledAt: toIsoTime(addedAt),
+    ...(isUnenrolled && { isUnenrolled }),
     ...(lastSeenAt !== undefined && { lastSeen: toIsoTime(lastSeenAt) }),
     ...(health !== undefined && { health }),
     ...(health !== undefined && Number.isFinite(maxSilence) && { maxSilence }),

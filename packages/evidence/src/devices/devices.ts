@@ -24,7 +24,9 @@ import { loadDeviceReports } from "./device-reports.ts";
 import { createStatedSilences, type MaxSilence } from "./stated-silences.ts";
 
 export interface Device extends DeviceFacts {
-  readonly credential: Credential;
+  readonly credential: Pick<Credential, "name" | "addedAt" | "revokedAt">;
+  /** Set if it was added, and has never used its code. Its times are then those of the code. */
+  readonly isUnenrolled?: true;
   /** Undefined if it is revoked. */
   readonly health: DeviceHealth | undefined;
 }
@@ -41,7 +43,7 @@ export interface Devices {
   report(principal: Principal, report: DeviceReport, run: DeviceRun): Promise<void>;
   /** Logs how long the device may be silent before the checks warn. @throws NOT_FOUND */
   setMaxSilence(principal: Principal, name: string, maxSilence: MaxSilence): Promise<void>;
-  /** The devices, in the order in which they were enrolled. */
+  /** The devices, in the order in which they were enrolled, and then those that are overdue to enroll. */
   list(): Promise<readonly Device[]>;
   /** The newest device with this name, even if it is revoked. */
   find(name: string): Promise<Device | undefined>;
@@ -82,7 +84,7 @@ export function loadDevices({ access, issuers, reportsPath, sharedNotes, now, lo
   async function toDevices(candidates: readonly Credential[]): Promise<Device[]> {
     const devices = candidates.filter(({ roles }) => roles.includes("device"));
     if (devices.length === 0) return [];
-    const [reportByName, silenceById] = await Promise.all([reports.list(), silences.list()]);
+    const [reportByName, { secondsById }] = await Promise.all([reports.list(), silences.read()]);
     return devices.map((credential) => {
       const { id, name, addedAt: enrolledAt, lastUsedAt = 0, revokedAt } = credential;
       const received = reportByName.get(name);
@@ -91,8 +93,24 @@ export function loadDevices({ access, issuers, reportsPath, sharedNotes, now, lo
       // The log does not vouch for a token's last use, so a time to come must not hide a silence.
       const usedAt = lastUsedAt > now() + maxClockSkewSeconds ? 0 : lastUsedAt;
       const lastSeenAt = Math.max(lastReport?.at ?? 0, usedAt) || undefined;
-      const facts = { enrolledAt, lastSeenAt, lastReport, statedSilenceSeconds: silenceById.get(id) };
+      const facts = { enrolledAt, lastSeenAt, lastReport, statedSilenceSeconds: secondsById.get(id) };
       return { ...facts, credential, health: revokedAt === undefined ? judgeDevice(facts, now()) : undefined };
+    });
+  }
+
+  /** The devices whose codes have expired unused, and that may not be silent for any longer. */
+  async function listOverdueToEnroll(): Promise<Device[]> {
+    const { unenrolledByName } = await silences.read();
+    return [...unenrolledByName].flatMap(([name, { addedAt, seconds }]) => {
+      const facts = {
+        enrolledAt: addedAt,
+        lastSeenAt: undefined,
+        lastReport: undefined,
+        statedSilenceSeconds: seconds,
+      };
+      const isOverdue = now() >= addedAt + enrollmentCodeTtlSeconds && judgeDevice(facts, now()) === "silent";
+      const credential = { name, addedAt, revokedAt: undefined };
+      return isOverdue ? [{ ...facts, credential, isUnenrolled: true, health: "silent" }] : [];
     });
   }
 
@@ -130,11 +148,12 @@ export function loadDevices({ access, issuers, reportsPath, sharedNotes, now, lo
       const device = (await credentials.findLookAlikes(name)).find(
         (credential) => credential.name === name && credential.roles.includes("device"),
       );
-      if (device === undefined) throw new AttestryError("NOT_FOUND", `No device is enrolled as "${name}".`);
-      await silences.set(principal, device, maxSilence);
+      if (device === undefined && !(await silences.read()).unenrolledByName.has(name))
+        throw new AttestryError("NOT_FOUND", `No device is enrolled as "${name}".`);
+      await silences.set(principal, device?.id ?? null, name, maxSilence);
     },
     close: reports.close,
-    list: async () => toDevices(await credentials.list()),
+    list: async () => [...(await toDevices(await credentials.list())), ...(await listOverdueToEnroll())],
     async find(name) {
       const findAmong = async (candidates: readonly Credential[]): Promise<Device | undefined> =>
         (await toDevices(candidates)).findLast(({ credential }) => credential.name === name);

@@ -1,51 +1,66 @@
 /** How long each device may be silent, as administrators have said in logged actions (docs/format/administration.md). */
-import type { ActionLog, Credential, Principal, RecordedAction } from "@attestry/notary/internal/access";
+import type { ActionLog, Principal, RecordedAction } from "@attestry/notary/internal/access";
 
 /** Seconds; or any length; or the notary's default. */
 export type MaxSilence = number | "unlimited" | "default";
 
+/** Limits are seconds, which may be infinite. Undefined means the default. */
+export interface SilenceSettings {
+  /** By the id of the device's token. */
+  readonly secondsById: ReadonlyMap<string, number | undefined>;
+  /** The devices that were added, and have no token yet. */
+  readonly unenrolledByName: ReadonlyMap<string, UnenrolledDevice>;
+}
+
+interface UnenrolledDevice {
+  readonly addedAt: number;
+  readonly seconds: number | undefined;
+}
+
 export interface StatedSilences {
-  set(principal: Principal, device: Pick<Credential, "id" | "name">, maxSilence: MaxSilence): Promise<void>;
-  /** Seconds, which may be infinite, by the id of the device's token. Undefined means the default. */
-  list(): Promise<ReadonlyMap<string, number | undefined>>;
+  /** @param id of the device's token; null if it is not enrolled yet */
+  set(principal: Principal, id: string | null, name: string, maxSilence: MaxSilence): Promise<void>;
+  read(): Promise<SilenceSettings>;
 }
 
 export function createStatedSilences(actions: Pick<ActionLog, "count" | "listAll" | "record">): StatedSilences {
-  let cache: { readonly actionCount: number; readonly secondsById: Map<string, number | undefined> } | undefined;
+  let cache: { readonly actionCount: number; readonly settings: SilenceSettings } | undefined;
   return {
-    async set(principal, { id, name }, maxSilence) {
+    async set(principal, id, name, maxSilence) {
       await actions.record(principal, "device-silence-set", { id, name, maxSilence });
       cache = undefined;
     },
-    async list() {
+    async read() {
       const actionCount = await actions.count();
-      if (cache?.actionCount === actionCount) return cache.secondsById;
+      if (cache?.actionCount === actionCount) return cache.settings;
       const all = await actions.listAll();
       // A missing action raises an alarm of its own, and must not hide the devices meanwhile.
-      const secondsById = collectSilences("knownItems" in all ? all.knownItems : all);
-      cache = "knownItems" in all ? undefined : { actionCount, secondsById };
-      return secondsById;
+      const settings = collectSettings("knownItems" in all ? all.knownItems : all);
+      cache = "knownItems" in all ? undefined : { actionCount, settings };
+      return settings;
     },
   };
 }
 
 /** A device that is being added has no token yet. Its setting goes to the next token with its name. */
-function collectSilences(actions: readonly RecordedAction[]): Map<string, number | undefined> {
-  const awaitedByName = new Map<string, number | undefined>();
+function collectSettings(actions: readonly RecordedAction[]): SilenceSettings {
   const secondsById = new Map<string, number | undefined>();
-  for (const { action, facts } of actions) {
-    const [id, name] = [String(facts["id"]), String(facts["name"])];
-    if (action === "device-invited") awaitedByName.set(name, toSeconds(facts["maxSilence"]));
-    if (action === "device-silence-set") secondsById.set(id, toSeconds(facts["maxSilence"]));
-    if (action === "token-added") {
-      secondsById.set(id, awaitedByName.get(name));
-      awaitedByName.delete(name);
+  const unenrolledByName = new Map<string, UnenrolledDevice>();
+  for (const { action, facts, time } of actions) {
+    const [id, name, seconds] = [String(facts["id"]), String(facts["name"]), toSeconds(facts["maxSilence"])];
+    const unenrolled = unenrolledByName.get(name);
+    // The codes of version 0.6.0 have no setting. Those that were never used must not warn after an upgrade.
+    if (action === "device-invited" && "maxSilence" in facts) unenrolledByName.set(name, { addedAt: time, seconds });
+    if (action === "device-silence-set") {
+      if (unenrolled === undefined) secondsById.set(id, seconds);
+      else unenrolledByName.set(name, { ...unenrolled, seconds });
     }
+    if (action === "token-added" && unenrolledByName.delete(name)) secondsById.set(id, unenrolled?.seconds);
   }
-  return secondsById;
+  return { secondsById, unenrolledByName };
 }
 
 function toSeconds(maxSilence: unknown): number | undefined {
   if (maxSilence === "unlimited") return Number.POSITIVE_INFINITY;
-  return maxSilence === undefined || maxSilence === "default" ? undefined : Number(maxSilence);
+  return typeof maxSilence === "number" ? maxSilence : undefined;
 }

@@ -22,6 +22,7 @@ const minFreeDiskRatio = 0.05;
 export function assessDevice(device: DeviceState, now: number): DeviceHealth {
   const { enrolledAt, lastSeen, health = "away" } = device;
   if (health === "stopped" || health === "away" || health === "new") return { state: health, problems: [] };
+  if (device.isUnenrolled) return { state: "trouble", problems: [{ kind: "unenrolled", amount: 0 }] };
   const amount = (now - Date.parse(lastSeen ?? enrolledAt)) / 1000;
   const silence: DeviceProblem = { kind: lastSeen === undefined ? "unstarted" : "silent", amount };
   const problems = [...(health === "silent" ? [silence] : []), ...findReportedProblems(device)];

@@ -28,6 +28,7 @@ test("a recorder's state follows from its health and the content of its last rep
   };
   assert.deepEqual(judge({ health: "new" }), ["new"]);
   assert.deepEqual(judge({ health: "silent" }), ["trouble", "unstarted"]);
+  assert.deepEqual(judge({ health: "silent", isUnenrolled: true }), ["trouble", "unenrolled"]);
   assert.deepEqual(judge({ health: "working", lastSeen: ago(0), report: well }), ["recording"]);
   assert.deepEqual(judge({ health: "away", lastSeen: ago(30), report: well }), ["away"]);
   assert.deepEqual(judge({ health: "stopped", lastSeen: ago(30), report: well }), ["stopped"]);
@@ -51,6 +52,24 @@ test("a recorder that is off or offline is not said to have no backlog and no pr
   await page.goto(`${server.url}/admin/devices`);
   assert.match(await page.locator(".fleet tbody tr").innerText(), /Off or offline.*Not known\s+Not known/s);
   await page.getByText("Devices: 1. With a problem: 0. Off or offline: 1.").waitFor();
+});
+
+test("a device that was never enrolled has a problem, until it is marked as a spare", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  let behindMs = 25 * 3_600_000;
+  const server = await startPortal(t, { clock: () => Date.now() - behindMs });
+  await createDeviceClient({ url: server.url, token: server.token }).invite("cam-7");
+  behindMs = 0;
+  const page = await openPage(t, server.makePortalLink());
+  assert.ok(page);
+  await page.goto(`${server.url}/admin/devices`);
+  await page.getByText("It was added, but never enrolled.").waitFor();
+  await page.getByText("Set how long a device may be off").click();
+  await page.locator("#silence-device").selectOption("cam-7");
+  await page.locator("#silence-length").selectOption("unlimited");
+  await look(page, "admin-devices-unenrolled");
+  await page.getByRole("button", { name: "Save the time" }).click();
+  await page.getByText("There are no cameras or other devices yet.").waitFor();
 });
 
 test("a code enrolls a recorder, the one with a problem comes first, and a lost one is revoked as of a time", async (t) => {

@@ -27,6 +27,7 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
   const words = context.words.devices;
   const { value: devices, problem, reloads, reload } = useReloadable(context.devices.list, () => pollIntervalMs);
   const active = devices?.filter(({ revokedAt }) => revokedAt === undefined) ?? [];
+  const enrolled = active.filter(({ isUnenrolled }) => !isUnenrolled);
   const revoked = devices?.filter(({ revokedAt }) => revokedAt !== undefined) ?? [];
   const mayRevoke = context.hasPermission("access:manage") && context.hasPermission("issuer:manage");
   return (
@@ -37,9 +38,9 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
       {devices && active.length === 0 && <p>{words.none}</p>}
       {active.length > 0 && <DeviceTable words={words} devices={active} />}
       {context.hasPermission("access:manage") && <NewDevice context={context} />}
-      {context.hasPermission("vault:manage") && active.length > 0 && (
+      {context.hasPermission("vault:manage") && enrolled.length > 0 && (
         <CollapsibleForm key={`class ${reloads}`} title={words.setClass}>
-          <DeviceClassForm context={context} devices={active} onDone={reload} />
+          <DeviceClassForm context={context} devices={enrolled} onDone={reload} />
         </CollapsibleForm>
       )}
       {context.hasPermission("access:manage") && active.length > 0 && (
@@ -47,9 +48,9 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
           <DeviceSilenceForm context={context} devices={active} onDone={reload} />
         </CollapsibleForm>
       )}
-      {mayRevoke && active.length > 0 && (
+      {mayRevoke && enrolled.length > 0 && (
         <CollapsibleForm key={reloads} title={words.revoke}>
-          <RevokeDevice context={context} names={active.map(({ name }) => name)} onDone={reload} />
+          <RevokeDevice context={context} names={enrolled.map(({ name }) => name)} onDone={reload} />
         </CollapsibleForm>
       )}
       {revoked.length > 0 && (

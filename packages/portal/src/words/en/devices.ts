@@ -23,6 +23,10 @@ export const devices = {
     new: "Not started yet",
   },
   problems: {
+    unenrolled: {
+      summary: (): string => "It was added, but never enrolled.",
+      hint: "Its code has expired. Create a new code. If the device is not needed, allow it to be off for any time.",
+    },
     unstarted: {
       summary: (): string => "It was enrolled, but has never reported.",
       hint: "Start it on the device: attestry record --config recorder.json",

@@ -25,6 +25,10 @@ export const devices: typeof en = {
     new: "Sin iniciar todavía",
   },
   problems: {
+    unenrolled: {
+      summary: () => "Se agregó, pero nunca se inscribió.",
+      hint: "Su código venció. Cree otro código. Si no necesita el dispositivo, permita que esté apagado sin límite.",
+    },
     unstarted: {
       summary: () => "Se inscribió, y desde entonces no se supo nada de él.",
       hint: "Inícielo en el dispositivo: attestry record --config recorder.json",

@@ -112,6 +112,26 @@ test("without a setting, a device is reported within a week, however it went sil
   assert.deepEqual(await listFindings(server, "devices"), [...silent, "device-silent spare"]);
 });
 
+test("a device that was added and never enrolled is reported once its code has expired", async (t) => {
+  let aheadMs = 0;
+  const server = await startTestServer(t, { registers: [], clock: () => Date.now() + aheadMs });
+  const admin = createDeviceClient({ url: server.url, token: server.token });
+  await admin.invite("forgotten", undefined, 900);
+  await admin.invite("mistyped");
+  await admin.invite("spare", undefined, "unlimited");
+
+  aheadMs = 23 * hourMs;
+  assert.deepEqual(await admin.list(), []);
+  aheadMs = 25 * hourMs;
+  assert.deepEqual(await listFindings(server, "devices"), ["device-silent forgotten", "device-silent mistyped"]);
+  assert.partialDeepStrictEqual(await admin.list(), [{ name: "forgotten", health: "silent", isUnenrolled: true }]);
+
+  await admin.setMaxSilence("mistyped", "unlimited");
+  const { token } = await admin.enrol((await admin.invite("forgotten")).code, createIssuer().signer.publicKey);
+  await createDeviceClient({ url: server.url, token }).report(wellReport);
+  assert.deepEqual(await listFindings(server, "devices"), ["devices-working 1"]);
+});
+
 test("a check that throws or hangs fails the status", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const running = runChecks({ hangs: () => new Promise<never>(() => {}), throws: () => assert.fail("No.") }, undefined);
