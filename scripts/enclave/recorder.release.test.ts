@@ -11,6 +11,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -214,5 +215,46 @@ describe("the enclave", { skip: standIn.skip }, () => {
     }
     assert.equal((await verify("sources/note.txt", "--proof", "recordings/note.txt.proof.1")).verdict, "verified");
     assert.ok(existsSync(join(home, "recordings/note.txt.proof")));
+  });
+
+  test("loses no queued recording in the guide's steps for a firmware update", async () => {
+    const dock = createDock("yard");
+    const van = await serve(suite, () => ({ body: `position ${van.asked.length}` }));
+    const withVan = (source: object) => ({
+      ...dock.config,
+      sources: [...dock.config.sources, { name: "van", store: true, ...source }],
+    });
+    const config = withVan({ source: van.url, every: "1s" });
+    const running = start(config);
+    await running.until(() => van.asked.length >= 3);
+    await running.stop();
+    writeFileSync(dock.pathOf("before.mp4"), videoOf(framesOf(4, 3)));
+
+    mkdirSync(join(home, "sources/empty"));
+    const draining = start(withVan({ source: "sources/empty" }));
+    const queueMetrics = /^attestry_recorder_(waiting_segments|files_waiting|uploads_waiting)\b.*/gm;
+    await draining.until(async () => {
+      const lines = (await draining.readStatus("metrics")).match(queueMetrics) ?? [];
+      return lines.length === 5 && lines.every((line) => line.endsWith(" 0"));
+    });
+    await draining.stop();
+    assert.doesNotMatch(draining.output.stderr, /not stored yet|left for the next start/);
+
+    await runJson(["devices", "revoke", "gate-1", "--reason", "firmware update", ...admin], { home });
+    const added = await runJson(["devices", "add", "gate-1", "--max-silence", "15min", ...admin], { home });
+    renameSync(dock.pathOf("before.mp4"), join(home, "before.mp4"));
+    renameSync(join(home, "sealed"), join(home, "sealed.old"));
+    mkdirSync(join(home, "sealed"));
+    assert.equal((await start(config, { ATTESTRY_ENROLL: added.values[0].code }).ended).code, 0);
+    const vanFile = readdirSync(join(home, "recordings")).find((name) => /^van-.*(?<!proof)$/.test(name));
+    const stored = JSON.stringify((await runJson(["vault", "list", ...admin], { home })).values);
+    for (const name of [`"${vanFile}"`, '"yard/before.mp4"']) assert.ok(stored.includes(name), `${name} in ${stored}`);
+    assert.equal((await verify("before.mp4", "--proof", "recordings")).verdict, "verified");
+
+    const updated = start(config);
+    writeFileSync(dock.pathOf("after.mp4"), videoOf(framesOf(4, 4)));
+    await updated.says(/after\.mp4 is stored on the server/);
+    await updated.stop();
+    assert.equal(await dock.verdictOf("after.mp4"), "verified");
   });
 });
