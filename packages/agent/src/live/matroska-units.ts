@@ -9,8 +9,8 @@ import {
   parseTrackEntries,
   readElementHeader,
 } from "@attestry/core/internal/media";
+import type { ByteReader } from "../sources/byte-reader.ts";
 import { maxUnitBytes, type ParsedUnit, spanOfTimes } from "../timeline/stream-unit.ts";
-import type { ByteReader } from "./byte-reader.ts";
 
 const ids = {
   ebml: 0x1a45_dfa3,

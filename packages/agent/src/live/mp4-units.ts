@@ -8,8 +8,8 @@ import {
   type TrackFragment,
   ticksOf,
 } from "@attestry/core/internal/media";
+import type { ByteReader } from "../sources/byte-reader.ts";
 import { type EntryKind, maxUnitBytes, minGapMs, type ParsedUnit, spanOfTimes } from "../timeline/stream-unit.ts";
-import type { ByteReader } from "./byte-reader.ts";
 import { findOrigin, type HeaderTrack, moveFragment, readHeaderTracks, type TrackStart } from "./retime-mp4.ts";
 
 export interface Mp4UnitOptions {

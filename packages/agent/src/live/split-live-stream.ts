@@ -1,10 +1,10 @@
 /** Splits a live byte stream into what is written or dropped whole: a video's units, lines, or a log's packets. */
 import { splitLoggedPackets } from "@attestry/core/internal/media";
 import type { SourceChunk } from "../segmenter.ts";
+import { type ByteReader, createByteReader } from "../sources/byte-reader.ts";
 import { packetFormatOf } from "../sources/packets.ts";
 import { detectContentKind } from "../sources/peek-stream.ts";
 import type { ParsedUnit, StreamUnit } from "../timeline/stream-unit.ts";
-import { type ByteReader, createByteReader } from "./byte-reader.ts";
 import { createPictureFollower } from "./follow-picture.ts";
 import { readMatroskaUnits } from "./matroska-units.ts";
 import { type Mp4UnitOptions, readMp4Units } from "./mp4-units.ts";

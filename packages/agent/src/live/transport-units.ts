@@ -18,8 +18,8 @@ import {
   type TransportTrack,
   unwrapTimestamp,
 } from "@attestry/core/internal/media";
+import type { ByteReader } from "../sources/byte-reader.ts";
 import { type EntryKind, maxUnitBytes, type ParsedUnit, spanOfTimes } from "../timeline/stream-unit.ts";
-import type { ByteReader } from "./byte-reader.ts";
 
 const unitMs = 500;
 /** If this many bytes have no picture or sound that can be timed, the stream is recorded as plain bytes. */

@@ -13,12 +13,27 @@ import {
   tracksIn,
 } from "@attestry/core/internal/media";
 import type { SourceChunk } from "../segmenter.ts";
+import { type ByteReader, createByteReader, peekBoxHeader } from "./byte-reader.ts";
 
 /**
  * The largest header that is accepted. A stream's header has a few kilobytes, so content with a larger header is not
  * treated as a stream.
  */
 const maxHeaderLength = 1024 * 1024;
+
+/** The latest fragment. Times are milliseconds since the first fragment began. */
+interface FragmentPlace {
+  readonly channel: number | undefined;
+  readonly startMs: number;
+  /** As far as the fragment itself states it. */
+  readonly durationMs: number;
+  /** The time between its start and the previous start. */
+  readonly intervalMs: number;
+  /** The first fragment's timestamp. It need not be 0: timestamps may continue from the camera's previous file. */
+  readonly originMs: number | undefined;
+}
+
+const noFragment: FragmentPlace = { channel: undefined, startMs: 0, durationMs: 0, intervalMs: 0, originMs: undefined };
 
 /**
  * @param isTimed use the fragments' timestamps, for an existing file. Otherwise the arrival time counts, unless the
@@ -32,77 +47,101 @@ export async function* splitFragments(
   separateTracks = false,
   onInseparable: () => void = () => {},
 ): AsyncGenerator<SourceChunk> {
-  let buffer = new Uint8Array();
-  const header = { isRead: false, isPassthrough: false };
-  let timescaleByTrack: ReadonlyMap<number, number> = new Map();
-  let channel = undefined as number | undefined;
-  let fragmentEndMs = 0;
-  let box: { type: string; remainingBytes: number } | undefined;
-  let firstTimestampMs: number | undefined;
-  let lastStartMs = 0;
-  let lastDurationMs = 0;
-  let hasNotified = !separateTracks;
+  const reader = createByteReader(chunks);
+  let mustNotify = separateTracks;
   const notifyInseparable = (): void => {
-    if (!hasNotified) onInseparable();
-    hasNotified = true;
+    if (mustNotify) onInseparable();
+    mustNotify = false;
   };
-  for await (const { bytes } of chunks) {
-    if (header.isPassthrough) {
-      yield { bytes };
-      continue;
+
+  const length = await peekHeaderLength(reader);
+  if (length === 0) notifyInseparable();
+  if (!length) return yield* passThrough(reader);
+  const header = reader.take(length);
+  const timescaleByTrack = readTimescales(header);
+  yield { bytes: header, isHeader: true };
+
+  let place = noFragment;
+  for (let box = await peekNextBox(reader); box !== undefined; box = await peekNextBox(reader)) {
+    if (box.fragment !== undefined) {
+      place = placeFragment(box.fragment, place, timescaleByTrack, separateTracks);
+      if (place.channel === undefined && timescaleByTrack.size > 1) notifyInseparable();
+      if (isTimed) yield { bytes: new Uint8Array(), at: place.startMs };
     }
-    buffer = buffer.length === 0 ? new Uint8Array(bytes) : new Uint8Array(Buffer.concat([buffer, bytes]));
-    if (!header.isRead) {
-      const length = headerLength(buffer);
-      if (length === undefined) continue;
-      if (length === 0) {
-        header.isPassthrough = true;
-        notifyInseparable();
-        yield { bytes: buffer };
-        buffer = new Uint8Array();
-        continue;
-      }
-      header.isRead = true;
-      timescaleByTrack = readTimescales(buffer.subarray(0, length));
-      yield { bytes: buffer.subarray(0, length), isHeader: true };
-      buffer = buffer.subarray(length);
-    }
-    while (buffer.length > 0) {
-      if (box === undefined) {
-        const nextBox = readBoxHeader(buffer);
-        if (nextBox === undefined && buffer.length < maxBoxHeaderLength) break;
-        // Data that is not a box passes through: any content is recorded.
-        if (nextBox === undefined || nextBox.length === 0) {
-          header.isPassthrough = true;
-          yield { bytes: buffer };
-          buffer = new Uint8Array();
-          break;
-        }
-        if (nextBox.type === "moof") {
-          if (buffer.length < nextBox.length && nextBox.length <= maxHeaderLength) break;
-          const fragment = parseTrackFragments(buffer.subarray(nextBox.header, nextBox.length), []) ?? [];
-          if (separateTracks) channel = channelOf(fragment, [...timescaleByTrack.keys()]);
-          if (channel === undefined && timescaleByTrack.size > 1) notifyInseparable();
-          const time = startMsOf(fragment, timescaleByTrack);
-          firstTimestampMs ??= time; // timestamps need not start at 0: they may continue from the camera's previous file
-          const startMs = Math.max(lastStartMs, (time ?? 0) - (firstTimestampMs ?? 0));
-          [lastDurationMs, lastStartMs] = [startMs - lastStartMs || lastDurationMs, startMs];
-          fragmentEndMs = startMs + (isTimed && channel === undefined ? 0 : durationMsOf(fragment, timescaleByTrack));
-          if (isTimed) yield { bytes: new Uint8Array(), at: startMs };
-        }
-        box = { type: nextBox.type, remainingBytes: nextBox.length };
-      }
-      const slice = buffer.subarray(0, box.remainingBytes);
-      buffer = buffer.subarray(slice.length);
-      box.remainingBytes -= slice.length;
-      const endsFragment = box.remainingBytes === 0 && box.type === "mdat";
-      const timeMs = endsFragment ? Math.max(lastStartMs, fragmentEndMs) : lastStartMs;
-      yield { bytes: slice, ...(isTimed ? { at: timeMs } : { notBefore: timeMs }), isPartial: !endsFragment, channel };
-      if (box.remainingBytes === 0) box = undefined;
-    }
+    yield* copyBox(reader, box, place, isTimed);
   }
-  if (buffer.length > 0) yield { bytes: buffer, ...(isTimed && header.isRead && { at: lastStartMs }) };
-  if (isTimed && header.isRead) yield { bytes: new Uint8Array(), at: lastStartMs + lastDurationMs };
+
+  // What is left is torn, or is no box. Any content is recorded.
+  yield* passThrough(reader, isTimed ? { at: place.startMs } : {});
+  if (isTimed) yield { bytes: new Uint8Array(), at: place.startMs + place.intervalMs };
+}
+
+async function* passThrough(reader: ByteReader, time: Pick<SourceChunk, "at"> = {}): AsyncGenerator<SourceChunk> {
+  for await (const bytes of reader.rest()) yield { bytes, ...time };
+}
+
+/** Waits until `headerLength` can tell; undefined if the content ends before that. */
+async function peekHeaderLength(reader: ByteReader): Promise<number | undefined> {
+  for (let knownLength = 0; ; ) {
+    const bytes = await reader.peek(knownLength + 1);
+    const length = headerLength(bytes);
+    if (length !== undefined || bytes.length === knownLength) return length;
+    knownLength = bytes.length;
+  }
+}
+
+interface NextBox {
+  readonly type: string;
+  readonly length: number;
+  /** What a `moof` box says about its tracks; empty if it is malformed. */
+  readonly fragment?: readonly TrackFragment[];
+}
+
+/** Undefined unless a box follows. A `moof` box must have arrived whole. */
+async function peekNextBox(reader: ByteReader): Promise<NextBox | undefined> {
+  const box = await peekBoxHeader(reader);
+  if (box?.type !== "moof") return box;
+  if (box.length > maxHeaderLength) return { ...box, fragment: [] };
+
+  const bytes = await reader.peek(box.length);
+  if (bytes.length < box.length) return undefined;
+  return { ...box, fragment: parseTrackFragments(bytes.subarray(box.header, box.length), []) ?? [] };
+}
+
+function placeFragment(
+  fragment: readonly TrackFragment[],
+  previous: FragmentPlace,
+  timescaleByTrack: ReadonlyMap<number, number>,
+  separateTracks: boolean,
+): FragmentPlace {
+  const stampMs = startMsOf(fragment, timescaleByTrack);
+  const originMs = previous.originMs ?? stampMs;
+  const startMs = Math.max(previous.startMs, (stampMs ?? 0) - (originMs ?? 0));
+  return {
+    channel: separateTracks ? channelOf(fragment, [...timescaleByTrack.keys()]) : undefined,
+    startMs,
+    durationMs: durationMsOf(fragment, timescaleByTrack),
+    intervalMs: startMs - previous.startMs || previous.intervalMs,
+    originMs,
+  };
+}
+
+/** Yields the box as it arrives, since a fragment's samples may not fit in memory. */
+async function* copyBox(
+  reader: ByteReader,
+  { type, length }: NextBox,
+  { channel, startMs, durationMs }: FragmentPlace,
+  isTimed: boolean,
+): AsyncGenerator<SourceChunk> {
+  // In a file, a fragment with all tracks lasts until the next one begins.
+  const endMs = isTimed && channel === undefined ? startMs : startMs + durationMs;
+  for (let remaining = length; remaining > 0 && (await reader.peek(1)).length > 0; ) {
+    const bytes = reader.take(remaining);
+    remaining -= bytes.length;
+    const endsFragment = remaining === 0 && type === "mdat";
+    const timeMs = endsFragment ? endMs : startMs;
+    yield { bytes, ...(isTimed ? { at: timeMs } : { notBefore: timeMs }), isPartial: !endsFragment, channel };
+  }
 }
 
 /**

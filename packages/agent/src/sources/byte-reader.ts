@@ -1,4 +1,5 @@
 /** Reads a stream in pieces of a chosen length. */
+import { maxBoxHeaderLength, readBoxHeader } from "@attestry/core/internal/media";
 import type { SourceChunk } from "../segmenter.ts";
 
 export interface ByteReader {
@@ -43,4 +44,10 @@ export function createByteReader(chunks: AsyncIterable<SourceChunk>): ByteReader
       while ((await peek(1)).length > 0) yield take(buffer.length);
     },
   };
+}
+
+/** The header of the MP4 box that follows; undefined if there is none, or if it does not state its length. */
+export async function peekBoxHeader(reader: ByteReader): Promise<ReturnType<typeof readBoxHeader>> {
+  const box = readBoxHeader(await reader.peek(8)) ?? readBoxHeader(await reader.peek(maxBoxHeaderLength));
+  return box?.length === 0 ? undefined : box;
 }
