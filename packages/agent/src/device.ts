@@ -77,6 +77,8 @@ export interface RecordingSource {
   /** Extension of the written file: ".mp4". */
   readonly extension?: string | undefined;
   readonly contentType?: string | undefined;
+  /** For a live video: whether `openCamera` has checked its time stamps, so that a late arrival is no gap. */
+  readonly hasCheckedTimes?: boolean | undefined;
 }
 
 export interface Device {

@@ -6,6 +6,7 @@ export { type AttesterKind, attesterKinds } from "./attest/drivers.ts";
 export type { Koffi } from "./attest/windows/native.ts";
 export { openVbsKey, type VbsKey } from "./attest/windows/vbs-key.ts";
 export { type Attester, noAttester } from "./attester.ts";
+export { openCamera } from "./camera/open-camera.ts";
 export {
   type Device,
   type DeviceOptions,

@@ -16,6 +16,7 @@ export interface LiveSource {
   readonly segment: SegmentSize;
   readonly maxDurationMs?: number | undefined;
   readonly contentType?: string | undefined;
+  readonly hasCheckedTimes?: boolean | undefined;
 }
 
 export interface FileStart {
@@ -126,7 +127,10 @@ export async function recordLive(source: LiveSource, stop: AbortSignal, deps: Li
       if (mayBegin || backlog.lostMs > 0) backlog.lostMs += toMs - fromMs;
       return;
     }
-    current.video ??= { timeline: createStreamTimeline(unit, nowMs), headerNumber: unit.headerNumber };
+    current.video ??= {
+      timeline: createStreamTimeline(unit, nowMs, source.hasCheckedTimes),
+      headerNumber: unit.headerNumber,
+    };
     const { recorder, video } = current;
     await video.timeline.add(unit, nowMs, waitedMs, async (placement) => {
       const origin = video.origin ?? unit.beginFile();

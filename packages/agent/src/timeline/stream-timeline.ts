@@ -57,7 +57,8 @@ const maxOverlapMs = 2000;
 /** Other tracks that outlast the picture by fewer milliseconds have stopped together with it. */
 const maxSkewMs = 500;
 
-export function createStreamTimeline(first: UnitTimes, startedAtMs: number): StreamTimeline {
+/** @param hasCheckedTimes whether the time stamps were checked against the clock, so that they show every outage */
+export function createStreamTimeline(first: UnitTimes, startedAtMs: number, hasCheckedTimes = false): StreamTimeline {
   // A unit without pictures may have the time of the last picture, which lies in an earlier file.
   const firstSpan = (first.frameTimes.length === 0 ? first.others : undefined) ?? first;
   /** The stream's time at the file's time zero. */
@@ -121,7 +122,7 @@ export function createStreamTimeline(first: UnitTimes, startedAtMs: number): Str
       if (hasPicture && needsKeyFrame && unit.entry === "none") reason ??= "silence";
       if (reason !== undefined && unit.entry === "none" && !unit.lacksPicture) return;
       const isSettled = isTimed && isLate && waitedMs >= minWaitMs;
-      const delayMs = isSettled ? nowMs - unit.toMs - lagMs : 0;
+      const delayMs = isSettled && !hasCheckedTimes ? nowMs - unit.toMs - lagMs : 0;
       const stallMs = delayMs >= minGapMs ? delayMs : 0;
       const isBroken = unit.followsOutage || unit.lacksPicture || reason !== undefined;
       const next = isBroken ? unit : { fromMs: writtenToMs, others: undefined, lacksPicture: false };

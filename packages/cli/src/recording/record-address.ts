@@ -6,9 +6,8 @@ import {
   fetchFeed,
   type MqttSubscription,
   maxUnacknowledged,
-  openStream,
+  openCamera,
   parseMqttAddress,
-  peekStream,
   readLastLines,
   readMqttMessages,
 } from "@attestry/agent";
@@ -59,15 +58,17 @@ const liveProtocols = /^(rtsps?|rtmps?|rtp|srt|udp):/i;
 /** Each connection is a separate recording, because each begins with a new header. */
 async function recordStream(address: string, context: SourceContext): Promise<void> {
   const { device, segmentSize, maxDurationMs, separateTracks, stop, onOutage } = context;
-  const fragmentSeconds = segmentSize.unit === "seconds" ? segmentSize.size / 1000 : 2;
+  const layout = { fragmentMs: segmentSize.unit === "seconds" ? segmentSize.size : 2000, separateTracks };
   let failures = 0;
   await repeatUntilDone(async () => {
-    const { output: stream, ended, hasDuration } = await openStream(address, fragmentSeconds, stop, separateTracks);
-    const { head, pieces: chunks } = await peekStream(stream, stop);
+    const { head, pieces: chunks, hasCheckedTimes, ended, hasDuration } = await openCamera(address, layout, stop);
     if (head.length > 0) {
       onOutage(undefined);
       const fragments = splitIntoUnits(chunks, context, { editHeader: withHvc1 });
-      await device.record({ chunks: fragments, segment: segmentSize, maxDurationMs, ...detectContentKind(head) }, stop);
+      await device.record(
+        { chunks: fragments, segment: segmentSize, maxDurationMs, hasCheckedTimes, ...detectContentKind(head) },
+        stop,
+      );
       failures = 0;
     }
     const failure = await ended;

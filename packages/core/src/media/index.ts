@@ -25,7 +25,7 @@ export {
   readElementHeader,
 } from "./matroska-elements.ts";
 export { mavlinkFormat, mavlinkMessageOf } from "./mavlink.ts";
-export { boundedReaderOf, ifReadable, ifReadableAsync } from "./media.ts";
+export { boundedReaderOf, encodeUintsBE, ifReadable, ifReadableAsync } from "./media.ts";
 export {
   fragmentBoxTypes,
   type MovieTrack,

@@ -1,0 +1,148 @@
+/**
+ * Checks a camera's time stamps against the recorder's monotonic clock. The stamps are believed while they run on, so
+ * network jitter changes nothing. A jump ahead is believed if that much time has really passed: it is an outage. Any
+ * other jump means that the camera's clock was set, and an offset undoes it. All times are milliseconds.
+ */
+import type { HeaderTrack } from "../live/retime-mp4.ts";
+import { minGapMs } from "../timeline/stream-unit.ts";
+import type { Frame } from "./read-frames.ts";
+import { paceAfter, reorderFrames, type TrackPace } from "./track-pace.ts";
+
+/** Returns the time at which a frame is shown. @param laterFrames those of its track that have arrived since */
+export type FrameClock = (frame: Frame, laterFrames: () => readonly Frame[]) => number;
+
+/** The time of a stream's first frame. Other tracks may begin earlier, and no time may be negative. */
+export const firstTimeMs = 60_000;
+/** Smaller jumps are believed: cameras make them to keep picture and sound together. */
+export const toleranceMs = 750;
+/** Tracks whose first stamps are further apart than this have unrelated clocks. */
+const maxTrackSkewMs = 30_000;
+/** ffmpeg passes on the frames from which it learned the stream's format within this time. */
+const firstBurstMs = 1000;
+/** A shorter run of frames does not show their pace. */
+const minRunMs = 500;
+/** By how much a camera's clock may run slower than the recorder's: a quartz is off by a twentieth of this. */
+const maxDrift = 0.002;
+/** Each track shows a step of the camera's clock within this time, at its next sender report (RFC 3550 §6.2). */
+const maxStepDelayMs = 10_000;
+
+interface TrackState {
+  /** What is added to the track's stamps. */
+  readonly offsetMs: number;
+  readonly pace: TrackPace;
+  readonly arrivedMs: number;
+  /** A frame's arrival minus its time, when the network is at its fastest. */
+  readonly lagMs: number;
+  /** Whether the track has paused, and has not caught up since. */
+  readonly isLate: boolean;
+}
+
+type Run = readonly [Frame, ...Frame[]];
+
+/** @param openedAtMs when the connection was opened; undefined for a file, which arrives faster than it plays */
+export function createCameraClock(openedAtMs: number | undefined): FrameClock {
+  const states = new Map<HeaderTrack, TrackState>();
+  /** Each track shows a step of the clock at another moment. They stay in sync by taking the same offset. */
+  let newest: { readonly offsetMs: number; readonly arrivedMs: number } | undefined;
+  let firstArrivalMs: number | undefined;
+  let latestMs = firstTimeMs;
+
+  function beginTrack({ timeMs: stampMs, arrivedMs }: Frame): number {
+    newest ??= { offsetMs: firstTimeMs - stampMs, arrivedMs };
+    const isRelated = Math.abs(stampMs + newest.offsetMs - latestMs) <= maxTrackSkewMs;
+    return isRelated ? newest.offsetMs : latestMs - stampMs;
+  }
+
+  /** The latest time that the stamp can mean, given when the frames arrived. A backlog arrives late, but catches up. */
+  function liveTimeOf(stampMs: number, run: Run, lagMs: number): number {
+    if (openedAtMs === undefined) return Number.POSITIVE_INFINITY;
+    const isFirstBurst = run[0].arrivedMs - (firstArrivalMs ?? 0) < firstBurstMs;
+    const runLagMs = Math.min(...run.map(({ arrivedMs, timeMs }) => arrivedMs - timeMs));
+    return stampMs + runLagMs - (isFirstBurst ? openedAtMs - firstTimeMs : lagMs);
+  }
+
+  /** @param run the frame, and the later ones until the next jump */
+  function chooseOffset(state: TrackState, run: Run): number {
+    const {
+      offsetMs,
+      pace: { dueMs },
+      lagMs,
+      isLate,
+    } = state;
+    const stampMs = earliestStampOf(run, state);
+    const liveMs = Math.max(dueMs, liveTimeOf(stampMs, run, lagMs));
+    if (openedAtMs !== undefined && run[0].stepMs === 0 && run[1]?.stepMs === 0) return liveMs - stampMs; // the clock stands still
+
+    const followsOutage = isLate && liveMs - dueMs >= minGapMs;
+
+    // Unless frames catch up after a pause, they are live, even if the camera's clock stood still meanwhile.
+    const earliestMs = followsOutage && keepsRealTime(run) ? liveMs - minGapMs : dueMs - toleranceMs;
+    const [fittingMs] = [offsetMs, newest?.offsetMs ?? offsetMs]
+      .filter((knownMs) => stampMs + knownMs >= earliestMs && stampMs + knownMs <= liveMs + toleranceMs)
+      .sort((a, b) => Math.abs(stampMs + a - liveMs) - Math.abs(stampMs + b - liveMs) || 0);
+    if (fittingMs !== undefined) return fittingMs;
+
+    newest = { offsetMs: (followsOutage ? liveMs : dueMs) - stampMs, arrivedMs: run[0].arrivedMs };
+    return newest.offsetMs;
+  }
+
+  /** If only one track has jumped, and not far, the camera has put its tracks in sync. The earlier track then waits. */
+  function restoreSync(offsetMs: number, arrivedMs: number): number {
+    if (newest === undefined || arrivedMs - newest.arrivedMs < maxStepDelayMs) return offsetMs;
+    const ahead = states
+      .values()
+      .find(
+        (other) =>
+          other.offsetMs > offsetMs && other.offsetMs - offsetMs < minGapMs && arrivedMs - other.arrivedMs < minGapMs,
+      );
+    if (ahead !== undefined) newest = { ...newest, offsetMs: ahead.offsetMs };
+    return ahead?.offsetMs ?? offsetMs;
+  }
+
+  function offsetOf(frame: Frame, laterFrames: () => readonly Frame[], state: TrackState): number {
+    const isPlain = runsOn(frame, state) && !state.isLate && state.offsetMs === newest?.offsetMs;
+    const offsetMs = isPlain ? state.offsetMs : chooseOffset(state, untilNextJump(frame, laterFrames(), state.pace));
+    return restoreSync(offsetMs, frame.arrivedMs);
+  }
+
+  return (frame, laterFrames) => {
+    const { track, arrivedMs } = frame;
+    const state = states.get(track);
+    firstArrivalMs ??= arrivedMs;
+    const pauseMs = arrivedMs - (state?.arrivedMs ?? arrivedMs);
+    const isLate = openedAtMs !== undefined && (pauseMs >= minGapMs || state?.isLate === true);
+
+    const offsetMs = state === undefined ? beginTrack(frame) : offsetOf(frame, laterFrames, { ...state, isLate });
+    const timeMs = frame.timeMs + offsetMs;
+
+    const pace = paceAfter(state?.pace, timeMs);
+    const lagMs = Math.min((state?.lagMs ?? Number.POSITIVE_INFINITY) + maxDrift * pauseMs, arrivedMs - timeMs);
+    states.set(track, { offsetMs, pace, arrivedMs, lagMs, isLate: isLate && arrivedMs - timeMs - lagMs >= minGapMs });
+    latestMs = timeMs;
+    return timeMs;
+  };
+}
+
+function runsOn({ timeMs }: Frame, { offsetMs, pace }: TrackState): boolean {
+  const jumpMs = timeMs + offsetMs - pace.dueMs;
+  return jumpMs > -pace.usualMs / 2 && jumpMs <= toleranceMs;
+}
+
+/** The stamp of the run's first picture on screen. B-frames are sent after a picture that is shown later. */
+function earliestStampOf(run: Run, state: TrackState): number {
+  const stampMs = Math.min(...run.slice(0, reorderFrames + 1).map(({ timeMs }) => timeMs));
+  return runsOn(run[0], state) ? Math.max(stampMs, state.pace.dueMs - state.offsetMs) : stampMs;
+}
+
+/** Whether the frames arrived about as fast as they play, and for long enough to tell. */
+function keepsRealTime(run: Run): boolean {
+  const spanOf = (times: number[]): number => Math.max(...times) - Math.min(...times);
+  const arrivalSpanMs = spanOf(run.map(({ arrivedMs }) => arrivedMs));
+  return arrivalSpanMs >= minRunMs && spanOf(run.map(({ timeMs }) => timeMs)) <= 1.5 * arrivalSpanMs;
+}
+
+function untilNextJump(frame: Frame, laterFrames: readonly Frame[], { usualMs }: TrackPace): Run {
+  const reachMs = Math.max(toleranceMs, (reorderFrames + 1.5) * usualMs);
+  const end = laterFrames.findIndex(({ stepMs }) => stepMs > reachMs);
+  return [frame, ...(end < 0 ? laterFrames : laterFrames.slice(0, end))];
+}

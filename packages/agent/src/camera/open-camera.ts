@@ -1,0 +1,91 @@
+/** Reads a camera as a video that plays as it was filmed. Only times are changed, and no picture or sound. */
+
+import { readHeaderTracks } from "../live/retime-mp4.ts";
+import type { SourceChunk } from "../segmenter.ts";
+import { createByteReader } from "../sources/byte-reader.ts";
+import { type FfmpegStream, isTransportStreamAddress, openStream } from "../sources/ffmpeg.ts";
+import { type PeekedStream, peekStream } from "../sources/peek-stream.ts";
+import { createArrivalClock } from "./arrival-clock.ts";
+import { createCameraClock, type FrameClock, toleranceMs } from "./camera-clock.ts";
+import { canPassTimeStamps, type Frame, openFrames, readFrames, readHeader } from "./read-frames.ts";
+import { createFragmentWriter, type FragmentLayout } from "./write-fragments.ts";
+
+export interface CameraStream extends PeekedStream, Pick<FfmpegStream, "ended" | "hasDuration"> {
+  /** False for MPEG-TS, and with an ffmpeg before version 4.4. */
+  readonly hasCheckedTimes: boolean;
+}
+
+/** Each frame waits this long, because the frames after it show whether it was late, and whether B-frames follow. */
+const lookaheadMs = 1000;
+const maxWaitingFrames = 4096;
+/** ffmpeg's names for MJPEG, which has no time stamps. ffmpeg makes up 25 pictures a second. */
+const formatsWithoutStamps: ReadonlySet<string | undefined> = new Set(["mpjpeg", "mjpeg", "jpeg_pipe"]);
+
+/** Resolves when the first bytes have arrived, or ffmpeg has ended. @throws USAGE when there is no ffmpeg */
+export async function openCamera(address: string, layout: FragmentLayout, stop: AbortSignal): Promise<CameraStream> {
+  if (isTransportStreamAddress(address) || !(await canPassTimeStamps())) {
+    const stream = await openStream(address, layout.fragmentMs / 1000, stop, layout.separateTracks);
+    return { ...stream, ...(await peekStream(stream.output, stop)), hasCheckedTimes: false };
+  }
+
+  const openedAtMs = performance.now();
+  const stream = await openFrames(address, stop);
+  const { head, pieces } = await peekStream(stream.output, stop);
+  const clock = await chooseClock(address, stream, openedAtMs);
+  return {
+    ...stream,
+    head,
+    pieces: retimeFrames(pieces, clock, layout, () => performance.now()),
+    hasCheckedTimes: true,
+  };
+}
+
+export async function chooseClock(address: string, stream: FfmpegStream, openedAtMs: number): Promise<FrameClock> {
+  const format = await stream.format;
+  if (stream.hasDuration() || /^file:/i.test(address)) return createCameraClock(undefined);
+  return formatsWithoutStamps.has(format) ? createArrivalClock() : createCameraClock(openedAtMs);
+}
+
+/**
+ * Packs the single frames of `openFrames` into fragments, at the times that `timeOf` gives them.
+ * @param elapsed the monotonic clock, in milliseconds
+ */
+export async function* retimeFrames(
+  chunks: AsyncIterable<SourceChunk>,
+  timeOf: FrameClock,
+  layout: FragmentLayout,
+  elapsed: () => number,
+): AsyncGenerator<SourceChunk> {
+  const reader = createByteReader(chunks);
+  const header = await readHeader(reader);
+  yield { bytes: header };
+
+  const tracks = readHeaderTracks(header);
+  const writer = createFragmentWriter(tracks, layout);
+  const waiting: Frame[] = [];
+
+  function* writeWhile(isReady: (frame: Frame) => boolean): Generator<SourceChunk> {
+    while (waiting[0] !== undefined && isReady(waiting[0])) {
+      const [frame] = waiting.splice(indexOfNext(waiting), 1) as [Frame];
+      const timeMs = timeOf(frame, () => waiting.filter(({ track }) => track === frame.track));
+      for (const bytes of writer.add({ ...frame, timeMs })) yield { bytes };
+    }
+  }
+
+  for await (const frame of readFrames(reader, tracks, elapsed)) {
+    waiting.push(frame);
+    yield* writeWhile(({ arrivedMs }) => elapsed() - arrivedMs >= lookaheadMs || waiting.length > maxWaitingFrames);
+  }
+  yield* writeWhile(() => true);
+  for (const bytes of writer.end()) yield { bytes };
+}
+
+/** After an outage, ffmpeg may deliver one track's last frames when another track has already resumed. They go first. */
+function indexOfNext(waiting: readonly Frame[]): number {
+  const hasJumped = (frame: Frame | undefined): boolean => frame !== undefined && frame.stepMs > toleranceMs;
+  if (!hasJumped(waiting[0])) return 0;
+
+  const otherJump = waiting.find((frame) => hasJumped(frame) && frame.track !== waiting[0]?.track);
+  const index = waiting.findIndex(({ track }) => track === otherJump?.track);
+  return index < 0 || hasJumped(waiting[index]) ? 0 : index;
+}
