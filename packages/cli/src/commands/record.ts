@@ -12,6 +12,7 @@ import { addOptions, flagOf, type OptionsOf, serverFlag } from "../option-table.
 import { type AttestOptions, addAttestOptions, createAttesterFromOptions } from "../recording/attest-options.ts";
 import { connectRecorder } from "../recording/connect-recorder.ts";
 import { parseByteSize } from "../recording/parse-size.ts";
+import { loadTools } from "../recording/record-source.ts";
 import {
   parseHealthAddress,
   parseSourceSettings,
@@ -129,9 +130,10 @@ async function record(context: CommandContext, options: Options, settings: Recor
   context.untilInterrupted().then(() => stop.abort());
   const attester = await createAttesterFromOptions(options, target.data, output);
   const connection = await connectRecorder(options, target, output);
+  const tools = await loadTools(settings.sources);
   return runRecorder(
     { ...settings, outFolder },
-    { ...target, tokenOptions, deviceToken: device.token, attester },
+    { ...target, ...tools, tokenOptions, deviceToken: device.token, attester },
     connection,
     stop.signal,
     output,

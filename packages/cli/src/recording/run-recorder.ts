@@ -31,7 +31,7 @@ import { asAttestryError } from "../file-errors.ts";
 import type { TokenOptions } from "../settings/administrator-token.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { reachPinnedLog } from "../trust/served-proof.ts";
-import { isLiveSource, loadTools, recordSource } from "./record-source.ts";
+import { isLiveSource, recordSource } from "./record-source.ts";
 import { createRecorderReporter, type RecorderReporter, writeRecordingProof } from "./recorder-reporter.ts";
 import type { RecorderSettings, SourceSettings } from "./recorder-settings.ts";
 import { type RestoreWatch, watchForRestores } from "./restore-watch.ts";
@@ -47,6 +47,8 @@ export interface RecorderTarget {
   /** The enrolled device's token, for status reports to the notary. */
   readonly deviceToken: string | undefined;
   readonly attester: Attester;
+  /** Set if a source is an MQTT topic. */
+  readonly mqtt?: MqttLibrary;
 }
 
 /** A source with its device, and the error that currently stops it from recording. */
@@ -84,7 +86,6 @@ export async function runRecorder(
   stop: AbortSignal,
   output: Output,
 ): Promise<ExitCode> {
-  const tools = await loadTools(settings.sources);
   const reporter = createRecorderReporter(output);
   const activeSources: ActiveSource[] = [];
   let uploads: UploadQueue | undefined;
@@ -94,7 +95,7 @@ export async function runRecorder(
   const isDiskFull = (): boolean => performance.now() - lastFullAt <= warningIntervalMs;
   const freeDiskSpace = async (): Promise<boolean> => {
     if (await uploads?.drop()) return true;
-    if (!isDiskFull()) output.note(describeFullDisk(tools.mqtt !== undefined));
+    if (!isDiskFull()) output.note(describeFullDisk(target.mqtt !== undefined));
     lastFullAt = performance.now();
     return false;
   };
@@ -142,7 +143,7 @@ export async function runRecorder(
       await Promise.all(
         activeSources.map(async (activeSource, index) => {
           await pause(index * staggerMs, { signal: stop });
-          await runSource(activeSource, settings, tools, stop, output);
+          await runSource(activeSource, settings, target, stop, output);
         }),
       );
     } finally {
@@ -213,7 +214,7 @@ function openOrRecover(tryOpen: () => Device, output: Output): Device {
 async function runSource(
   activeSource: ActiveSource,
   { outFolder, isService }: RecorderSettings,
-  { mqtt }: { readonly mqtt?: MqttLibrary },
+  { mqtt }: RecorderTarget,
   stop: AbortSignal,
   output: Output,
 ): Promise<void> {
