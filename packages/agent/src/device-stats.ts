@@ -10,6 +10,8 @@ export interface DeviceStatus {
   readonly gaps: number;
   /** Milliseconds since 1970, by the device's clock; undefined before the first segment. */
   readonly lastSegment: number | undefined;
+  /** When a segment was last signed, in monotonic milliseconds. */
+  readonly signedAtMs?: number | undefined;
   /** Marks that are signed and not registered yet. */
   readonly waiting: number;
   /** The age in seconds of the oldest mark that is not registered yet; 0 when there is none. */
@@ -24,6 +26,8 @@ export interface DeviceStatus {
 
 export interface DeviceStats {
   onMark(mark: Mark, lacksPicture?: boolean): void;
+  /** Called when the marks so far are signed. */
+  onSigned(): void;
   /** @param latencyMs the time since the end of the segment */
   onReceipt(latencyMs: number): void;
   status(backlog: Backlog): DeviceStatus;
@@ -38,6 +42,8 @@ export function createDeviceStats(clock: Clock): DeviceStats {
   let gaps = 0;
   let receiptCount = 0;
   let lastSegment: number | undefined;
+  let markedAtMs: number | undefined;
+  let signedAtMs: number | undefined;
   const receiptLatencies: number[] = [];
   return {
     onMark(mark, lacksPicture = false) {
@@ -45,14 +51,28 @@ export function createDeviceStats(clock: Clock): DeviceStats {
       if (mark.kind !== "segment") return;
       segments += 1;
       bytes += mark.length;
+      markedAtMs = clock.elapsed();
       if (!lacksPicture) lastSegment = clock.now();
+    },
+    onSigned() {
+      signedAtMs = markedAtMs;
     },
     onReceipt(latencyMs) {
       receiptLatencies[receiptCount++ % maxLatencySamples] = latencyMs / 1000;
     },
     status({ markCount, oldestMarkAtMs, lastError }) {
       const waitedFor = oldestMarkAtMs === undefined ? 0 : Math.max(0, clock.elapsed() - oldestMarkAtMs) / 1000;
-      return { segments, bytes, gaps, lastSegment, waiting: markCount, waitedFor, lastError, receiptLatencies };
+      return {
+        segments,
+        bytes,
+        gaps,
+        lastSegment,
+        signedAtMs,
+        waiting: markCount,
+        waitedFor,
+        lastError,
+        receiptLatencies,
+      };
     },
   };
 }

@@ -173,6 +173,7 @@ export function openDevice(options: DeviceOptions): Device {
   });
 
   function onHead(head: RecordingHead): void {
+    stats.onSigned();
     try {
       if (head.hasEnded) writeFinalProof(head, undefined);
     } catch (error) {

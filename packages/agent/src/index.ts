@@ -21,7 +21,7 @@ export { createFileNamer } from "./file-names.ts";
 export { type HealthAddress, type HealthServer, serveHealth } from "./health/health-server.ts";
 export { createInputWatch, type InputWatch } from "./health/input-watch.ts";
 export { type FolderHealth, type RecorderHealth, readHealth } from "./health/recorder-health.ts";
-export { reportHealth } from "./health/report-health.ts";
+export { type HealthReports, reportHealth } from "./health/report-health.ts";
 export { type LiveStreamOptions, splitLiveStream } from "./live/split-live-stream.ts";
 export { type Clock, systemClock } from "./recorder.ts";
 export { type ConnectionOptions, openConnection, type RecorderConnection } from "./recorder-connection.ts";
@@ -29,7 +29,7 @@ export { proofPathOf } from "./recording-paths.ts";
 export type { NotaryConnection } from "./registrar.ts";
 export type { SegmentSize, SourceChunk, SourceChunk as Piece } from "./segmenter.ts";
 export type { SignerIdentity, SignerIdentity as Identity } from "./sign-head.ts";
-export { isAppendOnly, isTruncated, isTruncated as endsEarly } from "./sources/containers.ts";
+export { endsWithBlankSamples, isAppendOnly, isTruncated, isTruncated as endsEarly } from "./sources/containers.ts";
 export { type Feed, fetchFeed } from "./sources/fetch-feed.ts";
 export {
   type FfmpegStream,
@@ -62,6 +62,7 @@ export {
   peekStream,
   peekStream as peek,
 } from "./sources/peek-stream.ts";
+export { readSourceMemory, writeSourceMemory } from "./sources/source-memory.ts";
 export { timestampTransportStream, timestampTransportStream as timeTransport } from "./sources/transport-stream.ts";
 export type { Upload } from "./spool.ts";
 export { limitBandwidth, limitBandwidth as withinBandwidth } from "./upload/bandwidth.ts";

@@ -9,8 +9,8 @@ import { findPort } from "../../network/src/free-ports.ts";
 export interface Broker {
   /** mqtt://127.0.0.1:PORT */
   readonly url: string;
-  /** Resolves when a client of that name has subscribed to something. */
-  subscribed(client: string): Promise<void>;
+  /** Resolves when a client of that name has subscribed that many times. */
+  subscribed(client: string, count?: number): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -32,13 +32,13 @@ export async function startBroker(): Promise<Broker> {
     said = (said + text).slice(-1_000_000); // the broker logs every message
     news.emit("said");
   });
-  const until = async (text: string): Promise<void> => {
-    while (!said.includes(text)) await once(news, "said");
+  const until = async (text: string, count = 1): Promise<void> => {
+    while (said.split(text).length <= count) await once(news, "said");
   };
   await until(" running");
   return {
     url: `mqtt://127.0.0.1:${port}`,
-    subscribed: (client) => until(`Sending SUBACK to ${client}`),
+    subscribed: (client, count) => until(`Sending SUBACK to ${client}`, count),
     async stop() {
       child.kill();
       if (child.exitCode === null && child.signalCode === null) await once(child, "exit");

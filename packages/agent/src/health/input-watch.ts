@@ -1,15 +1,29 @@
 /**
- * Notes when a live source last delivered anything. A camera's sound or positions without a picture do not count.
+ * Notes when a live source last delivered new data that was signed. A camera's sound or positions without a picture do
+ * not count.
  */
 import type { Device } from "../device.ts";
 import type { SourceChunk } from "../segmenter.ts";
+
+/** Why a chunk is not new data. It is recorded all the same. */
+export interface Staleness {
+  readonly reason: "repeat" | "error" | "retained";
+  /** The time since the source's last new data, if the source knows it. That may be before the recorder's start. */
+  readonly ageMs?: number | undefined;
+}
+
+export interface WatchedChunk extends SourceChunk {
+  readonly staleness?: Staleness | undefined;
+}
 
 export interface InputProgress {
   readonly kind: "picture" | "message" | "data";
   /** Whether any has arrived since the recorder started. */
   readonly hasArrived: boolean;
-  /** Seconds since the last one, or else since the start. */
+  /** Seconds since the last new one that was signed, or else since the start. */
   readonly silentFor: number;
+  /** Why what arrives does not end the silence. */
+  readonly cause?: Staleness["reason"] | "unsigned" | undefined;
   /** The seconds of silence that are a problem. */
   readonly maxSilence: number;
   /** Set once the input has ended. It has `failed` if it was empty, or had run for too long to be one shift. */
@@ -30,7 +44,8 @@ export interface InputWatch {
   watch(device: Device): Device;
   /** Notes that the input has ended although nobody stopped the recorder. */
   end(): void;
-  read(): InputProgress;
+  /** @param signedAtMs when the device last signed a segment */
+  read(signedAtMs: number | undefined): InputProgress;
 }
 
 const maxPictureSilenceMs = 30_000;
@@ -46,12 +61,20 @@ export function createInputWatch(
 ): InputWatch {
   const startedAt = elapsed();
   let arrivedAt: number | undefined;
+  let staleReason: Staleness["reason"] | undefined;
   let isVideo = false;
   let ending: InputProgress["ending"];
 
-  async function* observe(chunks: AsyncIterable<SourceChunk> | readonly SourceChunk[]): AsyncGenerator<SourceChunk> {
+  function noteArrival(staleness: Staleness | undefined): void {
+    staleReason = staleness?.reason;
+    const ageMs = staleness === undefined ? 0 : staleness.ageMs;
+    if (ageMs !== undefined) arrivedAt = elapsed() - ageMs;
+    else if (staleReason === "retained") arrivedAt ??= startedAt; // the topic is not mistyped
+  }
+
+  async function* observe(chunks: AsyncIterable<WatchedChunk> | readonly WatchedChunk[]): AsyncGenerator<SourceChunk> {
     for await (const chunk of chunks) {
-      if (!chunk.isHeader && chunk.unit?.frameTimes.length !== 0) arrivedAt = elapsed();
+      if (!chunk.isHeader && chunk.unit?.frameTimes.length !== 0) noteArrival(chunk.staleness);
       yield chunk;
     }
   }
@@ -72,12 +95,20 @@ export function createInputWatch(
     end() {
       ending = arrivedAt === undefined || elapsed() - startedAt >= maxShiftMs ? "failed" : "finished";
     },
-    read: () => ({
-      ending,
-      kind: source === "messages" ? "message" : isVideo ? "picture" : "data",
-      hasArrived: arrivedAt !== undefined,
-      silentFor: Math.floor((elapsed() - (arrivedAt ?? startedAt)) / 1000),
-      maxSilence: Math.ceil((maxSilenceMs ?? Math.max(defaultSilenceMs(), 2 * paceMs)) / 1000),
-    }),
+    read(signedAtMs = startedAt) {
+      const maxSilence = Math.ceil((maxSilenceMs ?? Math.max(defaultSilenceMs(), 2 * paceMs)) / 1000);
+      const secondsSince = (timeMs: number): number => Math.floor((elapsed() - timeMs) / 1000);
+      const quietFor = secondsSince(arrivedAt ?? startedAt);
+      const unsignedFor = secondsSince(signedAtMs + paceMs); // a segment is signed when it ends
+
+      return {
+        ending,
+        kind: source === "messages" ? "message" : isVideo ? "picture" : "data",
+        hasArrived: arrivedAt !== undefined,
+        silentFor: Math.max(quietFor, unsignedFor),
+        cause: quietFor <= maxSilence && unsignedFor > maxSilence ? "unsigned" : staleReason,
+        maxSilence,
+      };
+    },
   };
 }

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { Device } from "../device.ts";
 import type { SourceChunk } from "../segmenter.ts";
-import { createInputWatch, type InputSettings } from "./input-watch.ts";
+import { createInputWatch, type InputSettings, type WatchedChunk } from "./input-watch.ts";
 import { type HealthDeps, readHealth } from "./recorder-health.ts";
 
 const status = {
@@ -36,12 +36,14 @@ test("a dock's signed files that no upload awaits are a problem", () => {
 const header: SourceChunk = { bytes: Buffer.from("header"), isHeader: true };
 const picture: SourceChunk = { bytes: Buffer.from("fragment") };
 const message: SourceChunk = { bytes: Buffer.from("{}\n") };
+const retained: WatchedChunk = { ...message, staleness: { reason: "retained" } };
 
 interface InputCase extends Partial<InputSettings> {
   /** Chunks, and the seconds that pass between them. */
-  readonly steps: readonly (SourceChunk | number)[];
+  readonly steps: readonly (WatchedChunk | number)[];
   readonly contentType?: string;
   readonly hasEnded?: boolean;
+  readonly isUnsigned?: boolean;
   readonly problem?: RegExp;
 }
 
@@ -55,6 +57,26 @@ const inputCases: Readonly<Record<string, InputCase>> = {
     problem: /no picture has arrived for 31 s/,
   },
   "a piped log that pauses": { source: "pipe", steps: [message, 600] },
+  "pictures that are not signed": {
+    steps: [header, picture, 20, picture, 20, picture],
+    isUnsigned: true,
+    problem: /input arrives, but no segment was signed for 38 s/,
+  },
+  "a feed that changes twice an hour, after a restart": {
+    source: "messages",
+    steps: [{ ...message, staleness: { reason: "repeat", ageMs: 600_000 } }, 1200],
+  },
+  "a feed that has only given errors": {
+    source: "messages",
+    steps: [121, { ...message, staleness: { reason: "error" } }],
+    problem: /answers with an error/,
+  },
+  "a quiet topic with a retained message": { source: "messages", steps: [retained, 3600] },
+  "a retained message at each connection": {
+    source: "messages",
+    steps: [retained, 3601, retained],
+    problem: /no new data has arrived for 60 min/,
+  },
   "long segments": { paceMs: 60_000, steps: [header, picture, 100] },
   "a topic that never delivers": { source: "messages", steps: [121], problem: /no message has arrived in its first/ },
   "a quiet topic": { source: "messages", steps: [message, 3600] },
@@ -69,7 +91,9 @@ const inputCases: Readonly<Record<string, InputCase>> = {
   "an empty pipe": { source: "pipe", steps: [], hasEnded: true, problem: /has ended/ },
 };
 
-for (const [title, { steps, problem = /^$/, hasEnded, contentType, ...settings }] of Object.entries(inputCases))
+for (const [title, { steps, problem = /^$/, hasEnded, isUnsigned, contentType, ...settings }] of Object.entries(
+  inputCases,
+))
   test(`the health of ${title}`, async (t) => {
     let elapsedMs = 0;
     const input = createInputWatch({ source: "stream", paceMs: 2000, ...settings }, () => elapsedMs);
@@ -79,7 +103,10 @@ for (const [title, { steps, problem = /^$/, hasEnded, contentType, ...settings }
         else yield step;
     }
     const record: Device["record"] = async ({ chunks }) => void (await Array.fromAsync(chunks));
-    const device = { record, status: () => ({ ...status, lastError: undefined }) } as unknown as Device;
+    const device = {
+      record,
+      status: () => ({ ...status, signedAtMs: isUnsigned ? 0 : elapsedMs }),
+    } as unknown as Device;
     await input
       .watch(device)
       .record({ chunks: play(), contentType, segment: { unit: "seconds", size: 2000 } }, t.signal);

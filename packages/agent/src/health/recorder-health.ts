@@ -13,7 +13,7 @@ export interface FolderHealth {
   readonly waiting: number;
   /** The number of files that are skipped: hidden, empty and temporary files, and links. */
   readonly passedOver: number;
-  /** Files that were edited or cannot be signed, one message each. */
+  /** Files that were edited, are incomplete or cannot be signed, one message each. */
   readonly alarms: readonly string[];
   /** The number of files that were signed while the folder was not stored. Absent if there are none. */
   readonly notUploaded?: number | undefined;
@@ -138,9 +138,25 @@ function describeUploadProblem(
   return [`A recording has waited ${formatDuration(waitedFor)} for its upload. ${error?.message ?? ""}`.trim()];
 }
 
-function describeSilence({ kind, hasArrived, silentFor, maxSilence, ending }: InputProgress): string | undefined {
+const silenceHints = {
+  repeat: 'The feed repeats its earlier answers. If that is normal, as for a steady sensor, set "allowRepeats"',
+  error: "The feed answers with an error. Read that error at the end of the newest recording",
+  retained: `Only the broker's retained message came. Check the sender, or allow a longer pause with "maxSilence"`,
+} as const;
+
+function describeSilence({
+  kind,
+  hasArrived,
+  silentFor,
+  cause,
+  maxSilence,
+  ending,
+}: InputProgress): string | undefined {
   if (ending !== undefined) return ending === "failed" ? "its input has ended" : undefined;
   if (silentFor <= maxSilence) return undefined;
+  if (cause === "unsigned") return `input arrives, but no segment was signed for ${formatDuration(silentFor)}`;
+  if (cause !== undefined) return `no new data has arrived for ${formatDuration(silentFor)}. ${silenceHints[cause]}`;
+
   const silence = `no ${kind} has arrived ${hasArrived ? "for" : "in its first"} ${formatDuration(silentFor)}`;
   return kind === "picture" ? silence : `${silence}. Check its address, or allow a longer pause with "maxSilence"`;
 }
@@ -153,8 +169,8 @@ function measureDisk(folder: string): RecorderHealth["disk"] {
 }
 
 function healthOf({ name, trouble, errorPages, files, device, input: inputWatch }: RunningSource): SourceHealth {
-  const input = inputWatch?.read();
-  const { segments, bytes, gaps, lastSegment, waiting, waitedFor, receiptLatencies } = device.status();
+  const { segments, bytes, gaps, lastSegment, signedAtMs, waiting, waitedFor, receiptLatencies } = device.status();
+  const input = inputWatch?.read(signedAtMs);
   const sorted = receiptLatencies.toSorted((a, b) => a - b);
   return {
     name,

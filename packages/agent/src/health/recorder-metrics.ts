@@ -9,7 +9,11 @@ const sourceMetrics: readonly Metric<SourceHealth>[] = [
     "1 while the source has no error, and is not silent for too long.",
     ({ trouble }) => (trouble === undefined ? 1 : 0),
   ],
-  ["silent_seconds", "Time since a live source's last picture or message.", ({ input }) => input?.silentFor],
+  [
+    "silent_seconds",
+    "Time since a live source's last new picture or message that was signed.",
+    ({ input }) => input?.silentFor,
+  ],
   ["segments_total", "Segments that were recorded.", ({ segments }) => segments],
   ["bytes_total", "Bytes that were recorded.", ({ bytes }) => bytes],
   ["gaps_total", "Gaps that were signed.", ({ gaps }) => gaps],
@@ -33,7 +37,7 @@ const sourceMetrics: readonly Metric<SourceHealth>[] = [
   ],
   [
     "files_refused",
-    "Files of a watched folder that were edited or cannot be signed.",
+    "Files of a watched folder that were edited, are incomplete or cannot be signed.",
     ({ files }) => files?.alarms.length,
   ],
   [

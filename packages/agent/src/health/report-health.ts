@@ -21,6 +21,8 @@ interface ReportTarget {
 export interface HealthReports {
   /** Reports at once if need be, since the notary warns of a silent device whose last report had waiting uploads. */
   reportUploadsDone(): void;
+  /** Reports at once, since staff must learn of an incomplete file before they see it among the stored files. */
+  reportAlarm(): void;
   /** Ends the reports, and tells the notary that the silence to come is no failure, unless an input has failed. Never rejects. */
   reportStop(): Promise<void>;
 }
@@ -76,6 +78,7 @@ export function reportHealth(
       if (hasReportedUploads) void schedule.run();
       hasReportedUploads = false;
     },
+    reportAlarm: () => void schedule.run(),
     async reportStop() {
       isEnding = true;
       // A report that is under way must not arrive after the last one.

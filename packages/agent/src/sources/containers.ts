@@ -16,6 +16,9 @@ type Container = "mp4" | "riff" | "matroska" | "transport stream";
 /** A QuickTime file may begin with any of these atoms. An MP4 file (ISO 14496-12 §4.3) begins with `ftyp`. */
 const firstBoxes: ReadonlySet<string> = new Set(["ftyp", "moov", "mdat", "wide"]);
 
+/** No compressed picture or sound ends with this many zeros. */
+const blankBytes = 512;
+
 const fourCcAt = (bytes: Uint8Array, offset: number): string =>
   String.fromCharCode(...bytes.subarray(offset, offset + 4));
 
@@ -26,11 +29,15 @@ function containerOf(head: Uint8Array): Container | undefined {
   return strideOf(head) === undefined ? undefined : "transport stream";
 }
 
-/** The distance between a transport stream's packets. AVCHD puts four bytes before each. */
+/**
+ * The distance between a transport stream's packets. AVCHD puts four bytes before each. The sync byte is the letter G,
+ * so two packets alone would often be found in a text such as a GPS log.
+ */
 function strideOf(head: Uint8Array): number | undefined {
-  return [packetLength, packetLength + 4].find((stride) =>
-    [stride, 2 * stride].every((end) => head[end - packetLength] === syncByte),
-  );
+  return [packetLength, packetLength + 4].find((stride) => {
+    const syncOffsets = [1, 2, 3, 4, 5].map((count) => count * stride - packetLength);
+    return syncOffsets.every((offset, index) => head[offset] === syncByte || (index >= 2 && offset >= head.length));
+  });
 }
 
 /**
@@ -45,7 +52,7 @@ export function isAppendOnly(head: Uint8Array): boolean {
 
 /** Whether the container declares more bytes than the file has. False for a format that declares no length. */
 export async function isTruncated(content: Content): Promise<boolean> {
-  const head = await content.read(0, Math.min(content.size, 256));
+  const head = await content.read(0, Math.min(content.size, 1024));
   switch (containerOf(head)) {
     case "mp4":
       return areBoxesTruncated(content);
@@ -77,6 +84,23 @@ async function areBoxesTruncated(content: Content): Promise<boolean> {
     types.add(type);
   }
   return !types.has("mdat") || !(types.has("moov") || types.has("meta"));
+}
+
+/**
+ * Whether an MP4 file's last box has samples and ends with zeros. That is how a copy looks that was given its full
+ * length first, and was not finished. Uncompressed silence looks the same.
+ */
+export async function endsWithBlankSamples(content: Content): Promise<boolean> {
+  if (containerOf(await content.read(0, Math.min(content.size, 256))) !== "mp4") return false;
+  let samples: { readonly bodyOffset: number; readonly end: number } | undefined;
+  for await (const box of readTopLevelBoxes(boundedReaderOf(content), 0))
+    samples = box.type === "mdat" ? box : undefined;
+  if (samples === undefined) return false;
+
+  const end = Math.min(samples.end, content.size);
+  return (
+    end - samples.bodyOffset >= blankBytes && (await content.read(end - blankBytes, end)).every((byte) => byte === 0)
+  );
 }
 
 /** The end of the element after the EBML header (RFC 8794 §4, §6); 0 where its size is unknown, as in a live stream. */

@@ -1,14 +1,15 @@
 /**
  * Polls an address, such as a GTFS-realtime feed. Each response is one chunk, byte for byte. Responses are not parsed,
  * so no extension is lost. An error page is counted and left out, even if it comes with status 200, as the pages of
- * proxies and captive portals do.
+ * proxies and captive portals do. Any other response is recorded, but is marked if it is not new data.
  */
 import { readBodyUpTo } from "@attestry/core/internal/body";
 import { pause } from "@attestry/core/retry";
-import type { SourceChunk } from "../segmenter.ts";
+import type { WatchedChunk } from "../health/input-watch.ts";
+import { isWebPage } from "./feed-errors.ts";
+import { type FeedHistoryOptions, openFeedHistory } from "./feed-history.ts";
 
-export interface Feed {
-  readonly url: string;
+export interface Feed extends FeedHistoryOptions {
   /** Milliseconds from one request to the next. */
   readonly every: number;
   /** Request headers, such as the feed's API key. */
@@ -31,11 +32,13 @@ class ErrorPageError extends Error {}
  * @param onErrorPage called for each answer that is an error page
  */
 export async function* fetchFeed(
-  { url, every, headers = {} }: Feed,
+  feed: Feed,
   stop: AbortSignal,
   onError: (reason: string | undefined) => void,
   onErrorPage: () => void = () => {},
-): AsyncGenerator<SourceChunk> {
+): AsyncGenerator<WatchedChunk> {
+  const { url, every, headers = {} } = feed;
+  const noteAnswer = openFeedHistory(feed);
   let expectsData = dataExtensions.test(new URL(url).pathname);
   let followsOutage = false;
   const startedAt = performance.now();
@@ -47,7 +50,7 @@ export async function* fetchFeed(
       if (isPage && expectsData) throw new ErrorPageError("it responded with a web page instead of its data");
       onError(undefined);
       if (bytes.length > 0) {
-        yield { bytes, followsOutage };
+        yield { bytes, followsOutage, staleness: noteAnswer(bytes) };
         [expectsData, followsOutage] = [!isPage, false];
       }
     } catch (error) {
@@ -67,16 +70,6 @@ async function readBody(response: Response): Promise<Uint8Array> {
     throw new ErrorPageError(`it responded with status ${response.status}`);
   }
   return readBodyUpTo(response, maxBytes, () => new Error("its response exceeds 64 MiB"));
-}
-
-/**
- * Detects HTML by the content (WHATWG MIME Sniffing §7.1) instead of the Content-Type, since many feeds are sent as
- * text/html by mistake.
- */
-function isWebPage(bytes: Uint8Array): boolean {
-  const head = new TextDecoder().decode(bytes.subarray(0, 2048));
-  const start = head.replace(/^(?:\s|<\?xml[^>]*>|<!--.*?-->)+/s, "");
-  return /^<(?:!doctype\s+html|html|head|body|title|script|meta|h1|div|br|p|b)[\s>/]/i.test(start);
 }
 
 function reasonOf(error: unknown): string {

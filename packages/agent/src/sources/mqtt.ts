@@ -5,25 +5,29 @@
  */
 import { hash } from "node:crypto";
 import { unescape as unescapeUrl } from "node:querystring";
-import type { Delivery, SourceChunk } from "../segmenter.ts";
+import type { WatchedChunk } from "../health/input-watch.ts";
+import type { Delivery } from "../segmenter.ts";
+import { createMessageSorter, type PublishedMessage, type Subscriber, subscribeOnlyTo } from "./mqtt-subscription.ts";
 
 /** The part of the library `mqtt` that is used here. The library is loaded on demand. */
 export interface MqttLibrary {
   connect(url: string, options: Readonly<Record<string, unknown>>): MqttConnection;
 }
 
-interface MqttConnection {
+interface MqttConnection extends Subscriber {
   handleMessage: (message: MqttMessage, acknowledge: (error?: Error) => void) => void;
-  on(event: "connect" | "close", listener: () => void): unknown;
+  on(event: "connect", listener: (answer: ConnectAnswer) => void): unknown;
+  on(event: "close", listener: () => void): unknown;
   on(event: "error", listener: (error: Error & { readonly code?: number | string }) => void): unknown;
-  subscribeAsync(topic: string, options: { readonly qos: 1 }): Promise<readonly { readonly qos: number }[]>;
   endAsync(force?: boolean): Promise<void>;
   readonly stream: { destroy(): void };
 }
 
-interface MqttMessage {
-  readonly topic: string;
-  readonly payload: Uint8Array | string;
+interface ConnectAnswer {
+  readonly properties?: { readonly subscriptionIdentifiersAvailable?: boolean };
+}
+
+interface MqttMessage extends PublishedMessage {
   readonly retain: boolean;
   /** Only a message that must be acknowledged has an identifier. */
   readonly messageId?: number | undefined;
@@ -58,21 +62,28 @@ const unsupportedVersionCodes = new Set<unknown>([1, 132]);
 /** How many stored messages are remembered. A broker sends only so many before it waits for an acknowledgement. */
 export const maxUnacknowledged = 100;
 
-/**
- * Ends when `stop` aborts.
- * @param device identifies the session at the broker; must be unique
- * @param onError called with the reason for an outage, and with undefined on recovery
- * @param storedLines the last lines of an interrupted run. The broker may have missed their acknowledgements
- */
+export interface MqttReaderOptions {
+  /** Identifies the session at the broker; must be unique. */
+  readonly device: string;
+  /** Where the subscribed topics are remembered. */
+  readonly memoryPath: string;
+  /** The last lines of an interrupted run. The broker may have missed their acknowledgements. */
+  readonly storedLines: readonly string[];
+  readonly stop: AbortSignal;
+  /** Called with the reason for an outage, and with undefined on recovery. */
+  onError(reason: string | undefined): void;
+  /** Called for each message that is left out because it does not match the configured topic. */
+  onOtherTopic(topic: string): void;
+}
+
+/** Ends when `stop` aborts. */
 export async function* readMqttMessages(
   library: MqttLibrary,
   { broker, username, password, topic }: MqttSubscription,
-  device: string,
-  stop: AbortSignal,
-  onError: (reason: string | undefined) => void,
-  storedLines: readonly string[] = [],
-): AsyncGenerator<SourceChunk> {
-  const queue: { readonly bytes: Uint8Array; readonly delivery: Delivery; isRepeated(): boolean }[] = [];
+  { device, memoryPath, storedLines, stop, onError, onOtherTopic }: MqttReaderOptions,
+): AsyncGenerator<WatchedChunk> {
+  const queue: { readonly message: MqttMessage; readonly line: string; readonly delivery: Delivery }[] = [];
+  const sorter = createMessageSorter(topic);
   let storedKeys = storedLines.map(keyOf);
   let closeCount = 0;
   let arrival = Promise.withResolvers<void>();
@@ -98,15 +109,16 @@ export async function* readMqttMessages(
       const isWithdrawn = (): boolean => message.messageId !== undefined && closeCount !== closeCountAtArrival;
       const acknowledge = (): void => {
         storedKeys = [...storedKeys.slice(1 - maxUnacknowledged), keyOf(line)];
+        sorter.noteHandled(message);
         if (closeCount === closeCountAtArrival) done();
       };
-      const isRepeated = (): boolean => message.dup === true && storedKeys.includes(keyOf(line));
-      queue.push({ bytes: Buffer.from(`${line}\n`), delivery: { acknowledge, isWithdrawn }, isRepeated });
+      queue.push({ message, line, delivery: { acknowledge, isWithdrawn } });
       wake();
     };
     client.on("close", () => void (client === connection && closeCount++));
-    client.on("connect", () => {
-      client.subscribeAsync(topic, { qos: 1 }).then(
+    client.on("connect", ({ properties }) => {
+      const hasIdentifiers = protocolVersion === 5 && properties?.subscriptionIdentifiersAvailable !== false;
+      subscribeOnlyTo(topic, client, { hasIdentifiers, memoryPath }).then(
         () => onError(undefined),
         (error: Error) => onError(`the broker refuses the topic ${topic}: ${error.message}`),
       );
@@ -129,8 +141,14 @@ export async function* readMqttMessages(
         arrival = Promise.withResolvers();
         continue;
       }
-      if (next.isRepeated()) next.delivery.acknowledge();
-      else yield { bytes: next.bytes, delivery: next.delivery };
+
+      const { message, line, delivery } = next;
+      const kind = message.dup && storedKeys.includes(keyOf(line)) ? "copy" : sorter.sort(message);
+      if (kind === "other topic") onOtherTopic(message.topic);
+      // The broker sends a retained message at each connection, however long ago its sender stopped.
+      const staleness = message.retain ? ({ reason: "retained" } as const) : undefined;
+      if (kind === "wanted") yield { bytes: Buffer.from(`${line}\n`), delivery, staleness };
+      else delivery.acknowledge();
     }
   } finally {
     stop.removeEventListener("abort", wake);

@@ -44,6 +44,7 @@ const flags = {
   "--bandwidth <size>": "with --store: upload limit per second, such as 500k",
   "--max-silence <time>":
     "how long a live source may be silent before a problem is reported: 12h (docs/files/devices.md#what-a-recorder-reports)",
+  "--allow-repeats": "with --every: an unchanged answer is no silence, as from a sensor whose value is steady",
   "--health <address>": "serve a status page and metrics: a port, or HOST:PORT",
   ...serverFlag,
   "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
@@ -66,12 +67,13 @@ const notes: readonly string[] = [
     "registered, its attestation stays unproven. Azure's machines ask the metadata service; --collateral azure=URL " +
     "changes that service's URL.",
   'In the --config file, paths are relative to that file. "data" and "bandwidth" go at the top level. "every", ' +
-    '"length" (default: 1h), "registerEvery", "channels", "publicNames", "maxSilence" and a feed\'s "headers" go into a source.',
+    '"length" (default: 1h), "registerEvery", "channels", "publicNames", "maxSilence", and a feed\'s "headers" and ' +
+    '"allowRepeats" go into a source.',
   "A segment that is counted in messages lasts at most a minute. With --segment in bytes, frames are not signed.",
   "In a folder, a file is signed once it has not changed for five seconds. Fragmented MP4, MPEG-TS and logs are " +
     "signed as they grow. Hidden, empty, .part and system files and links are skipped.",
   "If copying stalls, or an MPEG-TS file was copied without its date, the command waits up to two minutes. It then " +
-    "signs the file, with a warning.",
+    "signs the file. If the file is cut short, the command also raises an alarm.",
   "The key that hides the names of files is file-names.key in the data folder. A name whose proof is in --out " +
     "already keeps the form in which it was signed, and so do its sidecars.",
   "If a file name is reused, the new proof is NAME.proof.1. But a file that still has over half of its signed " +

@@ -135,6 +135,38 @@ test("messages of MQTT topics are kept in order, also those that came while the 
   assert.equal((await verified("topics", "bus-9")).answer.verdict, "verified");
 });
 
+test("after a topic is corrected, only that topic is recorded, once, including what was queued", {
+  skip: missing,
+}, async () => {
+  const broker = await startBroker();
+  suite.after(broker.stop);
+  const library = loadAddOn<{ connectAsync(url: string, options?: object): Promise<Json> }>("mqtt", "mqtt");
+  const session = { protocolVersion: 5, clean: false, properties: { sessionExpiryInterval: 600 } };
+  const earlierVersion = await library.connectAsync(broker.url, { ...session, clientId: "attestry-bus-7" });
+  await earlierVersion.subscribeAsync("bus/#", { qos: 1 });
+  await earlierVersion.endAsync();
+  const sender = await library.connectAsync(broker.url);
+  suite.after(() => sender.endAsync(true));
+  const send = async (text: string): Promise<void> => {
+    for (const bus of [12, 7]) await sender.publishAsync(`bus/${bus}/gps`, text, { qos: 1 });
+  };
+
+  await send("queued");
+  const source = { name: "bus-7", source: `${broker.url}/bus/7/#`, segment: "1 messages" };
+  const { child, url } = await startRecorder(configured("corrected", [source]));
+  await broker.subscribed("attestry-bus-7", 2);
+  for (const text of ["same", "same", "last"]) await send(text);
+  await healthWhen(url, ({ sources }) => sources[0].segments >= 4);
+  child.kill("SIGINT");
+  await once(child, "exit");
+
+  const lines = (await verified("corrected", "bus-7")).content.trim().split("\n");
+  assert.deepEqual(
+    lines.map((line) => JSON.parse(line)).map(({ topic, text }) => `${topic} ${text}`),
+    ["queued", "same", "same", "last"].map((text) => `bus/7/gps ${text}`),
+  );
+});
+
 test("an error in the file is reported with its location before anything is recorded", async () => {
   const wrong: [string, RegExp][] = [
     [configured("a", []), /a\.json: sources: it lists no source like/],
@@ -148,6 +180,7 @@ test("an error in the file is reported with its location before anything is reco
       ]),
       /two sources have the name "x"/,
     ],
+    [configured("h", [{ name: "x", source: "y", allowRepeats: true }]), /"allowRepeats" requires "every"/],
     [configured("f", [{ name: "x", source: "y" }], { bandwidth: "fast" }), /"bandwidth" takes bytes, such as/],
     [configured("g", [{ name: "x", source: "mqtt://broker" }]), /sources\[0\]: Name a broker and a topic/],
   ];

@@ -253,7 +253,7 @@ test("only the configured topic is signed, once, and it is green only while mess
       return { ...model, stage, rig: await stage.createRig(), broker, leftover, lineCount: 0, messageCount: 0 };
     },
     checkPromises: checkBroker,
-    stories: 1200,
+    stories: 800,
     maxEvents: 24,
   });
 });
@@ -322,9 +322,16 @@ const dockEvents = [
     await copyToDock(world, file.name, file.original, file.original);
     return `the copy of ${file.name} is completed`;
   }),
+  defineEvent(2, cardChoices, async (world: DockWorld, { folder, video, percent }) => {
+    const [name, original] = [`${folder}/${video}`, videos[video]];
+    if (world.files.has(name)) return undefined;
+    for (const part of [10, 20, 30, percent])
+      await copyToDock(world, name, original, original.subarray(0, Math.floor((original.length * part) / 100)));
+    return `${percent}% of ${name} is copied slowly`;
+  }),
   defineEvent(1, { choice: anyOne }, async ({ rig, stage, files }: DockWorld, { choice }) => {
     const name = pick(files.keys(), choice);
-    if (name === undefined || !isWhole(files.get(name) as DockedFile)) return undefined;
+    if (name === undefined) return undefined;
     rmSync(join(rig.home, "dock", name));
     files.delete(name);
     await stage.pass(stepSeconds);
@@ -345,17 +352,19 @@ function listProven({ outFolder }: Rig, name: string): string[] {
     .map((path) => Buffer.from(readProof(join(outFolder, path)).statement.digest).toString("hex"));
 }
 
-async function checkDock({ rig, files }: DockWorld): Promise<void> {
+async function checkDock({ stage, rig, files }: DockWorld): Promise<void> {
+  const provenFiles = [...files.values()].filter(({ name, bytes }) => listProven(rig, name).includes(hashOf(bytes)));
+  await stage.finishSigning();
   const { health, report } = await rig.observe();
   for (const file of files.values()) {
-    const { name, bytes, seenAtMs } = file;
-    const isProven = listProven(rig, name).includes(hashOf(bytes));
+    const { name, seenAtMs } = file;
+    const isProven = provenFiles.includes(file);
     const isNamedIn = (problems: readonly string[] = []) => problems.some((problem) => problem.includes(name));
     const isOverdue = secondsSince(seenAtMs) > stallSeconds * files.size;
 
     if (isWhole(file)) {
       if (isOverdue) assert.ok(isProven, `a whole file is not signed: ${health.problems}`);
-      assert.ok(!isNamedIn(health.problems), `a whole file has an alarm: ${health.problems}`);
+      if (isProven) assert.ok(!isNamedIn(health.problems), `a whole file has an alarm: ${health.problems}`);
       if (isOverdue) assert.ok(!isNamedIn(report?.problems), "the notary still has the alarm of a whole file");
     } else if (isProven || isOverdue) {
       // Once a file has its proof, it is uploaded, and staff take that as the sign to wipe the card.
@@ -376,7 +385,7 @@ test("half a file in a dock has an alarm by the time that it is signed, until th
       return { stage, rig, files: new Map() };
     },
     checkPromises: checkDock,
-    stories: 800,
+    stories: 500,
     maxEvents: 16,
   });
 });

@@ -26,15 +26,25 @@ export async function recordAddress(address: string, context: SourceContext): Pr
 }
 
 async function recordMqtt(subscription: MqttSubscription, context: SourceContext): Promise<void> {
-  const { device, name, segmentSize, maxDurationMs, stop, onOutage, mqtt } = context;
+  const { device, name, segmentSize, maxDurationMs, memoryPath, stop, onOutage, mqtt } = context;
   if (mqtt === undefined) throw new AttestryError("FATAL_INTERNAL", "The library for MQTT was not loaded.");
   const readStored = (path: string): Promise<string[]> =>
     readLastLines(path, maxUnacknowledged).catch((error: unknown) => {
       context.note(`${sanitize(fileError(error, path, "read").message)} Its last messages may be recorded twice.`);
       return [];
     });
-  const storedLines = await Promise.all(context.resumedPaths.map(readStored));
-  const chunks = readMqttMessages(mqtt, subscription, name, stop, onOutage, storedLines.flat());
+  const storedLines = (await Promise.all(context.resumedPaths.map(readStored))).flat();
+
+  let hasWarned = false;
+  const onOtherTopic = (topic: string): void => {
+    if (!hasWarned)
+      context.note(
+        `An earlier subscription still delivers other topics, such as ${sanitize(topic)}. They are not recorded.`,
+      );
+    hasWarned = true;
+  };
+  const options = { device: name, memoryPath, storedLines, stop, onError: onOutage, onOtherTopic };
+  const chunks = readMqttMessages(mqtt, subscription, options);
   await device.record(
     { chunks, segment: segmentSize, maxDurationMs, extension: ".jsonl", contentType: "application/jsonl" },
     stop,
@@ -45,7 +55,13 @@ async function recordFeed(url: string, context: SourceContext): Promise<void> {
   const { device, segmentSize, pollIntervalMs = 0, headers, maxDurationMs, stop, onOutage, onErrorPage } = context;
   const path = new URL(url).pathname;
   const extension = /^\.\w{1,8}$/.exec(extname(path))?.[0];
-  const chunks = fetchFeed({ url, every: pollIntervalMs, headers }, stop, onOutage, onErrorPage);
+  const { allowsRepeats, memoryPath } = context;
+  const chunks = fetchFeed(
+    { url, every: pollIntervalMs, headers, allowsRepeats, memoryPath },
+    stop,
+    onOutage,
+    onErrorPage,
+  );
   await device.record({ chunks, segment: segmentSize, maxDurationMs, extension, contentType: mediaTypeOf(path) }, stop);
 }
 

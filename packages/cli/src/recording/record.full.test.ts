@@ -290,7 +290,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   assert.doesNotMatch(said, /STALLED\.ts (has grown|is signed as it is)/);
   child.kill("SIGINT");
   assert.equal((await once(child, "close"))[0], 1);
-  assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are skipped: 2\./);
+  assert.match(said, /Files that are edited, incomplete or unreadable: 1\.\n.*Files that are skipped: 2\./);
   assert.deepEqual(
     ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name))),
     firstProofs,

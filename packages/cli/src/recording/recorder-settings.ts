@@ -42,6 +42,8 @@ export interface SourceSettings {
   readonly quotaBytes: number | undefined;
   /** Milliseconds that a live source may deliver nothing. If undefined, that depends on its kind. */
   readonly maxSilenceMs?: number | undefined;
+  /** Whether a feed stays healthy while it repeats an answer. */
+  readonly allowsRepeats: boolean;
 }
 
 export interface RecorderSettings {
@@ -77,6 +79,7 @@ export interface SourceInput {
   readonly keep?: string | undefined;
   readonly registerEvery?: string | undefined;
   readonly maxSilence?: string | undefined;
+  readonly allowRepeats?: boolean | undefined;
 }
 
 /**
@@ -91,6 +94,10 @@ export function parseSourceSettings(input: SourceInput, optionNameOf: (name: str
     throw usageError(
       `${optionNameOf("keep")} requires ${optionNameOf("store")}: only uploaded recordings are removed.`,
     );
+  if (input.allowRepeats && input.every === undefined)
+    throw usageError(
+      `${optionNameOf("allowRepeats")} requires ${optionNameOf("every")}: only a feed is checked for repeats.`,
+    );
   const maxDurationMs = parseDurationMs(input.length, optionNameOf("length"), 60, 24 * 3600);
   return {
     name,
@@ -103,6 +110,7 @@ export function parseSourceSettings(input: SourceInput, optionNameOf: (name: str
     maxDurationMs,
     registerIntervalMs: parseRegisterInterval(input.registerEvery, optionNameOf("registerEvery")),
     maxSilenceMs: parseDurationMs(input.maxSilence, optionNameOf("maxSilence"), 1, 366 * 86_400),
+    allowsRepeats: input.allowRepeats === true,
     ...parsePacing(input, optionNameOf),
   };
 }
@@ -162,6 +170,7 @@ const sourceInputSchema = exactObject({
   keep: optionalText,
   registerEvery: optionalText,
   maxSilence: optionalText,
+  allowRepeats: optionalFlag,
 });
 
 /**

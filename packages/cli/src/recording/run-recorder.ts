@@ -1,12 +1,14 @@
 /** Runs `attestry record`: a device for each source, one connection to the notary, and one upload queue. */
 
 import { existsSync, statfsSync } from "node:fs";
+import { join } from "node:path";
 import {
   type Attester,
   createFileNamer,
   createUploadQueue,
   type Device,
   type FolderHealth,
+  type HealthReports,
   type HealthServer,
   type InputWatch,
   limitBandwidth,
@@ -143,7 +145,7 @@ export async function runRecorder(
       await Promise.all(
         activeSources.map(async (activeSource, index) => {
           await pause(index * staggerMs, { signal: stop });
-          await runSource(activeSource, settings, target, stop, output);
+          await runSource(activeSource, settings, { ...target, reports }, stop, output);
         }),
       );
     } finally {
@@ -214,7 +216,7 @@ function openOrRecover(tryOpen: () => Device, output: Output): Device {
 async function runSource(
   activeSource: ActiveSource,
   { outFolder, isService }: RecorderSettings,
-  { mqtt }: RecorderTarget,
+  { mqtt, data, reports }: RecorderTarget & { readonly reports: HealthReports | undefined },
   stop: AbortSignal,
   output: Output,
 ): Promise<void> {
@@ -231,7 +233,9 @@ async function runSource(
     activeSource.trouble = reason;
   };
   const onFolderScan = (files: FolderHealth): void => {
+    const earlierAlarms = new Set(activeSource.files?.alarms);
     activeSource.files = files;
+    if (files.alarms.some((alarm) => !earlierAlarms.has(alarm))) reports?.reportAlarm();
   };
   const onErrorPage = (): void => {
     activeSource.errorPages = (activeSource.errorPages ?? 0) + 1;
@@ -252,8 +256,18 @@ async function runSource(
   if (source !== undefined && !stop.aborted) {
     activeSource.input = watchInput(activeSource);
     const watched = { ...activeSource, device: activeSource.input?.watch(device) ?? device };
+    const memoryPath = join(data, "recorder-sources", `${name}.json`);
     const record = () =>
-      recordSource(source, { ...watched, ...events, folder: outFolder, resumedPaths, stop, isService, mqtt });
+      recordSource(source, {
+        ...watched,
+        ...events,
+        folder: outFolder,
+        memoryPath,
+        resumedPaths,
+        stop,
+        isService,
+        mqtt,
+      });
     // harmless: reported; a service gives up only when it is stopped
     await (isService ? retry(record, retryDelayAfter, { signal: stop }).catch(() => {}) : record());
     if (!stop.aborted) activeSource.input?.end();
@@ -290,7 +304,7 @@ async function drainAndReport(
     folderHealths.reduce((sum, folderHealth) => sum + select(folderHealth), 0);
   const refusedCount = sumOver(({ alarms }) => alarms.length);
   const unfinishedCounts = Object.entries({
-    "edited or unreadable, and not signed": refusedCount,
+    "edited, incomplete or unreadable": refusedCount,
     skipped: sumOver(({ passedOver }) => passedOver),
     "left for the next start": sumOver(({ waiting }) => waiting),
     "signed, but not uploaded by this device": sumOver(({ notUploaded = 0 }) => notUploaded),

@@ -14,6 +14,8 @@ export interface SourceContext extends SourceSettings {
   readonly device: Device;
   /** Folder of the recordings. */
   readonly folder: string;
+  /** The file in which the source remembers its feed's answers, its topics or its incomplete files. */
+  readonly memoryPath: string;
   /**
    * Paths of the content that an interrupted run left open. The device finishes those recordings, so they are not begun
    * again.

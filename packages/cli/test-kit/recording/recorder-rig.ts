@@ -60,6 +60,8 @@ export interface Stage {
   /** Stops the previous rig's recorder. */
   createRig(): Promise<Rig>;
   pass(seconds: number): Promise<void>;
+  /** Lets a few milliseconds pass, since the recorder pauses after each signature. */
+  finishSigning(): Promise<void>;
 }
 
 export function createStage(t: TestContext): Stage {
@@ -91,6 +93,9 @@ export function createStage(t: TestContext): Stage {
       await current?.stop();
       current = createRig(join(root, `story-${++rigCount}`), tick);
       return current;
+    },
+    async finishSigning() {
+      for (let count = 0; count < 8; count++) await tick(1);
     },
     async pass(seconds) {
       for (let left = seconds; left > 0; left -= stepSeconds) await tick(1000 * Math.min(left, stepSeconds));

@@ -34,6 +34,12 @@ for (const [name, bytes, stride] of formats) {
   });
 }
 
+test("a GPS log is not taken for a transport stream that is cut short", async (t) => {
+  const path = join(temporaryFolder(t), "route.nmea");
+  writeFileSync(path, `${"$GPGGA".padEnd(191, ",")}\n${"$GPGGA,123519,4807.038,N\n".repeat(50)}`);
+  assert.equal(await readCompleteness(path), "whole");
+});
+
 test("a stream that was last written long before it is found counts as finished without a further wait", async (t) => {
   const path = join(temporaryFolder(t), "old.ts");
   writeFileSync(path, stream);

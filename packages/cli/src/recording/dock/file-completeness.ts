@@ -1,13 +1,13 @@
 /** Tells a finished file in a watched folder from a copy that has stalled. */
-import { isTruncated } from "@attestry/agent";
+import { endsWithBlankSamples, isTruncated } from "@attestry/agent";
 import { containerOf } from "@attestry/core/frames";
 import { type FileState, readFileState } from "@attestry/files/internal/state";
 import { withFileErrors } from "../../file-errors.ts";
 import { withContent } from "../../files/file-content.ts";
 
 /**
- * `cut`: the file is shorter than its container declares. `unknown`: it is a transport stream, which declares no length
- * and may end after any packet, and nothing else shows that its copy was finished.
+ * `cut`: the file is shorter than its container declares, or its end is still blank. `unknown`: it is a transport
+ * stream, which declares no length and may end after any packet, and nothing else shows that its copy was finished.
  */
 export type Completeness = "whole" | "cut" | "unknown";
 
@@ -41,7 +41,7 @@ export async function readCompleteness(path: string): Promise<Completeness> {
   // it.
   const isClosed = times !== undefined && Math.abs(times.ctimeMs - times.mtimeMs) > timeToleranceMs;
   return withContent(path, async (content) => {
-    if (await isTruncated(content)) return "cut";
+    if ((await isTruncated(content)) || (!isClosed && (await endsWithBlankSamples(content)))) return "cut";
     const isStream = containerOf(await content.read(0, Math.min(content.size, 1024))) === "transport";
     return isStream && !isClosed ? "unknown" : "whole";
   });

@@ -60,6 +60,7 @@ async function runDock(
   const context = {
     device,
     folder,
+    memoryPath: join(temporaryHome(t), "unit.json"),
     onFolderScan,
     stop: stop.signal,
     note() {},

@@ -1,7 +1,7 @@
 /**
  * Watches a folder that files from cameras or their cards are copied into. Each file is signed once, and a proof is
  * never replaced. New content under a known name is signed as a further recording, unless it is an edit of the signed
- * content: that raises an alarm.
+ * content: that raises an alarm. So does a file that is cut short, although it is signed.
  */
 
 import { existsSync } from "node:fs";
@@ -16,7 +16,14 @@ import { sanitize } from "../../terminal/output.ts";
 import { readHead, signFile } from "../record-file.ts";
 import type { SourceContext } from "../source-context.ts";
 import { compareWithSigned, listProofPaths, wasSignedBeside } from "./compare-with-signed.ts";
-import { finishedAfterMs, isFinished, readCompleteness, stalledAfterMs } from "./file-completeness.ts";
+import {
+  type Completeness,
+  finishedAfterMs,
+  isFinished,
+  readCompleteness,
+  stalledAfterMs,
+} from "./file-completeness.ts";
+import { describeIncomplete, type IncompleteFiles, openIncompleteFiles } from "./incomplete-files.ts";
 import { scanFolder, type WatchedFile } from "./scan-folder.ts";
 
 /** The shortest time from one scan of the folder to the next, in milliseconds. */
@@ -41,12 +48,18 @@ interface TrackedFile {
   unsentDigest?: Uint8Array | undefined;
 }
 
+interface DockContext extends SourceContext {
+  readonly incompleteFiles: IncompleteFiles;
+}
+
 /**
  * Runs until it is stopped.
  * @throws USAGE_FILE when the folder cannot be listed, and any error that stops the recording device
  */
-export async function recordFolder(folder: string, context: SourceContext): Promise<void> {
-  const { stop, note } = context;
+export async function recordFolder(folder: string, sourceContext: SourceContext): Promise<void> {
+  const { stop, note, memoryPath } = sourceContext;
+  const incompleteFiles = openIncompleteFiles(memoryPath);
+  const context: DockContext = { ...sourceContext, incompleteFiles };
   note(`Recording new files in ${sanitize(folder)}. Ctrl-C stops.`);
   let trackedFiles = new Map<string, TrackedFile>();
   let skippedFiles: ReadonlyMap<string, string> = new Map();
@@ -65,7 +78,7 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
       waiting: waitingCount,
       passedOver: skippedFiles.size,
       ...(notUploaded > 0 && { notUploaded }),
-      alarms: [...entries.flatMap(({ alarm }) => alarm ?? []), ...unreadableAlarms],
+      alarms: [...incompleteFiles.listAlarms(), ...entries.flatMap(({ alarm }) => alarm ?? []), ...unreadableAlarms],
     });
   };
   const hasProof = ({ file }: TrackedFile): number => Number(existsSync(proofPathOf(context.folder, file.name, 1)));
@@ -82,6 +95,7 @@ export async function recordFolder(folder: string, context: SourceContext): Prom
     trackedFiles = new Map(
       scan.files.map((file) => [file.name, updateTracked(file, trackedFiles.get(file.name), scan.files)]),
     );
+    incompleteFiles.noteScan(trackedFiles);
     notUploaded = countNotUploaded([...trackedFiles.values()], context);
     const intervalMs = Math.max(minScanIntervalMs, 20 * (performance.now() - startedAt)); // a full card takes long to scan
     reportHealth();
@@ -139,7 +153,7 @@ function updateTracked(
 async function signIfDue(
   tracked: TrackedFile,
   trackedFiles: ReadonlyMap<string, TrackedFile>,
-  context: SourceContext,
+  context: DockContext,
 ): Promise<boolean> {
   const { file, seenSinceMs, hasGrown, wasSignedWhileGrowing } = tracked;
   const { path, name } = file;
@@ -163,9 +177,10 @@ async function signIfDue(
   if (comparison.kind === "signed") {
     tracked.version = comparison.version;
     if (comparison.isRegistered) tracked.unsentDigest = comparison.digest; // any other is queued with its registration
+    if (isComplete) await noteCompleteness(file, context);
     return true;
   }
-  if (comparison.kind === "edited" && !wasSignedWhileGrowing)
+  if (comparison.kind === "edited" && !wasSignedWhileGrowing && !(await isCompletedCopy(file, context)))
     return raiseAlarm(
       tracked,
       `${name} was changed after it was signed, and is not signed again. ${comparison.changes}`,
@@ -204,26 +219,35 @@ async function signIfDue(
     context.device.uploads().some((upload) => upload.path === path)
   )
     context.note(`The earlier ${sanitize(name)} was replaced before it was uploaded, and is not in the stored files.`);
-  const warnIfIncomplete = async (): Promise<void> => {
-    const completeness = await readCompleteness(path);
-    if (completeness !== "whole") context.note(`${sanitize(name)} ${incompleteWarnings[completeness]}`);
-  };
-  if (isComplete) await warnIfIncomplete();
+  if (isComplete) await warnIfIncomplete(file, context);
   const isGrowingFileFinished = isComplete
     ? undefined
     : (idleMs: number): Promise<boolean> => isFinished(path, idleMs, true);
   await signFile(path, { name, version, isFinished: isGrowingFileFinished }, context);
-  if (!isComplete) await warnIfIncomplete();
+  if (!isComplete) await warnIfIncomplete(file, context);
   tracked.version = version;
   return true;
 }
 
-const incompleteWarnings = {
-  cut: "is cut short or damaged. It is signed as it is.",
-  unknown:
-    "is signed as it is, but may be incomplete: a transport stream does not show where it ends. Compare its size with " +
-    "the original's. A copy that keeps the file's date (cp -p) is known to be finished.",
-} as const;
+async function isCompletedCopy({ path, name }: WatchedFile, { incompleteFiles }: DockContext): Promise<boolean> {
+  return incompleteFiles.has(name) && (await readCompleteness(path)) !== "cut";
+}
+
+/** Raises or ends the alarm of a file that is cut short. */
+async function noteCompleteness({ path, name }: WatchedFile, context: DockContext): Promise<Completeness> {
+  const completeness = await readCompleteness(path);
+  context.incompleteFiles.note(name, completeness === "cut");
+  if (completeness === "cut") context.note(sanitize(describeIncomplete(name)));
+  return completeness;
+}
+
+async function warnIfIncomplete(file: WatchedFile, context: DockContext): Promise<void> {
+  if ((await noteCompleteness(file, context)) === "unknown")
+    context.note(
+      `${sanitize(file.name)} is signed as it is, but may be incomplete: a transport stream does not show where it ends. ` +
+        "Compare its size with the original's. A copy that keeps the file's date (cp -p) is known to be finished.",
+    );
+}
 
 const signAgainReasons = {
   new: "has different content than before, and is signed as a further recording.",

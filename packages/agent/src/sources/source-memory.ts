@@ -1,0 +1,22 @@
+/** What a source remembers from one run to the next, in a small JSON file. Recording goes on without that file. */
+import { readFileSync } from "node:fs";
+import { tryParseJson, type v } from "@attestry/core/internal/schema";
+import { writeAtomicallySync } from "@attestry/files";
+
+/** Undefined if the file is missing, unreadable or damaged. */
+export function readSourceMemory<T>(path: string, schema: v.GenericSchema<unknown, T>): T | undefined {
+  try {
+    return tryParseJson(readFileSync(path, "utf8"), schema);
+  } catch {
+    return undefined; // harmless: cache
+  }
+}
+
+export function writeSourceMemory(path: string, value: object): void {
+  try {
+    writeAtomicallySync(path, `${JSON.stringify(value)}\n`, { folderMode: 0o700 });
+  } catch {
+    // harmless: cache
+    // A full disk is reported by itself.
+  }
+}
