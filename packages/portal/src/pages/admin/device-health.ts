@@ -31,6 +31,13 @@ export function assessDevice(device: DeviceState, now: number): DeviceHealth {
   return { state: "recording", problems };
 }
 
+/** How many of the recorder's own messages these problems stand for. Any further message must not be folded away. */
+export function countExplainedMessages(problems: readonly DeviceProblem[]): number {
+  return problems
+    .filter(({ kind }) => kind !== "other" && kind !== "silent")
+    .reduce((sum, { kind, amount }) => sum + (kind === "sources" ? amount : 1), 0);
+}
+
 function findReportedProblems({ report, clockAhead = 0 }: DeviceState): DeviceProblem[] {
   if (report === undefined) return [];
   const { sources, recording, waitedFor, diskFree, diskSize } = report;

@@ -101,11 +101,15 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   };
   await enrol(code, { uploads: 2, uploadBytes: 340e6 });
   const other = await createDeviceClient({ url, token: server.token }).invite("drone-2");
-  const lost = await enrol(other.code, { diskFree: 1, problems: ["The disk is almost full."] });
+  const lost = await enrol(other.code, {
+    diskFree: 1,
+    problems: ["The disk is almost full.", "dock: A.MP4 is cut short."],
+  });
   await page.reload();
   await page.getByText("Devices: 2. With a problem: 1.").waitFor();
   const [first = "", second = ""] = await page.locator(".fleet tbody tr").allInnerTexts();
   assert.match(first, /^drone-2\s+Has a problem.*Nothing.*Its disk is almost full\. Connect it so that/s);
+  assert.match(first, /A\.MP4 is cut short/, "a message that the page does not explain is unfolded");
   assert.match(second, /^cam-7\s+Recording.*Recordings to upload: 2 \(340 MB\).*None/s);
   assert.match(first, /Warning after 7 days/);
   assert.match(second, /Warning after 15 minutes/);

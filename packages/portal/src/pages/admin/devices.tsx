@@ -12,7 +12,7 @@ import { useReloadable } from "../../use-remote.ts";
 import { CollapsibleForm, IsolatedName, SuccessNotice } from "./admin-components.tsx";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 import { DeviceClassForm } from "./device-class.tsx";
-import { assessDevice, type DeviceHealth } from "./device-health.ts";
+import { assessDevice, countExplainedMessages, type DeviceHealth } from "./device-health.ts";
 import { DeviceSilenceForm } from "./device-silence.tsx";
 import { NewDevice } from "./new-device.tsx";
 import { RevokeDevice } from "./revoke-device.tsx";
@@ -157,7 +157,7 @@ function Problems({ words, state, problems, messages }: ProblemsProps): VNode {
         </p>
       ))}
       {messages.length > 0 && (
-        <details class="ended" open={problems.some(({ kind }) => kind === "other")}>
+        <details class="ended" open={messages.length > countExplainedMessages(problems)}>
           <summary>{words.recorderMessages}</summary>
           {messages.map((sentence) => (
             <p key={sentence} lang="en">
