@@ -4,17 +4,7 @@
  */
 import type { Device } from "../device.ts";
 import type { SourceChunk } from "../segmenter.ts";
-
-/** Why a chunk is not new data. It is recorded all the same. */
-export interface Staleness {
-  readonly reason: "repeat" | "error" | "retained";
-  /** The time since the source's last new data, if the source knows it. That may be before the recorder's start. */
-  readonly ageMs?: number | undefined;
-}
-
-export interface WatchedChunk extends SourceChunk {
-  readonly staleness?: Staleness | undefined;
-}
+import type { Staleness, WatchedChunk } from "../sources/staleness.ts";
 
 export interface InputProgress {
   readonly kind: "picture" | "message" | "data";

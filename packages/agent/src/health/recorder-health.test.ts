@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import type { Device } from "../device.ts";
 import type { SourceChunk } from "../segmenter.ts";
-import { createInputWatch, type InputSettings, type WatchedChunk } from "./input-watch.ts";
+import type { WatchedChunk } from "../sources/staleness.ts";
+import { createInputWatch, type InputSettings } from "./input-watch.ts";
 import { type HealthDeps, readHealth } from "./recorder-health.ts";
 
 const status = {

@@ -1,9 +1,9 @@
 /** Tells a feed's new answers from its errors and from the answers that it gave before, also before a restart. */
 import { hash } from "node:crypto";
 import { looseObject, v } from "@attestry/core/internal/schema";
-import type { Staleness } from "../health/input-watch.ts";
 import { isWebPage, statesError } from "./feed-errors.ts";
 import { readSourceMemory, writeSourceMemory } from "./source-memory.ts";
+import type { Staleness } from "./staleness.ts";
 
 export interface FeedHistoryOptions {
   readonly url: string;

@@ -5,9 +5,9 @@
  */
 import { readBodyUpTo } from "@attestry/core/internal/body";
 import { pause } from "@attestry/core/retry";
-import type { WatchedChunk } from "../health/input-watch.ts";
 import { isWebPage } from "./feed-errors.ts";
 import { type FeedHistoryOptions, openFeedHistory } from "./feed-history.ts";
+import type { WatchedChunk } from "./staleness.ts";
 
 export interface Feed extends FeedHistoryOptions {
   /** Milliseconds from one request to the next. */

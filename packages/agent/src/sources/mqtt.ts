@@ -5,9 +5,9 @@
  */
 import { hash } from "node:crypto";
 import { unescape as unescapeUrl } from "node:querystring";
-import type { WatchedChunk } from "../health/input-watch.ts";
 import type { Delivery } from "../segmenter.ts";
 import { createMessageSorter, type PublishedMessage, type Subscriber, subscribeOnlyTo } from "./mqtt-subscription.ts";
+import type { WatchedChunk } from "./staleness.ts";
 
 /** The part of the library `mqtt` that is used here. The library is loaded on demand. */
 export interface MqttLibrary {
