@@ -272,6 +272,8 @@ interface DockedFile {
   readonly name: string;
   readonly original: Uint8Array;
   readonly bytes: Uint8Array;
+  /** Whether the same bytes had a proof under this name before they were copied again. */
+  readonly wasProven: boolean;
   /** When it was written, or when the recorder started, whichever is later. */
   seenAtMs: number;
 }
@@ -285,7 +287,13 @@ const hashOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes)
 
 async function copyToDock(world: DockWorld, name: string, original: Uint8Array, bytes: Uint8Array): Promise<void> {
   const path = join(world.rig.home, "dock", name);
-  const file = { name, original, bytes, seenAtMs: Date.now() };
+  const file = {
+    name,
+    original,
+    bytes,
+    wasProven: listProven(world.rig, name).includes(hashOf(bytes)),
+    seenAtMs: Date.now(),
+  };
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, bytes);
   if (isWhole(file)) utimesSync(path, 1e9, 1e9); // as cp -p does at its end
@@ -361,12 +369,13 @@ async function checkDock({ stage, rig, files }: DockWorld): Promise<void> {
     const isProven = provenFiles.includes(file);
     const isNamedIn = (problems: readonly string[] = []) => problems.some((problem) => problem.includes(name));
     const isOverdue = secondsSince(seenAtMs) > stallSeconds * files.size;
+    const isJudged = isOverdue || (isProven && !file.wasProven);
 
     if (isWhole(file)) {
       if (isOverdue) assert.ok(isProven, `a whole file is not signed: ${health.problems}`);
-      if (isProven) assert.ok(!isNamedIn(health.problems), `a whole file has an alarm: ${health.problems}`);
+      if (isJudged) assert.ok(!isNamedIn(health.problems), `a whole file has an alarm: ${health.problems}`);
       if (isOverdue) assert.ok(!isNamedIn(report?.problems), "the notary still has the alarm of a whole file");
-    } else if (isProven || isOverdue) {
+    } else if (isJudged) {
       // Once a file has its proof, it is uploaded, and staff take that as the sign to wipe the card.
       assert.ok(isNamedIn(health.problems), "half a file has no alarm");
       assert.ok(isNamedIn(report?.problems), "the notary is not told of half a file");

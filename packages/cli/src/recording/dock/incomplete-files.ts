@@ -9,32 +9,21 @@ export interface IncompleteFiles {
   /** Whether the last content under that name was cut short, even if it was removed since. */
   has(name: string): boolean;
   note(name: string, isCut: boolean): void;
-  /** Ends the alarms of the files that have left the dock. */
-  noteScan(filesInDock: ReadonlyMap<string, unknown>): void;
-  listAlarms(): string[];
 }
 
 const maxNames = 1000;
-const memorySchema = looseObject({ incomplete: v.array(v.tuple([v.string(), v.boolean()])) });
+const memorySchema = looseObject({ incomplete: v.array(v.string()) });
 
 export function openIncompleteFiles(memoryPath: string): IncompleteFiles {
-  const isInDockByName = new Map(readSourceMemory(memoryPath, memorySchema)?.incomplete);
-  const listInDock = (): string[] => [...isInDockByName].filter(([, isInDock]) => isInDock).map(([name]) => name);
-  const save = (): void => writeSourceMemory(memoryPath, { incomplete: [...isInDockByName].slice(-maxNames) });
-
+  const names = new Set(readSourceMemory(memoryPath, memorySchema)?.incomplete);
   return {
-    has: (name) => isInDockByName.has(name),
+    has: (name) => names.has(name),
     note(name, isCut) {
-      const wasCut = isInDockByName.delete(name);
-      if (isCut) isInDockByName.set(name, true);
-      if (isCut || wasCut) save();
+      if (isCut === names.has(name)) return;
+      if (isCut) names.add(name);
+      else names.delete(name);
+      writeSourceMemory(memoryPath, { incomplete: [...names].slice(-maxNames) });
     },
-    noteScan(filesInDock) {
-      const removedNames = listInDock().filter((name) => !filesInDock.has(name));
-      for (const name of removedNames) isInDockByName.set(name, false);
-      if (removedNames.length > 0) save();
-    },
-    listAlarms: () => listInDock().map(describeIncomplete),
   };
 }
 

@@ -74,11 +74,12 @@ export async function recordFolder(folder: string, sourceContext: SourceContext)
       .map(
         ([name]) => `${name} is not signed: ${skippedFiles.get(name)}. Let the user that runs attestry record read it.`,
       );
+    const incompleteAlarms = [...trackedFiles.keys()].filter(incompleteFiles.has).map(describeIncomplete);
     context.onFolderScan({
       waiting: waitingCount,
       passedOver: skippedFiles.size,
       ...(notUploaded > 0 && { notUploaded }),
-      alarms: [...incompleteFiles.listAlarms(), ...entries.flatMap(({ alarm }) => alarm ?? []), ...unreadableAlarms],
+      alarms: [...incompleteAlarms, ...entries.flatMap(({ alarm }) => alarm ?? []), ...unreadableAlarms],
     });
   };
   const hasProof = ({ file }: TrackedFile): number => Number(existsSync(proofPathOf(context.folder, file.name, 1)));
@@ -95,7 +96,6 @@ export async function recordFolder(folder: string, sourceContext: SourceContext)
     trackedFiles = new Map(
       scan.files.map((file) => [file.name, updateTracked(file, trackedFiles.get(file.name), scan.files)]),
     );
-    incompleteFiles.noteScan(trackedFiles);
     notUploaded = countNotUploaded([...trackedFiles.values()], context);
     const intervalMs = Math.max(minScanIntervalMs, 20 * (performance.now() - startedAt)); // a full card takes long to scan
     reportHealth();
