@@ -1,6 +1,6 @@
 /**
  * Each case is an object of the vault (docs/format/vault.md, "Cases"): its label has the number, so that is encrypted, and
- * its custody events say whether it is closed. All have one subject, so the map lists them completely.
+ * its custody events say whether it is closed or held. All have one subject, so the map lists them completely.
  */
 
 import { randomBytes } from "node:crypto";
@@ -64,6 +64,7 @@ export function createCaseFiles(deps: CaseFileDeps): CaseFiles {
         id,
         number: typedNumber,
         isOpen: !facts.holds.includes(caseClosedOrder),
+        holds: facts.holds.filter((order) => order !== caseClosedOrder),
         openedAt: facts.storedAt,
         openedIndex: facts.storedIndex,
       });

@@ -13,6 +13,7 @@ import { createDisposal } from "./disposal.ts";
 import { createExhibitBinding } from "./exhibit-parts.ts";
 import { createExhibits } from "./exhibits.ts";
 import { createFeedVehicles } from "./feed-vehicles.ts";
+import { findCopies } from "./find-copies.ts";
 import { finishPartErasures } from "./finish-part-erasures.ts";
 import { createHousekeeping } from "./housekeeping.ts";
 import { createKeyRotation } from "./key-rotation.ts";
@@ -131,6 +132,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     ...disposal,
     ...createObjectListing(deps),
     readExhibit: exhibits.readExhibit,
+    findCopies: (id) => findCopies(caseDeps, id),
     listCaseExhibits: exhibits.listCaseExhibits,
     authorize: exhibits.authorize,
     skipHiddenPapers: exhibits.skipHiddenPapers,

@@ -256,8 +256,13 @@ export function createCustodyActions(
 
     async release(ref, order, actor) {
       checkHoldOrder(order);
-      return custody.withExhibit(ref, actor, async ({ objects, holds }) => {
+      return custody.withExhibit(ref, actor, async ({ objects, holds, ownHolds }) => {
         if (!holds.includes(order)) throw new AttestryError("NOT_FOUND", "The object has no hold with this order.");
+        if (!ownHolds.includes(order)) {
+          const message =
+            "This hold is on the whole case. Release it on the case's page, or with attestry vault release --case (version 0.7.0 or later).";
+          throw new AttestryError("POLICY_RETAINED", message, { data: { holds: [order] } });
+        }
         for (const { id } of objects.toReversed()) await custody.liftHold(id, order, actor);
       });
     },
@@ -275,12 +280,14 @@ export function createCustodyActions(
           throw new AttestryError("POLICY_RETAINED", message, { data });
         };
         unerasedObjectsOf(exhibit).forEach(checkNotShorter);
-        if (exhibit.mainObject.recordClass !== recordClass) await custody.cancelDisposals(exhibit, actor);
+        const isUnchanged = (object: ObjectFacts): boolean =>
+          object.recordClass === recordClass && object.retainUntil === retentionEndOf(object);
+        if (!isUnchanged(exhibit.mainObject) || !isUnchanged(target)) await custody.cancelDisposals(exhibit, actor);
         for (const { id } of unerasedObjectsOf(exhibit))
           await eventLogger.logEvent(id, actor, (object) => {
             checkNotErased(object);
             checkNotShorter(object);
-            if (object.recordClass === recordClass) return undefined;
+            if (isUnchanged(object)) return undefined;
             return { action: "reclassified", recordClass, retainUntil: retentionEndOf(object) };
           });
       }),

@@ -42,13 +42,15 @@ export function createDisposal(deps: DisposalDeps): Disposal {
       const { order, notBefore = 0 } = disposalApprovalOf(target) ?? {};
       if (order === undefined || !isUnerased(target)) return;
       if (exhibit.isPaper) return; // the upgrade cancels an earlier version's approval, with a notice
-      const isProtected = exhibit.holds.length > 0 || exhibit.cases.some(({ isOpen }) => isOpen);
+      const { holds, cases, mainObject } = exhibit;
+      const wasLengthened = mainObject.retainUntil > notBefore;
+      const isProtected = holds.length > 0 || cases.some(({ isOpen }) => isOpen) || wasLengthened;
       const hasUnapprovedSidecar = exhibit.parts.some(
         (part) => part.role === "sidecar" && isUnerased(part) && disposalApprovalOf(part) === undefined,
       );
       if (isProtected || hasUnapprovedSidecar) return custody.stopDisposal(exhibit, notaryActor);
-      if (exhibit.mainObject.id !== id)
-        return disposalApprovalOf(exhibit.mainObject) ? undefined : custody.liftHold(id, order, notaryActor);
+      if (mainObject.id !== id)
+        return disposalApprovalOf(mainObject) ? undefined : custody.liftHold(id, order, notaryActor);
       const events = await reader.readEvents(await lookup.findLatest(id));
       const approvalRecord = events.findLast(({ event }) => event.action === "held" && event.order === order);
       // A backup may lack what ended an approval.

@@ -9,6 +9,7 @@ import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { ExhibitBinding, ExhibitPart } from "./exhibit-parts.ts";
 import { pickUnerased, toVaultObject } from "./object-lookup.ts";
 import type { Requester } from "./papers/paper-owner.ts";
+import { currentRetentionEnd } from "./retention.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import type { Exhibit, Vault, VaultCase } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
@@ -21,7 +22,10 @@ export interface ExhibitGroup {
   /** The main object, its parts, and any other recording that has the same part; the main object first. */
   readonly objects: readonly ObjectFacts[];
   readonly cases: readonly VaultCase[];
+  /** The orders that hold one of the objects, or one of the cases. */
   readonly holds: readonly string[];
+  /** The orders that hold one of the objects. */
+  readonly ownHolds: readonly string[];
   /** The one that is kept longest. */
   readonly longestRetained: ObjectFacts;
   /** It belongs to a register, and so has no retention period and no disposal. */
@@ -52,7 +56,9 @@ export const isUnerased = ({ state }: ObjectFacts): boolean => state === "whole"
 export const includesCase = (cases: readonly VaultCase[], normalizedNumbers: readonly string[]): boolean =>
   cases.some(({ number }) => normalizedNumbers.includes(normalizeCaseNumber(number)));
 
-export function createExhibits({ reader, lookup, papers, binding, caseFiles, caseMembers }: ExhibitDeps): Exhibits {
+export function createExhibits(deps: ExhibitDeps): Exhibits {
+  const { reader, lookup, papers, binding, caseFiles, caseMembers } = deps;
+
   async function casesOf(objects: readonly ObjectFacts[]): Promise<VaultCase[]> {
     const ids = objects.flatMap((object) => filedIdsOf(object, "in case"));
     const cases = await Array.fromAsync(new Set(ids), caseFiles.getById);
@@ -65,9 +71,12 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
     // A part that has outlived its recording is an exhibit by itself.
     const recordings = isUnerased(object) ? parentRecordings.filter(isUnerased) : parentRecordings;
     const isPaper = await papers.isPaper(object);
+    const classes = deps.recordClasses();
     // Versions up to 0.5.0 gave papers the retention of a class.
-    const withRetention = <File extends ObjectFacts>(file: File): File =>
-      isPaper ? { ...file, retainUntil: file.storedAt } : file;
+    const withRetention = <File extends ObjectFacts>(file: File): File => ({
+      ...file,
+      retainUntil: isPaper ? file.storedAt : currentRetentionEnd(classes, file),
+    });
     const [mainObject = withRetention(object), ...otherRecordings] = recordings.map(withRetention);
     const parts = (await binding.partsOf(mainObject)).map(withRetention);
     const objects = [mainObject, ...otherRecordings, ...parts];
@@ -75,14 +84,18 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
     const longestRetained = liveObjects.reduce((best, candidate) =>
       candidate.retainUntil > best.retainUntil ? candidate : best,
     );
+    const cases = await casesOf(liveObjects);
+    const ownHolds = liveObjects.flatMap(legalHoldsOf);
+    const caseHolds = isUnerased(mainObject) ? cases.flatMap(({ holds }) => holds) : [];
     return {
       mainObject,
       parts,
       objects,
       isPaper,
       longestRetained,
-      cases: await casesOf(liveObjects),
-      holds: [...new Set(liveObjects.flatMap(legalHoldsOf))].sort(),
+      cases,
+      holds: [...new Set([...ownHolds, ...caseHolds])].sort(),
+      ownHolds,
     };
   }
 
@@ -103,12 +116,13 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
     );
 
   async function describeExhibit(object: ObjectFacts): Promise<Exhibit> {
-    const { mainObject, parts, cases, holds, longestRetained, isPaper } = await loadGroup(object);
+    const { mainObject, parts, cases, holds, ownHolds, longestRetained, isPaper } = await loadGroup(object);
     const { recordClass, retainUntil } = retainsLonger(longestRetained, mainObject) ? longestRetained : mainObject;
     return {
       object: { ...toVaultObject(mainObject), holds, recordClass, retainUntil },
       parts: parts.filter((part) => isUnerased(part) || !isUnerased(mainObject)).map((part) => ({ ...part, holds })),
       cases,
+      caseHolds: holds.filter((order) => !ownHolds.includes(order)),
       sourceId: filedIdsOf(mainObject, "with record")[0],
       redactedCopyIds: (await redactedCopiesOf(mainObject.id)).map(({ id }) => id),
       disposalAt: isUnerased(mainObject) && !isPaper ? disposalApprovalOf(mainObject)?.notBefore : undefined,
@@ -178,7 +192,9 @@ export function checkNotPaper({ isPaper }: ExhibitGroup): void {
   throw new AttestryError("POLICY_RETAINED", message);
 }
 
-/** A part or redacted copy that is stored after its recording, in the same class, does not lengthen the retention. */
+/** A part or redacted copy that is stored after its recording, with the same class and period, does not lengthen the retention. */
 export function retainsLonger(part: ObjectFacts, main: ObjectFacts): boolean {
-  return part.retainUntil > Math.max(main.retainUntil, part.storedAt) && part.recordClass !== main.recordClass;
+  const endsLater = part.retainUntil > Math.max(main.retainUntil, part.storedAt);
+  const hasLongerPeriod = part.retainUntil - part.storedAt > main.retainUntil - main.storedAt;
+  return endsLater && (hasLongerPeriod || part.recordClass !== main.recordClass);
 }

@@ -1,5 +1,6 @@
 /** Record classes and their retention periods, during which objects cannot be erased. */
 import { AttestryError } from "@attestry/core";
+import type { ObjectFacts } from "./catalogue/catalogue.ts";
 
 /** Whole seconds after storing, or forever. */
 export type Retention = number | "forever";
@@ -20,6 +21,13 @@ const foreverSeconds = 8_640_000_000_000;
 /** The end of the retention, as text. */
 export function describeRetention(seconds: number): string {
   return seconds >= foreverSeconds ? "forever" : `until ${new Date(seconds * 1000).toISOString()}`;
+}
+
+/** The end that the object's custody events state, or a later one if its class has been lengthened since. */
+export function currentRetentionEnd(classes: RecordClasses, object: ObjectFacts): number {
+  const { state, recordClass, storedAt, retainUntil } = object;
+  if (state === "erased" || !classes.has(recordClass)) return retainUntil;
+  return Math.max(retainUntil, retentionEndFor(classes, recordClass, storedAt));
 }
 
 /** The end of the retention of an object in that class. @throws MALFORMED_REQUEST when the class does not exist */

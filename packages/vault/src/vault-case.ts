@@ -3,6 +3,8 @@ export interface VaultCase {
   /** As it was first typed. */
   readonly number: string;
   readonly isOpen: boolean;
+  /** The orders that hold the case, and so every exhibit that is in it. */
+  readonly holds: readonly string[];
   /** The id under which its label is kept. */
   readonly id: string;
   /** Whole seconds of Unix time. */

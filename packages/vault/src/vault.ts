@@ -124,12 +124,25 @@ export interface Exhibit {
   /** Those that are not erased; of an erased exhibit, all. */
   readonly parts: readonly (VaultObject & { readonly role: "proof" | "sidecar" })[];
   readonly cases: readonly VaultCase[];
+  /** Those of the object's holds that are only on one of its cases. */
+  readonly caseHolds: readonly string[];
   /** The id of the exhibit that this one is a redacted copy of. */
   readonly sourceId: string | undefined;
   /** The ids of its redacted copies, newest first. Each is an exhibit of its own. */
   readonly redactedCopyIds: readonly string[];
   /** If its disposal is approved: when it will be erased, in whole seconds of Unix time. */
   readonly disposalAt: number | undefined;
+}
+
+export interface RemainingCopy extends VaultObject {
+  /** It has the same content, or is a redacted copy, or the original of one. */
+  readonly relation: "same" | "redacted" | "original";
+}
+
+export interface RemainingCopies {
+  readonly copies: readonly RemainingCopy[];
+  /** False if damaged data may hide further copies. */
+  readonly isComplete: boolean;
 }
 
 /** Every change is safe to repeat. */
@@ -142,7 +155,14 @@ export interface CaseActions {
   setCase(number: string, isOpen: boolean | undefined, actor: Actor): Promise<VaultCase>;
   /** Files an exhibit in a case, which is made unless it exists. */
   addCase(ref: string, number: string, actor: Actor): Promise<void>;
+  /** The exhibit keeps the case's holds, as holds of its own. */
   removeCase(ref: string, number: string, actor: Actor): Promise<void>;
+  /** Places a legal hold on a case, and so on every exhibit that is in it, now or later. @throws NOT_FOUND */
+  holdCase(number: string, order: string, actor: Actor): Promise<VaultCase>;
+  /** The exhibits' own holds remain. @throws NOT_FOUND if the case never had that hold */
+  releaseCase(number: string, order: string, actor: Actor): Promise<VaultCase>;
+  /** The orders that hold exhibits of the case, but not the case. It reads every exhibit. */
+  listPartialHolds(caseFile: VaultCase): Promise<string[]>;
   /**
    * Makes an object a redacted copy of an exhibit, in that exhibit's present cases and record class. An upload is filed
    * by its `commitUpload` or, after a crash, by the next `sweep`.
@@ -198,8 +218,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   readonly papers: VaultPapers;
   recordClasses(): RecordClasses;
   /**
-   * Adds a record class, or changes its retention for objects that are stored or moved there from now on; objects that
-   * are already there keep their retention. Durable when it resolves.
+   * Adds a record class, or changes its retention. A longer one also applies to the objects that are already there, and
+   * none is kept for less time than it was stored or reclassified with. Durable when it resolves.
    * @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE
    */
   setRecordClass(name: string, retention: Retention): Promise<void>;
@@ -288,7 +308,10 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
 
   /** Places a legal hold on the object's whole exhibit, with an order's name; safe to repeat. */
   hold(ref: string, order: string, actor: Actor): Promise<VaultObject>;
-  /** Removes the hold of that order; others remain. @throws NOT_FOUND when the object has no hold of that order */
+  /**
+   * Removes the hold of that order; others remain.
+   * @throws NOT_FOUND when the object has no hold of that order, POLICY_RETAINED when only its case has one
+   */
   release(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /**
    * Destroys the content permanently: the wrapped data key is overwritten and the segments are removed. Safe to repeat.
@@ -308,12 +331,17 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   finishErasures(): Promise<UnfinishedEvent[]>;
   /** Calls the listener with the id of each object that this notary erases. It must not reject. */
   onErased(listener: (id: string) => Promise<void>): void;
-  /** Moves the object into another record class. @throws POLICY_RETAINED when that would shorten its retention */
+  /**
+   * Gives the object a record class, and records that class's present retention in a custody event.
+   * @throws POLICY_RETAINED when that would shorten its retention
+   */
   reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject>;
 
   readObject(ref: string): Promise<VaultObject>;
   /** The exhibit that the object is, or is a part of. */
   readExhibit(ref: string): Promise<Exhibit>;
+  /** The stored copies that the object's erasure leaves, or has left. */
+  findCopies(id: string): Promise<RemainingCopies>;
   /** All exhibits of a case, newest first, also the erased ones. None can be missing. */
   listCaseExhibits(number: string): Promise<Exhibit[]>;
   /**
@@ -331,7 +359,7 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    * that the page lacks, because their rows are damaged or gone.
    */
   listAll(beforeIndex: number): Promise<VaultObjectPage & { readonly unreadableCount: number }>;
-  /** The events by which a case was made, closed and reopened. @param id the case's */
+  /** The events by which a case was made, held, closed and reopened. @param id the case's */
   readCaseEvents(id: string): Promise<CustodyRecord[]>;
   /** How many objects are erased, according to the rows. */
   countErased(): Promise<number>;

@@ -69,6 +69,7 @@ export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
       "GET /v1/papers/:sha256",
       "GET /v1/cases",
       "POST /v1/cases",
+      "POST /v1/cases/holds",
       "POST /v1/record-classes",
       "POST /v1/devices/class",
     ],

@@ -1,14 +1,15 @@
 /** `attestry vault`: manages the vault's objects (for custodians) and its keys (for administrators). */
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
-import { setAction } from "../command.ts";
+import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { addClientOptions } from "../settings/administrator-token.ts";
 import { rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
+import type { Output } from "../terminal/output.ts";
 import { type FileCopyOptions, fileRedactedCopy } from "../vault/file-redacted-copy.ts";
-import { changeCase, listCases, parseNoteOptions } from "../vault/vault-cases.ts";
+import { changeCase, changeCaseHold, listCases, parseNoteOptions, warnOfPartialHolds } from "../vault/vault-cases.ts";
 import { changeClass, listClasses, rotateKeys, sweepVault } from "../vault/vault-maintenance.ts";
-import type { VaultOptions } from "../vault/vault-options.ts";
+import { connectVault, type VaultOptions } from "../vault/vault-options.ts";
 import { changeRecords, eraseRecord, exportRecord, listRecords, type RecordChange } from "../vault/vault-records.ts";
 
 const recordHelp = "a file with the content, its proof, its SHA-256 hash, or an object's id";
@@ -43,7 +44,7 @@ function configureReading(command: Command): void {
   listCommand.option("--subject <id>", "with this record number").option("--record-class <name>", "of this class");
   listCommand
     .option("--case <number>", "the exhibits of this case")
-    .option("--device <name>", "recorded by this device");
+    .option("--device <name>", "recorded under this name: a device's, or one of its sources' in recorder.json");
   listCommand
     .option("--text <words>", "with these words in its title, notes or name")
     .option("--officer <name>", "of this officer");
@@ -79,8 +80,16 @@ function configureReading(command: Command): void {
   setAction<VaultOptions>(classesCommand, ({ output }, options) => listClasses(options, output));
 }
 
-/** A command that changes the named records, or all exhibits of a case. */
-function addChangeCommand(command: Command, name: string, description: string, change: RecordChange): Command {
+type CaseChange = (options: VaultOptions, number: string, output: Output) => Promise<ExitCode>;
+
+/** A command that changes the named records, or a case. By default it changes each exhibit of the case. */
+function addChangeCommand(
+  command: Command,
+  name: string,
+  description: string,
+  change: RecordChange,
+  caseChange: CaseChange = (options, number, output) => changeRecords(options, { case: number }, change, output),
+): Command {
   const subcommand = addCommonOptions(command.command(name).description(description)).argument("[what...]", recordHelp);
   subcommand.option("--case <number>", "in place of records: every exhibit of this case");
   setAction<VaultOptions>(subcommand, ({ output }, options, args) => {
@@ -88,7 +97,9 @@ function addChangeCommand(command: Command, name: string, description: string, c
     const { case: caseNumber } = options;
     if ((refs.length === 0) === (caseNumber === undefined))
       throw new AttestryError("USAGE", "Name either the records, or their case with --case.");
-    return changeRecords(options, caseNumber === undefined ? refs : { case: caseNumber }, change, output);
+    return caseNumber === undefined
+      ? changeRecords(options, refs, change, output)
+      : caseChange(options, caseNumber, output);
   });
   return subcommand;
 }
@@ -98,22 +109,23 @@ const withPurpose = (command: Command): Command =>
   command.requiredOption("--purpose <text>", "why, for the custody record");
 
 function configureChanges(command: Command): void {
-  const addCommand = (name: string, description: string, change: RecordChange, needsOrder = true): Command => {
-    const subcommand = addChangeCommand(command, name, description, change);
-    return withPurpose(needsOrder ? withOrder(subcommand) : subcommand);
+  const addHoldCommand = (action: "hold" | "release", description: string): Command => {
+    const change: RecordChange = (vault, ref, { order, purpose }) => vault[action](ref, order, purpose);
+    const caseChange: CaseChange = (options, number, output) => changeCaseHold(options, number, action, output);
+    return withPurpose(withOrder(addChangeCommand(command, action, description, change, caseChange)));
   };
-  const holdCommand = addCommand(
-    "hold",
-    "Places a legal hold: the record cannot be erased until it is lifted.",
-    (vault, ref, { order, purpose }) => vault.hold(ref, order, purpose),
-  );
+  const holdCommand = addHoldCommand("hold", "Places a legal hold: the record cannot be erased until it is lifted.");
   addExamplesHelp(holdCommand, {
     'attestry vault hold video.mp4 --order "case 2026-1187" --purpose litigation':
       "it cannot be erased until it is released",
+    'attestry vault hold --case 2026-1187 --order "order 7" --purpose litigation':
+      "also holds what is filed in the case later",
   });
-  const releaseCommand = addCommand("release", "Lifts the hold of one order.", (vault, ref, { order, purpose }) =>
-    vault.release(ref, order, purpose),
-  );
+  const releaseCommand = addHoldCommand("release", "Lifts the hold of one order.");
+  addNotesHelp(releaseCommand, [
+    "With --case, it lifts the case's hold, and holds on single exhibits remain. If the case itself never had a hold " +
+      "of that order, it lifts that order from each exhibit.",
+  ]);
   addExamplesHelp(releaseCommand, {
     'attestry vault release video.mp4 --order "case 2026-1187" --purpose "case closed"': "lifts that hold",
   });
@@ -129,24 +141,31 @@ function configureChanges(command: Command): void {
   setAction<VaultOptions>(eraseCommand, ({ output }, options, ref) =>
     changeRecords(options, [ref as string], eraseRecord, output),
   );
-  const disposeCommand = addCommand(
+  const dispose: RecordChange = (vault, ref, { purpose, takeBack }) =>
+    vault[takeBack ? "stopDisposal" : "approveDisposal"](ref, purpose);
+  const disposeCommand = addChangeCommand(
+    command,
     "dispose",
     "Approves disposal: the server erases the record in seven days, unless a hold or an open case comes first.",
-    (vault, ref, { purpose, takeBack }) => vault[takeBack ? "stopDisposal" : "approveDisposal"](ref, purpose),
-    false,
-  ).option("--take-back", "cancel an approval");
+    dispose,
+    async (options, number, output) => {
+      await warnOfPartialHolds(connectVault(options), number, output);
+      return changeRecords(options, { case: number }, dispose, output);
+    },
+  );
+  withPurpose(disposeCommand).option("--take-back", "cancel an approval");
   addExamplesHelp(disposeCommand, {
     "attestry vault dispose --case 2026-1187 --purpose 'schedule 4'": "approves every exhibit of a closed case",
   });
   addNotesHelp(disposeCommand, disposeNotes);
-  const reclassifyCommand = addCommand(
+  const reclassifyCommand = addChangeCommand(
+    command,
     "reclassify",
     "Moves a record to another class, whose retention must not be shorter.",
     (vault, ref, { class: recordClass, purpose }) =>
       vault.reclassify(ref, recordClass, purpose).catch(rethrowRefusalAsUsageError(`--class ${recordClass}`)),
-    false,
   );
-  reclassifyCommand.requiredOption("--class <name>", "the class (attestry vault classes)");
+  withPurpose(reclassifyCommand).requiredOption("--class <name>", "the class (attestry vault classes)");
   addExamplesHelp(reclassifyCommand, {
     'attestry vault reclassify deed.pdf --class deeds --purpose "now part of the title"':
       "it is kept as long as deeds are",
@@ -164,6 +183,7 @@ function configureCases(command: Command): void {
     command.command("cases").description("Lists cases, newest first (role reader)."),
   );
   casesCommand.option("--text <words>", "with these words in its number, title, officer or notes");
+  casesCommand.option("--partly-held", "in which an order holds single exhibits, but not the case");
   addExamplesHelp(casesCommand, { "attestry vault cases --text burglary": "finds cases by their title" });
   setAction<VaultOptions>(casesCommand, ({ output }, options) => listCases(options, output));
 
@@ -181,7 +201,7 @@ function configureCases(command: Command): void {
     command.command("file").description("Files records in a case, which keeps them while it is open."),
   );
   fileCommand.argument("<what...>", recordHelp).requiredOption("--case <number>", "a new number creates a new case");
-  fileCommand.option("--remove", "take them out of the case");
+  fileCommand.option("--remove", "take them out of the case; they keep its holds");
   addExamplesHelp(fileCommand, { "attestry vault file A.MP4 report.pdf --case 2026-1187": "files both" });
   const fileInCase: RecordChange = async (vault, ref, { case: caseNumber = "", remove }) => {
     await vault[remove ? "removeCase" : "addCase"](ref, caseNumber);
@@ -230,8 +250,8 @@ function configureMaintenance(command: Command): void {
     command
       .command("set-class")
       .description(
-        "Adds a record class, or changes its retention for what is stored from now on; stored records keep theirs " +
-          "(role administrator).",
+        "Adds a record class, or changes its retention (role administrator). A longer retention also applies to stored " +
+          "records. None is kept for less time than it was stored or reclassified with.",
       ),
   );
   setClassCommand.argument("<name>", "lower-case letters, digits and dashes");
@@ -239,6 +259,7 @@ function configureMaintenance(command: Command): void {
   addExamplesHelp(setClassCommand, { "attestry vault set-class body-camera --keep 730": "two years" });
   addNotesHelp(setClassCommand, [
     "The class is saved in vault.json. If someone edits it there afterwards, the audit reports the edit.",
+    "To lengthen the retention only for new records, add a new class.",
   ]);
   setAction<VaultOptions>(setClassCommand, ({ output }, options, name) => changeClass(options, name as string, output));
   const rotateCommand = addCommonOptions(

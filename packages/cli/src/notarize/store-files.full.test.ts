@@ -49,7 +49,7 @@ async function startCuttingProxy(
 }
 
 describe("the vault from the command line", { concurrency: 1 }, () => {
-  test("a new record class applies to records stored from then on", async () => {
+  test("a record class applies to its records, and a longer period to those that are stored already", async () => {
     writeFileSync(join(home, "clip.txt"), "clip");
     const unknown = await runJson(["notarize", "--store", "clip.txt", "--record-class", "clips", ...notaryArgs], {
       home,
@@ -69,6 +69,8 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     assert.equal(stored.code, 0, stored.stderr);
     const forever = await runJson(["vault", "set-class", "clips", "--keep", "forever", ...notaryArgs], { home });
     assert.deepEqual(forever.values[0].recordClasses.at(-1), { name: "clips", retention: "forever" });
+    assert.match((await run(["vault", "list", "clip.txt", ...notaryArgs], { home })).stdout, /clips, kept forever$/m);
+    await run(["vault", "set-class", "clips", "--keep", "30", ...notaryArgs], { home });
     const { values } = await runJson(["vault", "list", "clip.txt", ...notaryArgs], { home });
     assert.equal(Date.parse(values[0].retainUntil) - Date.parse(values[0].storedAt), 730 * 86_400_000);
     await run(["vault", "set-class", "deeds", "--keep", "forever", ...notaryArgs], { home });

@@ -1,18 +1,24 @@
-/** Lists, makes, describes, closes and reopens cases. */
+/** Lists, makes, describes, holds, closes and reopens cases. */
 import { AttestryError } from "@attestry/core";
-import type { Case, Notes } from "@attestry/core/client";
+import type { Case, Notes, VaultClient } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { ExitCode } from "../command.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { connectVault, type VaultOptions } from "./vault-options.ts";
+import { changeRecords, findAll, printRecord } from "./vault-records.ts";
 
 export async function listCases(options: VaultOptions, output: Output): Promise<ExitCode> {
   const vault = connectVault(options, "a token with the role reader");
-  const { text } = options;
+  const { text, partlyHeld } = options;
   let cursor: string | undefined;
   let count: number = 0;
   do {
-    const { cases, next } = await vault.cases({ ...(text && { text }), ...(cursor && { cursor }) });
+    const { cases, next } = await vault.cases({
+      ...(text && { text }),
+      ...(partlyHeld && { isPartlyHeld: true }),
+      ...(cursor && { cursor }),
+    });
     for (const vaultCase of cases) printCase(vaultCase, output);
     cursor = next;
     count += cases.length;
@@ -27,8 +33,63 @@ export async function changeCase(options: VaultOptions, caseNumber: string, outp
   if (close && reopen) throw new AttestryError("USAGE", "Give either --close or --reopen.");
   const notes = parseNoteOptions(options);
   const change = { ...((close ?? reopen) && { isOpen: reopen === true }), ...(notes && { notes }) };
-  printCase(await connectVault(options).setCase(caseNumber, change), output);
+  const vault = connectVault(options);
+  printCase(await vault.setCase(caseNumber, change), output);
+  if (close) await warnOfPartialHolds(vault, caseNumber, output);
   return 0;
+}
+
+/**
+ * Holds or releases a whole case, and prints its exhibits. Versions up to 0.6.0 know only holds on single exhibits. So
+ * such a server gets one hold for each exhibit, and an order that the case never had is released from each exhibit.
+ */
+export async function changeCaseHold(
+  options: VaultOptions,
+  number: string,
+  action: "hold" | "release",
+  output: Output,
+): Promise<ExitCode> {
+  const { order, purpose } = options;
+  checkText("--order", order);
+  checkText("--purpose", purpose);
+  checkText("--case", number);
+  const vault = connectVault(options);
+
+  const changed = await vault[`${action}Case`](number, order, purpose).catch(
+    fallbackIf(hasCode("NOT_FOUND"), undefined),
+  );
+  if (changed === undefined) {
+    await changeRecords(options, { case: number }, (_vault, ref) => vault[action](ref, order, purpose), output);
+    if (action === "hold")
+      output.note("This server is older than 0.7.0: exhibits that are filed later will not be held.");
+    return 0;
+  }
+
+  const exhibits = await findAll(vault, { case: number }, Number.POSITIVE_INFINITY);
+  for (const exhibit of exhibits) printRecord(exhibit, output);
+  if (action === "hold") {
+    output.note(sanitize(`Case ${changed.number} is held, with every exhibit that is filed in it later.`));
+    return 0;
+  }
+
+  output.note(sanitize(`The hold on case ${changed.number} is released.`));
+  const heldIds = exhibits.filter(({ holds }) => holds.includes(order)).map(({ id }) => id);
+  if (heldIds.length > 0)
+    output.note(sanitize(`This order still holds these exhibits, singly or in another case: ${heldIds.join(" ")}`));
+  return 0;
+}
+
+export async function warnOfPartialHolds(vault: VaultClient, number: string, output: Output): Promise<void> {
+  // A server before 0.7.0 refuses this search.
+  const page = await vault
+    .cases({ number, isPartlyHeld: true })
+    .catch(fallbackIf(hasCode("MALFORMED_REQUEST"), undefined));
+  for (const order of page?.cases[0]?.partialHolds ?? [])
+    output.note(
+      sanitize(
+        `The order "${order}" holds single exhibits of case ${number}, but not the case. If it covers the whole case, place it with attestry vault hold --case.`,
+      ),
+    );
 }
 
 /** Undefined if no such option is given. @throws USAGE */
@@ -42,7 +103,12 @@ export function parseNoteOptions({ title, officer, notes }: VaultOptions): Notes
 }
 
 function printCase(vaultCase: Case, output: Output): void {
-  const { number, isOpen, notes } = vaultCase;
+  const { number, isOpen, holds, partialHolds, notes } = vaultCase;
   output.printJson(vaultCase);
-  output.line(sanitize([number, isOpen ? "open" : "closed", notes?.title, notes?.officer].filter(Boolean).join("  ")));
+  const holdTexts = [
+    holds && `held by ${holds.join("; ")}`,
+    partialHolds && `held in part by ${partialHolds.join("; ")}`,
+  ];
+  const texts = [number, isOpen ? "open" : "closed", ...holdTexts, notes?.title, notes?.officer];
+  output.line(sanitize(texts.filter(Boolean).join("  ")));
 }

@@ -26,6 +26,7 @@ export interface VaultOptions extends AdministratorOptions {
   readonly notes?: string;
   readonly remove?: boolean;
   readonly takeBack?: boolean;
+  readonly partlyHeld?: boolean;
   readonly close?: boolean;
   readonly reopen?: boolean;
   readonly limit: string;

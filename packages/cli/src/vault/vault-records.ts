@@ -72,7 +72,7 @@ export async function listRecords(options: VaultOptions, ref: string | undefined
   return records.length === 0 && resolvedRef !== undefined ? 1 : 0;
 }
 
-async function findAll(vault: VaultClient, query: ObjectQuery, limit: number): Promise<VaultObject[]> {
+export async function findAll(vault: VaultClient, query: ObjectQuery, limit: number): Promise<VaultObject[]> {
   const records: VaultObject[] = [];
   let cursor: string | undefined;
   do {
@@ -164,6 +164,7 @@ async function changeRecord(
     throw new AttestryError(error.code, message, { data: { ids }, cause: error });
   });
   printRecord(object, output, object.notes);
+  for (const line of describeRemaining(object)) output.note(sanitize(line));
   if (change === eraseRecord) output.note("Run attestry backup now: until then a restore brings the content back.");
   if (object.keptByStorage)
     output.note(
@@ -173,13 +174,25 @@ async function changeRecord(
 
 export const eraseRecord: RecordChange = async (vault, ref, { order, purpose, yes }) => {
   if (yes) return vault.erase(ref, order, purpose);
-  const { id, subject, privateName, size: bytes, hash, parts = [], paper, releases } = await vault.object(ref);
+  const object = await vault.object(ref, { withCopies: true });
+  const { id, subject, privateName, size: bytes, hash, parts = [], paper, releases } = object;
   const ownerText =
     paper === undefined ? "" : `, a document of ${describeOwner(paper)}${releases ? ", with its redacted copies" : ""}`;
   const partsText = parts.map((part) => `, and ${part.privateName ?? part.subject}`).join("");
   const message = `This would permanently erase ${id} (record ${privateName ?? subject}, ${formatSize(bytes)}, SHA-256 ${hash})${ownerText}${partsText}. Add --yes to do it.`;
-  throw new AttestryError("USAGE", message);
+  throw new AttestryError("USAGE", [message, ...describeRemaining(object)].join(" "));
 };
+
+const relationTexts = { same: "the same content", redacted: "a redacted copy", original: "the unredacted original" };
+
+function describeRemaining({ remaining }: VaultObject): string[] {
+  const lines = (remaining?.copies ?? []).map(
+    ({ id, subject, privateName, relation }) =>
+      `Not erased with it: ${id} (record ${privateName ?? subject}), ${relationTexts[relation]}.`,
+  );
+  if (remaining?.isComplete === false) lines.push("Damaged data may hide further copies. Run attestry audit.");
+  return lines;
+}
 
 function describeOwner({ records }: NonNullable<VaultObject["paper"]>): string {
   return records.map(({ register, number }) => `${register}/${number}`).join(" and ") || "a register";
@@ -189,6 +202,10 @@ function describeOwner({ records }: NonNullable<VaultObject["paper"]>): string {
 function describeRetention(until: string | undefined): string {
   if (until === undefined) return "";
   return Date.parse(until) >= Date.UTC(9999, 11, 31) ? ", kept forever" : `, kept until ${until}`;
+}
+
+function describeHolds({ holds, caseHolds = [] }: VaultObject): string | undefined {
+  return holds.map((order) => (caseHolds.includes(order) ? `${order} (on its case)` : order)).join("; ") || undefined;
 }
 
 export function printRecord(object: VaultObject, output: Output, notes?: Notes): void {
@@ -203,7 +220,7 @@ export function printRecord(object: VaultObject, output: Output, notes?: Notes):
     object.paper
       ? ["document of", describeOwner(object.paper)]
       : ["class", object.recordClass + describeRetention(object.retainUntil)],
-    ["held by", object.holds.length === 0 ? undefined : object.holds.join("; ")],
+    ["held by", describeHolds(object)],
     ["title", notes?.title],
     ["officer", notes?.officer],
     ["recorded", notes?.recorded],

@@ -491,6 +491,7 @@ export const membersOfVaultObject = (): v.ObjectEntries => ({
   storedAt: v.string(),
   retainUntil: v.optional(v.string()),
   holds: v.array(v.string()),
+  caseHolds: v.optional(v.array(v.string())),
   erasedAt: v.optional(v.string()),
   parts: v.optional(v.array(v.object({
     id: v.string(),
@@ -512,6 +513,15 @@ export const membersOfVaultObject = (): v.ObjectEntries => ({
   }))),
   source: v.optional(v.string()),
   releases: v.optional(v.array(v.string())),
+  remaining: v.optional(v.object({
+    copies: v.array(v.object({
+      id: v.string(),
+      subject: v.string(),
+      privateName: v.optional(v.string()),
+      relation: v.string(),
+    })),
+    isComplete: v.boolean(),
+  })),
   disposalAt: v.optional(v.string()),
   keptByStorage: v.optional(v.boolean()),
 });

@@ -448,10 +448,14 @@ export interface CanceledImport {
   readonly next?: string;
 }
 
-/** A case. While it is open, its exhibits cannot be erased */
+/** A case. While it is open or held, its exhibits cannot be erased */
 export interface Case {
   readonly number: string;
   readonly isOpen: boolean;
+  /** The orders that hold every exhibit in it */
+  readonly holds?: readonly string[];
+  /** With `isPartlyHeld`: the orders that hold single exhibits, and none that is filed later */
+  readonly partialHolds?: readonly string[];
   /** ISO 8601 */
   readonly openedAt?: string;
   readonly notes?: Notes;
@@ -2772,6 +2776,8 @@ export interface VaultObject {
   /** ISO 8601 */
   readonly retainUntil?: string;
   readonly holds: readonly string[];
+  /** Those of `holds` that are only on one of its cases, and are lifted there */
+  readonly caseHolds?: readonly string[];
   /** ISO 8601 */
   readonly erasedAt?: string;
   /** The other objects of its exhibit. Holds, classes, cases and erasure cover them all */
@@ -2801,6 +2807,19 @@ export interface VaultObject {
   /** The recording that this is a release of */
   readonly source?: string;
   readonly releases?: readonly string[];
+  /** With an erasure, a disposal or `withCopies`: the stored files that its erasure leaves, as far as you may see them. They have the same content, or are redacted copies or originals */
+  readonly remaining?: {
+    readonly copies: readonly {
+      /** An id of 26 letters and digits */
+      readonly id: string;
+      readonly subject: string;
+      /** For staff only: the subject with the file's own name, which the log does not have */
+      readonly privateName?: string;
+      readonly relation: "same" | "redacted" | "original";
+    }[];
+    /** False if damaged data may hide further copies */
+    readonly isComplete: boolean;
+  };
   /** Its disposal is approved, and it will be erased then */
   readonly disposalAt?: string;
   /** After an erasure: the storage keeps the ciphertext until its own policy ends */

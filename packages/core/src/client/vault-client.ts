@@ -77,6 +77,8 @@ interface CaseQuery {
   /** Words of the number, title, officer or notes. */
   readonly text?: string;
   readonly isOpen?: boolean;
+  /** Only cases in which an order holds single exhibits, but not the case. They come with `partialHolds`. */
+  readonly isPartlyHeld?: boolean;
   /** The value of `next` in the previous page. */
   readonly cursor?: string;
 }
@@ -115,6 +117,10 @@ export interface VaultClient {
   ): Promise<{ readonly cases: readonly Case[]; readonly next?: string }>;
   /** Makes or describes a case; with `isOpen`, closes or reopens one that exists (role custodian). */
   setCase(number: string, change?: { isOpen?: boolean; notes?: Notes; purpose?: string }): Promise<Case>;
+  /** Holds every exhibit that is in the case, now or later (role custodian). @throws NOT_FOUND, also before 0.7.0 */
+  holdCase(number: string, order: string, purpose: string): Promise<Case>;
+  /** The exhibits' own holds remain. Safe to repeat. @throws NOT_FOUND if the case never had that hold */
+  releaseCase(number: string, order: string, purpose: string): Promise<Case>;
   /** The notary erases the exhibit seven days later (role custodian). @throws POLICY_RETAINED */
   approveDisposal(ref: string, purpose: string): Promise<VaultObject>;
   stopDisposal(ref: string, purpose: string): Promise<VaultObject>;
@@ -128,8 +134,11 @@ export interface VaultClient {
    */
   storeUpload(id: string, file: { readonly sha256: string; readonly recording?: string }): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
-  /** @throws VERIFY_DIGEST if the notary describes another object */
-  object(ref: string): Promise<VaultObject>;
+  /**
+   * @param options `withCopies`: adds `remaining`, the copies that its erasure leaves (from 0.7.0)
+   * @throws VERIFY_DIGEST if the notary describes another object
+   */
+  object(ref: string, options?: { readonly withCopies?: boolean }): Promise<VaultObject>;
   /**
    * Streams the content. If `ref` is a hash, other content ends the stream with VERIFY_DIGEST. For an id, the caller must
    * check the hash.
@@ -151,8 +160,8 @@ export interface VaultClient {
   reclassify(ref: string, recordClass: string, purpose: string): Promise<VaultObject>;
   recordClasses(): Promise<readonly RecordClass[]>;
   /**
-   * Adds a record class, or changes its retention for objects stored from now on; returns all of them (role
-   * administrator).
+   * Adds a record class, or changes its retention; returns all of them (role administrator). A longer retention also
+   * applies to stored objects.
    */
   setRecordClass(recordClass: RecordClass): Promise<readonly RecordClass[]>;
   keys(): Promise<VaultKeys>;
@@ -226,6 +235,9 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       return page;
     },
     setCase: (number, change) => postJson(send, "/v1/cases", { number, ...change }),
+    holdCase: (number, order, purpose) => postJson(send, "/v1/cases/holds", { number, order, purpose }),
+    releaseCase: (number, order, purpose) =>
+      postJson(send, "/v1/cases/holds", { number, order, purpose, release: true }),
     approveDisposal: (ref, purpose) => postAction(ref, "disposal", { purpose }),
     stopDisposal: (ref, purpose) => postJson(send, objectPath(ref, "/disposal"), { purpose, takeBack: true }),
     findEarlierUploads: (sha256) =>
@@ -247,8 +259,12 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     },
     find: ({ hash, limit = 50, ...filters }) =>
       getJson(send, `/v1/objects?${toSearchParams({ limit, hash: hash && encodeHex(hash), ...filters })}`, ["objects"]),
-    async object(ref) {
-      const object = await getJson<VaultObject>(send, objectPath(ref), membersOfVaultObject());
+    async object(ref, { withCopies } = {}) {
+      const object = await getJson<VaultObject>(
+        send,
+        objectPath(ref, withCopies ? "?withCopies=true" : ""),
+        membersOfVaultObject(),
+      );
       checkAgreement(`the stored file ${ref}`, { file: [object.id, object.hash].includes(ref.toLowerCase()) });
       return object;
     },

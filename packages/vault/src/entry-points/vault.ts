@@ -24,7 +24,13 @@ export {
 export { createObjectListing } from "../list-all-objects.ts";
 export { hasKeyStore, loadKeysToRead, openLocalKeyring, removeKeyring } from "../load-vault-keys.ts";
 export { repairVault } from "../repair-vault.ts";
-export { defaultRecordClasses, type RecordClasses, type Retention, retentionEndFor } from "../retention.ts";
+export {
+  currentRetentionEnd,
+  defaultRecordClasses,
+  type RecordClasses,
+  type Retention,
+  retentionEndFor,
+} from "../retention.ts";
 export { isPhoto } from "../sidecar-rules.ts";
 export { caseEventKind, predatesOwners } from "../state/custody-facts.ts";
 export {

@@ -10,14 +10,26 @@ import { hasWords } from "../search-objects.ts";
 import type { Vault, VaultCase } from "../vault.ts";
 import type { ListedCase } from "../vault-case.ts";
 import { readCasePage } from "./case-page.ts";
-import { authorizeRefs, describeObject, permittedCasesOf } from "./case-scope.ts";
+import {
+  authorizeRefs,
+  checkCasePermitted,
+  describeObject,
+  describeWithCopies,
+  permittedCasesOf,
+} from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
 import { notesSchema, objectSchema, refParams, strict, textSchema } from "./vault-schemas.ts";
 
-const caseSchema = defineResource("Case", "A case. While it is open, its exhibits cannot be erased", {
+const caseSchema = defineResource("Case", "A case. While it is open or held, its exhibits cannot be erased", {
   number: textSchema,
   isOpen: Type.Boolean(),
+  holds: Type.Optional(Type.Array(textSchema, { description: "The orders that hold every exhibit in it" })),
+  partialHolds: Type.Optional(
+    Type.Array(textSchema, {
+      description: "With `isPartlyHeld`: the orders that hold single exhibits, and none that is filed later",
+    }),
+  ),
   openedAt: Type.Optional(Type.String({ description: "ISO 8601" })),
   notes: Type.Optional(notesSchema),
 });
@@ -27,6 +39,9 @@ const caseQuery = Type.Object(
     number: Type.Optional(textSchema),
     text: Type.Optional(Type.String({ maxLength: 512, description: "Words of the number, title, officer or notes" })),
     isOpen: Type.Optional(Type.Boolean()),
+    isPartlyHeld: Type.Optional(
+      Type.Boolean({ description: "Only cases that have `partialHolds`. Not for a role that is limited to cases" }),
+    ),
     cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,9}$", description: "`next` of the previous page" })),
   },
   strict,
@@ -62,9 +77,15 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
   forbidCaching(app);
   authorizeRefs(app, vault);
 
-  const toCaseJson = async ({ id, number, isOpen, openedAt }: VaultCase) => {
+  const toCaseJson = async ({ id, number, isOpen, holds, openedAt }: VaultCase) => {
     const { notes } = await vault.readLabel(id);
-    return { number, isOpen, openedAt: toIsoTime(openedAt), ...(notes && { notes }) };
+    return {
+      number,
+      isOpen,
+      ...(holds.length > 0 && { holds }),
+      openedAt: toIsoTime(openedAt),
+      ...(notes && { notes }),
+    };
   };
 
   app.get("/v1/cases", {
@@ -79,12 +100,18 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
       },
     },
     async handler(request) {
-      const { number, text: searchText, isOpen, cursor } = request.query;
+      const { number, text: searchText, isOpen, isPartlyHeld, cursor } = request.query;
+      // An exhibit's own hold may concern another case.
+      if (isPartlyHeld && permittedCasesOf(request) !== undefined) throw new AttestryError("POLICY_FORBIDDEN");
       return readCasePage(await listCandidates(vault, request, number, cursor), async (caseInfo) => {
         if (caseInfo.isOpen !== (isOpen ?? caseInfo.isOpen)) return undefined;
         const caseJson = await toCaseJson(caseInfo);
         const texts = [caseInfo.number, normalizeCaseNumber(caseInfo.number), ...Object.values(caseJson.notes ?? {})];
-        return hasWords(searchText, texts) ? caseJson : undefined;
+        if (!hasWords(searchText, texts)) return undefined;
+        if (!isPartlyHeld) return caseJson;
+
+        const partialHolds = await vault.listPartialHolds(caseInfo);
+        return partialHolds.length > 0 ? { ...caseJson, partialHolds } : undefined;
       });
     },
   });
@@ -116,19 +143,41 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     },
   });
 
+  app.post("/v1/cases/holds", {
+    config: { permission: "object:hold", allowsCaseScope: true },
+    schema: {
+      operationId: "holdCase",
+      summary: "Place a legal hold on a case, or lift it",
+      description: "The hold covers every exhibit in the case, also those that are filed later.",
+      body: Type.Object(
+        { number: textSchema, order: textSchema, purpose: textSchema, release: Type.Optional(Type.Boolean()) },
+        strict,
+      ),
+      response: { 200: caseSchema },
+    },
+    async handler(request) {
+      const { number, order, purpose, release } = request.body;
+      checkCasePermitted(request, "object:hold", number);
+      return toCaseJson(await vault[release ? "releaseCase" : "holdCase"](number, order, actorOf(request, purpose)));
+    },
+  });
+
   app.post("/v1/objects/:ref/disposal", {
     config: { permission: "object:erase" },
     schema: {
       operationId: "decideDisposal",
       summary: "Approve an exhibit's disposal, or take that back",
-      description: "The notary erases it seven days later, unless a hold, an open case or another class comes first.",
+      description:
+        "The notary erases it seven days later, unless a hold, an open case, another class or a longer retention comes first.",
       params: refParams,
       body: Type.Object({ purpose: textSchema, takeBack: Type.Optional(Type.Boolean()) }, strict),
       response: { 200: objectSchema },
     },
     async handler(request) {
-      const decide = request.body.takeBack ? vault.stopDisposal : vault.approveDisposal;
-      return describeObject(vault, request, await decide(request.params.ref, actorOf(request, request.body.purpose)));
+      const { ref } = request.params;
+      const actor = actorOf(request, request.body.purpose);
+      if (request.body.takeBack) return describeObject(vault, request, await vault.stopDisposal(ref, actor));
+      return describeWithCopies(vault, request, await vault.approveDisposal(ref, actor));
     },
   });
 }

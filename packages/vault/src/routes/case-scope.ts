@@ -17,7 +17,7 @@ import { isWithinCases } from "../event-cases.ts";
 import { isObjectId } from "../objects/object-store.ts";
 import type { Requester } from "../papers/paper-owner.ts";
 import { privateCopyNameOf, privateNameOf } from "../private-name.ts";
-import type { Vault, VaultCase, VaultObject } from "../vault.ts";
+import type { Exhibit, Vault, VaultCase, VaultObject } from "../vault.ts";
 import type { RefParams } from "./vault-schemas.ts";
 import { type CustodyJson, type ObjectJson, toCustodyJson, toObjectJson, toWithheldJson } from "./vault-schemas.ts";
 
@@ -67,6 +67,12 @@ export function permittedCasesOf(
   return can(principalOf(request), permission) ? undefined : permittedCaseNumbers(principalOf(request), permission);
 }
 
+/** @throws POLICY_FORBIDDEN, whether or not the case exists */
+export function checkCasePermitted(request: FastifyRequest, permission: Permission, number: string): void {
+  if (permittedCasesOf(request, permission)?.includes(normalizeCaseNumber(number)) === false)
+    throw new AttestryError("POLICY_FORBIDDEN");
+}
+
 export function filterVisibleCases<C extends VaultCase>(
   request: FastifyRequest,
   cases: readonly C[],
@@ -114,6 +120,26 @@ async function filterVisibleOrders(
   });
 }
 
+/** The exhibit's holds as the user may see them. */
+async function describeHolds(
+  vault: Vault,
+  request: FastifyRequest,
+  { object: { id, holds }, cases, caseHolds }: Exhibit,
+): Promise<{ holds: readonly string[]; caseHolds?: string[] }> {
+  const ownHolds = holds.filter((order) => !caseHolds.includes(order));
+  const visibleOrders = new Set([
+    ...(await filterVisibleOrders(vault, request, id, ownHolds)),
+    ...filterVisibleCases(request, cases).flatMap((caseFile) => caseFile.holds),
+  ]);
+
+  const visibleHolds = holds.filter((order) => visibleOrders.has(order));
+  const visibleCaseHolds = caseHolds.filter((order) => visibleOrders.has(order));
+  return {
+    holds: visibleHolds.length < holds.length ? [...visibleHolds, withheldOrder] : holds,
+    ...(visibleCaseHolds.length > 0 && { caseHolds: visibleCaseHolds }),
+  };
+}
+
 /** @throws NOT_FOUND, as for an unknown order, if the hold may be another case's */
 export async function checkOrderVisible(
   vault: Vault,
@@ -154,27 +180,45 @@ async function readPrivateNames(
   return names;
 }
 
+function maySee(vault: Vault, request: FastifyRequest, id: string, isKeeping: boolean): Promise<boolean> {
+  return vault
+    .authorize(requesterOf(request), "object:read", id, isKeeping)
+    .then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+}
+
+/** As `describeObject`, with those of the copies that its erasure leaves which the user may read. */
+export async function describeWithCopies(
+  vault: Vault,
+  request: FastifyRequest,
+  object: VaultObject,
+): Promise<ObjectJson> {
+  const found = await vault.findCopies(object.id);
+  let { isComplete } = found;
+  const copies: NonNullable<ObjectJson["remaining"]>["copies"][number][] = [];
+  for (const copy of found.copies) {
+    const isVisible = await maySee(vault, request, copy.id, false).catch(
+      fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined),
+    );
+    isComplete &&= isVisible !== undefined;
+    if (!isVisible) continue;
+
+    const privateName = await readPrivateName(vault, copy);
+    copies.push({ id: copy.id, subject: copy.subject, ...(privateName && { privateName }), relation: copy.relation });
+  }
+  return { ...(await describeObject(vault, request, object)), remaining: { copies, isComplete } };
+}
+
 /** An object with what it has from its exhibit. */
 export async function describeObject(vault: Vault, request: FastifyRequest, object: VaultObject): Promise<ObjectJson> {
-  const {
-    object: mainObject,
-    parts,
-    cases: allCases,
-    sourceId,
-    redactedCopyIds: releaseIds,
-    disposalAt,
-  } = await vault.readExhibit(object.id);
-  const isVisible = (id: string, isKeeping = true): Promise<boolean> =>
-    vault
-      .authorize(requesterOf(request), "object:read", id, isKeeping)
-      .then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+  const exhibit = await vault.readExhibit(object.id);
+  const { object: mainObject, parts, cases: allCases, sourceId, redactedCopyIds: releaseIds, disposalAt } = exhibit;
+  const isVisible = (id: string, isKeeping = true): Promise<boolean> => maySee(vault, request, id, isKeeping);
   const releases: string[] = [];
   for (const id of releaseIds) if (await isVisible(id)) releases.push(id);
   const cases = filterVisibleCases(request, allCases).map(({ number, isOpen }) => ({ number, isOpen }));
   const isRetained = mainObject.retainUntil > Math.max(mainObject.storedAt, object.retainUntil);
-  const { holds: allHolds, recordClass, retainUntil } = mainObject;
-  const visibleHolds = await filterVisibleOrders(vault, request, mainObject.id, allHolds);
-  const holds = visibleHolds.length < allHolds.length ? [...visibleHolds, withheldOrder] : allHolds;
+  const { recordClass, retainUntil } = mainObject;
+  const { holds, caseHolds } = await describeHolds(vault, request, exhibit);
   const isMain = mainObject.id === object.id;
   const source = sourceId !== undefined && (await isVisible(sourceId)) ? await vault.readObject(sourceId) : undefined;
   const mayReadNames = can(principalOf(request), "object:read") || (await isVisible(mainObject.id));
@@ -192,6 +236,7 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
       ...(paper && { retainUntil: object.storedAt }),
       ...(object.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
     }),
+    ...(object.state === "whole" && caseHolds && { caseHolds }),
     ...nameOf(object.subject),
     ...(paper && { paper: { records, ...(isWithheld && { isWithheld }) } }),
     ...(!isMain && (await isVisible(mainObject.id)) && { partOf: mainObject.id }),

@@ -1,14 +1,13 @@
 /** The private labels of the vault's objects. */
 
-import { AttestryError, checkCustodyText } from "@attestry/core";
+import { checkCustodyText } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import { maxFilesBeside } from "@attestry/core/internal/sidecars";
-import { normalizeCaseNumber } from "@attestry/notary/internal/access";
 import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
-import { authorizeRefs, filterVisibleCases, permittedCasesOf, requesterOf } from "./case-scope.ts";
+import { authorizeRefs, checkCasePermitted, filterVisibleCases, requesterOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import { checkUploader } from "./upload-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
@@ -134,15 +133,14 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
       operationId: "changeCases",
       summary: "File an object under a case, or remove it from one",
       description:
-        "A new number makes a case. Filing is a custody event; the number is encrypted, and never reaches the log.",
+        "A new number makes a case. Filing is a custody event; the number is encrypted, and never reaches the log. An exhibit that leaves a held case keeps that hold.",
       params: refParams,
       body: caseChangeBody,
     },
     async handler(request) {
       const { number, remove } = request.body;
       checkCustodyText(number, "case number");
-      if (permittedCasesOf(request, "object:classify")?.includes(normalizeCaseNumber(number)) === false)
-        throw new AttestryError("POLICY_FORBIDDEN");
+      checkCasePermitted(request, "object:classify", number);
       const { id } = await vault.readObject(request.params.ref);
       await vault[remove ? "removeCase" : "addCase"](id, number, actorOf(request, "casework"));
       return readVisibleLabel(request, id);

@@ -20,6 +20,7 @@ import {
   checkOrderVisible,
   describeCustody,
   describeObject,
+  describeWithCopies,
   permittedCasesOf,
   requesterOf,
 } from "./case-scope.ts";
@@ -83,6 +84,8 @@ const custodyQuery = Type.Object({
   ),
 });
 
+const copiesQuery = Type.Object({ withCopies: Type.Optional(Type.Boolean({ description: "Adds `remaining`" })) });
+
 const objectPage = Type.Object({ objects: Type.Array(objectSchema), next: Type.Optional(Type.String()) });
 const exportBody = Type.Object({ purpose: textSchema }, strict);
 const orderBody = Type.Object(
@@ -137,8 +140,11 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
 
   app.get("/v1/objects/:ref", {
     config: { permission: "object:read", allowsCaseScope: true, isKeeping: () => true },
-    schema: { summary: "One object", params: refParams, response: { 200: objectSchema } },
-    handler: async (request) => describeObject(vault, request, await vault.readObject(request.params.ref)),
+    schema: { summary: "One object", params: refParams, querystring: copiesQuery, response: { 200: objectSchema } },
+    async handler(request) {
+      const describe = request.query.withCopies ? describeWithCopies : describeObject;
+      return describe(vault, request, await vault.readObject(request.params.ref));
+    },
   });
 
   app.get("/v1/objects/:ref/content", {
@@ -240,10 +246,12 @@ function addOrderRoute(
       if (action === "release") await checkOrderVisible(vault, request, request.params.ref, order);
       const { ref } = request.params;
       const actor = actorOf(request, purpose);
-      const paper = action === "erase" ? await vault.papers.read(await vault.readObject(ref)) : undefined;
-      if (paper === undefined) return describeObject(vault, request, await vault[action](ref, order, actor));
+      if (action !== "erase") return describeObject(vault, request, await vault[action](ref, order, actor));
+
+      const paper = await vault.papers.read(await vault.readObject(ref));
+      if (paper === undefined) return describeWithCopies(vault, request, await vault.erase(ref, order, actor));
       const logForRecord = await vault.papers.requireOwner().authorizeErasure(paper, principalOf(request));
-      return describeObject(vault, request, await vault.erasePaper(ref, order, actor, logForRecord));
+      return describeWithCopies(vault, request, await vault.erasePaper(ref, order, actor, logForRecord));
     },
   });
 }

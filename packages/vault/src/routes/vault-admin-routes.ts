@@ -30,7 +30,7 @@ const classSetting = Type.Object(
   {
     name: Type.String({ ...recordClassName }),
     retention: Type.Union([Type.Integer({ minimum: 0, maximum: maxRetentionDays * 86_400 }), Type.Literal("forever")], {
-      description: "Minimum retention of objects stored from now on, in seconds, or forever",
+      description: "Minimum retention in seconds, or forever",
     }),
   },
   strict,
@@ -55,7 +55,8 @@ export async function vaultAdminRoutes(app: FastifyInstance, { vault, access }: 
     config,
     schema: {
       summary: "Add a record class, or change its retention",
-      description: "Stored records keep the retention that they were stored or moved with.",
+      description:
+        "A longer retention also applies to stored records. None is kept for less time than it was stored or moved with.",
       body: classSetting,
       response: { 200: classListSchema },
     },

@@ -76,6 +76,11 @@ export const objectSchema = defineResource(
     storedAt: timeSchema,
     retainUntil: Type.Optional(timeSchema),
     holds: Type.Array(textSchema),
+    caseHolds: Type.Optional(
+      Type.Array(textSchema, {
+        description: "Those of `holds` that are only on one of its cases, and are lifted there",
+      }),
+    ),
     erasedAt: Type.Optional(timeSchema),
     parts: Type.Optional(
       Type.Array(
@@ -105,6 +110,25 @@ export const objectSchema = defineResource(
     cases: Type.Optional(Type.Array(Type.Object({ number: textSchema, isOpen: Type.Boolean() }))),
     source: Type.Optional({ ...idSchema, description: "The recording that this is a release of" }),
     releases: Type.Optional(Type.Array(idSchema)),
+    remaining: Type.Optional(
+      Type.Object(
+        {
+          copies: Type.Array(
+            Type.Object({
+              id: idSchema,
+              subject: textSchema,
+              privateName: privateNameSchema,
+              relation: Type.Enum(["same", "redacted", "original"], { type: "string" }),
+            }),
+          ),
+          isComplete: Type.Boolean({ description: "False if damaged data may hide further copies" }),
+        },
+        {
+          description:
+            "With an erasure, a disposal or `withCopies`: the stored files that its erasure leaves, as far as you may see them. They have the same content, or are redacted copies or originals",
+        },
+      ),
+    ),
     disposalAt: Type.Optional({ ...timeSchema, description: "Its disposal is approved, and it will be erased then" }),
     keptByStorage: Type.Optional(
       Type.Boolean({

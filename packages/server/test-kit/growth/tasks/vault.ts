@@ -29,6 +29,11 @@ export async function prepareVaultWork(office: GrowingOffice): Promise<Work> {
     },
     others: {
       "release a hold": async () => vault.release(await uncounted(hold), "Order 7", purpose),
+      async "hold a case"() {
+        const number = `held-${newNumber()}`;
+        await uncounted(async () => vault.addCase((await storeExhibit()).id, number));
+        await vault.holdCase(number, "Order 7", purpose);
+      },
       "approve a disposal": async () => vault.approveDisposal(await newExhibitId(), purpose),
       "erase an exhibit": async () => vault.erase(await newExhibitId(), "Order 8", purpose),
       "ask about earlier uploads": async () => vault.findEarlierUploads((await uncounted(storeExhibit)).hash),

@@ -77,6 +77,9 @@ test("the files of version 0.5.0 get their owners at the first start", async (t)
       );
       assert.equal(partOf, id === ids.subtitles ? ids.firstVideo : undefined);
     }
+    // That office lengthened the class after it had stored the video.
+    await assert.rejects(vault.erase(ids.secondVideo, "order 3", "ordered"), /keeps this forever/);
+    await vault.setRecordClass({ name: "general", retention: 0 });
     await vault.erase(ids.secondVideo, "order 3", "ordered");
     const { state, disposalAt } = await vault.object(ids.loosePhoto);
     assert.deepEqual({ state, disposalAt }, { state: "whole", disposalAt: undefined });
@@ -107,6 +110,7 @@ test("until the upgrade has reached a file it is kept and closed, and a deleted 
   const { ids, options } = unpack(t);
   const { vault = assert.fail(), upgrade, ownersUpgrade } = await openBareFeatures(t, options);
   const actor = { who: "Custodian", purpose: "ordered" };
+  await vault.setRecordClass("general", 0);
   assert.equal(await vault.disposeApproved(), 0);
   await assert.rejects(vault.erase(ids.secondVideo, "order 3", actor), {
     code: "POLICY_RETAINED",

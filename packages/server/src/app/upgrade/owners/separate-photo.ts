@@ -4,6 +4,7 @@ import type { VaultComponents } from "@attestry/vault/internal/start";
 import type { ObjectFacts } from "@attestry/vault/internal/tables";
 import {
   type Actor,
+  currentRetentionEnd,
   type ExhibitGroup,
   isUnerased,
   retainsLonger,
@@ -29,7 +30,7 @@ export async function separatePhoto(vault: VaultComponents, photo: ObjectFacts):
 }
 
 async function copyProtection(
-  { custody, caseMembers, eventLogger }: VaultComponents,
+  { custody, caseMembers, eventLogger, recordClasses }: VaultComponents,
   { objects, longestRetained }: ExhibitGroup,
   id: string,
 ): Promise<void> {
@@ -42,7 +43,8 @@ async function copyProtection(
     }
   }
   const { recordClass, retainUntil } = longestRetained;
-  await eventLogger.logEvent(id, actor, (object) =>
-    retainsLonger(longestRetained, object) ? { action: "reclassified", recordClass, retainUntil } : undefined,
-  );
+  await eventLogger.logEvent(id, actor, (object) => {
+    const current = { ...object, retainUntil: currentRetentionEnd(recordClasses(), object) };
+    return retainsLonger(longestRetained, current) ? { action: "reclassified", recordClass, retainUntil } : undefined;
+  });
 }
