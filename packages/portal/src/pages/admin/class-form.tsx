@@ -1,4 +1,4 @@
-/** Adds a record class, or changes its retention for what is stored from now on. */
+/** Adds a record class, or changes its retention. */
 import { isOfForm, type RecordClass, recordClassName } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

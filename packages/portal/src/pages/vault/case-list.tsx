@@ -13,7 +13,7 @@ import { useRemote } from "../../use-remote.ts";
 import { isCaseNumber } from "./object-cases.tsx";
 import { VaultPanel } from "./vault-action-form.tsx";
 import type { VaultContext } from "./vault-context.ts";
-import { caseHref } from "./vault-query.ts";
+import { caseHref, partlyHeldHref } from "./vault-query.ts";
 
 interface CaseListProps {
   readonly context: VaultContext;
@@ -26,7 +26,11 @@ export function CaseList({ context, query }: CaseListProps): VNode {
   const text = query.get("text") ?? "";
   const cursor = query.get("cursor");
   const [input, setInput] = useState(text);
-  const { value, problem } = useRemote(() => context.vault.cases({ text, ...(cursor && { cursor }) }), `${query}`);
+  const isPartlyHeld = query.has("partly-held");
+  const { value, problem } = useRemote(
+    () => context.vault.cases({ text, ...(isPartlyHeld && { isPartlyHeld }), ...(cursor && { cursor }) }),
+    `${query}`,
+  );
   const find = (event: Event): void => {
     event.preventDefault();
     navigate(`/vault/cases?${new URLSearchParams({ text: input.trim() })}`);
@@ -42,6 +46,9 @@ export function CaseList({ context, query }: CaseListProps): VNode {
           <SubmitButton label={context.words.find.search} />
         </div>
       </form>
+      {context.hasGlobalPermission("object:hold") && (
+        <p>{isPartlyHeld ? words.partlyHeldList : <a href={partlyHeldHref}>{words.partlyHeld}</a>}</p>
+      )}
       {problem && <FailureAlert words={context.words} error={problem} />}
       <p role="status">
         {value && (value.cases.length === 0 ? words.none : context.words.results.found(value.cases.length))}
@@ -58,6 +65,7 @@ export function CaseList({ context, query }: CaseListProps): VNode {
               <p>
                 <bdi>{[caseSummary.notes?.title, caseSummary.notes?.officer].filter(Boolean).join(" · ")}</bdi>
               </p>
+              {caseSummary.holds && <p>{words.heldBy(caseSummary.holds.join(", "))}</p>}
             </div>
             <CaseTag context={context} isOpen={caseSummary.isOpen} />
           </li>
@@ -66,7 +74,7 @@ export function CaseList({ context, query }: CaseListProps): VNode {
       {value?.next !== undefined && (
         <a
           class="usa-button usa-button--outline"
-          href={`/vault/cases?${new URLSearchParams({ text, cursor: value.next })}`}
+          href={`/vault/cases?${new URLSearchParams({ ...Object.fromEntries(query), cursor: value.next })}`}
         >
           {words.older}
         </a>

@@ -1,4 +1,4 @@
-/** One case: whether it is open, its notes, and its exhibits. */
+/** One case: whether it is open, its holds, its notes, and its exhibits. */
 import type { Case } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -7,6 +7,7 @@ import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
 import { useRemote } from "../../use-remote.ts";
+import { CaseHolds } from "./case-holds.tsx";
 import { NotesSection } from "./notes.tsx";
 import { StoreArea } from "./store/store-area.tsx";
 import type { VaultContext } from "./vault-context.ts";
@@ -49,6 +50,7 @@ export function CasePage({ context, number, cursor }: CasePageProps): VNode {
           )}
         </div>
       </section>
+      <CaseHolds context={context} vaultCase={currentCase} onChange={setUpdatedCase} />
       <NotesSection
         context={context}
         notes={currentCase.notes}
@@ -67,7 +69,7 @@ export function CasePage({ context, number, cursor }: CasePageProps): VNode {
         noResultsText={words.empty}
         query={{ case: number, limit: 50, ...readCursor(cursor) }}
         hrefOf={(next) => caseHref(number, next)}
-        reloadKey={`${isOpen} ${storeCount}`}
+        reloadKey={`${isOpen} ${currentCase.holds} ${storeCount}`}
       />
       <ul>
         {mayChange && (

@@ -9,6 +9,7 @@ import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { recordName } from "./describe-object.ts";
 import { paperRecordsRow } from "./paper-records.tsx";
 import { ObjectLink } from "./related-objects.tsx";
+import { RemainingCopies, useRemainingCopies } from "./remaining-copies.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
 export interface ConfirmEraseDialogProps {
@@ -23,6 +24,8 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
   const { words } = context;
   const { confirm, order, purpose } = words.actions;
   const [hasReadOrder, setHasReadOrder] = useState(false);
+  const copies = useRemainingCopies(context, object.id);
+  const mayErase = hasReadOrder && copies.value !== undefined;
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -41,9 +44,9 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
           { label: purpose, value: values.purpose },
         ]}
       />
-      {object.releases && (
+      {object.paper && object.releases && (
         <>
-          <p>{object.paper ? confirm.paperReleases : confirm.releases}</p>
+          <p>{confirm.paperReleases}</p>
           <ul>
             {object.releases.map((id) => (
               <ObjectLink key={id} context={context} id={id} />
@@ -51,12 +54,13 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
           </ul>
         </>
       )}
+      <RemainingCopies context={context} answer={copies} />
       <p>
         <Checkbox class="confirm__read" label={confirm.orderRead} isChecked={hasReadOrder} onChange={setHasReadOrder} />
       </p>
       <div class="confirm__buttons">
         <Button variant="primary" label={confirm.cancel} autofocus onClick={onCancel} />
-        <Button variant="secondary" label={confirm.erase} disabled={!hasReadOrder} onClick={onErase} />
+        <Button variant="secondary" label={confirm.erase} disabled={!mayErase} onClick={onErase} />
       </div>
     </dialog>
   );

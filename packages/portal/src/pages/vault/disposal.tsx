@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { Tabs } from "./tabs.tsx";
 import type { VaultContext } from "./vault-context.ts";
-import { readCursor } from "./vault-query.ts";
+import { partlyHeldHref, readCursor } from "./vault-query.ts";
 import { VaultResults } from "./vault-results.tsx";
 
 const lists = ["due", "approved", "erased"] as const;
@@ -22,6 +22,9 @@ export function DisposalLists({
   return (
     <>
       <p class="intro">{words.intro}</p>
+      <p>
+        <a href={partlyHeldHref}>{words.checkHolds}</a>
+      </p>
       <Tabs
         label={words.lists}
         links={lists.map((listName) => [hrefOf(listName), words[listName].heading, listName === list])}

@@ -22,6 +22,7 @@ import { mayRedact } from "./player/redactable.tsx";
 import { RedactedElsewhere } from "./redacted-elsewhere.tsx";
 import { RegistrationWarning } from "./registration-warning.tsx";
 import { RelatedObjects } from "./related-objects.tsx";
+import { CopiesOfErased } from "./remaining-copies.tsx";
 import { RetentionBanner } from "./retention-state.tsx";
 import { SourceTitle } from "./source-title.tsx";
 import { type Instrument, useInstrument } from "./use-instrument.ts";
@@ -92,6 +93,7 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
             <RedactedElsewhere context={context} object={object} onDone={reload} />
           )}
           <RetentionBanner words={words.state} object={object} erasure={erasure} />
+          {object.state === "erased" && <CopiesOfErased context={context} id={object.id} />}
           <ObjectFacts context={context} object={object} label={label} instrument={instrument} />
           {label && (
             <NotesSection

@@ -24,7 +24,7 @@ test("an unseen copy is not exported, and the erasure of its original names it",
   await panel.getByLabel("Purpose").fill("expungement");
   await panel.locator("button[type=submit]").click();
   const dialog = page.getByRole("dialog");
-  await dialog.getByText("Its redacted copies are not erased with it.").waitFor();
+  await dialog.getByText("These copies are not erased with it.").waitFor();
   await page.locator(":focus", { hasText: /^Keep it$/ }).waitFor();
   const link = dialog.getByRole("link", { name: /^talk\.redacted-/ });
   await link.waitFor();

@@ -42,14 +42,17 @@ export function RelatedObjects({
 export function ObjectLink({
   context: { vault, words },
   id,
+  note,
 }: {
   readonly context: VaultContext;
   readonly id: string;
+  readonly note?: string;
 }): VNode {
   const { value } = useRemote(() => vault.object(id), id);
   return (
     <li>
       <a href={`/vault/${id}`}>{value === undefined ? words.loading : recordName(value, words)}</a>
+      {note !== undefined && ` (${note})`}
       {value?.state === "erased" && ` (${words.state.erased})`}
     </li>
   );

@@ -69,6 +69,7 @@ export function RetentionBanner({ words, object, erasure }: RetentionBannerProps
             <p>
               {words.heldBy} <strong>{holds.join(", ")}</strong>
             </p>
+            {object.caseHolds && <p>{words.heldInCase(object.caseHolds.join(", "))}</p>}
           </>
         )}
         {retention !== "erased" && <RetentionDeadline words={words} until={retainUntil} />}

@@ -18,8 +18,16 @@ import type { VaultContext, VaultWords } from "./vault-context.ts";
 
 export type VaultActionName = keyof VaultWords["actions"]["done"];
 
-export interface VaultAction {
-  readonly name: VaultActionName;
+export interface VaultAction extends ActionForm<VaultActionName> {
+  run(object: VaultObject, input: string, purpose: string): Promise<unknown>;
+}
+
+export interface CaseAction extends ActionForm<"holdCase" | "releaseCase"> {
+  runOnce(input: string, purpose: string): Promise<unknown>;
+}
+
+interface ActionForm<Name> {
+  readonly name: Name;
   /** The form's first field, such as an order. It is chosen from `options`, if there are any. */
   readonly field?: {
     readonly label: string;
@@ -29,15 +37,14 @@ export interface VaultAction {
   readonly needsNoPurpose?: true;
   /** Why the action is not possible now. */
   readonly blockedReason?: ComponentChildren;
-  run(object: VaultObject, input: string, purpose: string): Promise<unknown>;
 }
 
 interface VaultActionFormProps {
   readonly context: VaultContext;
   readonly objects: readonly VaultObject[];
-  readonly action: VaultAction;
+  readonly action: VaultAction | CaseAction;
   /** @param isComplete whether no record was refused */
-  onDone(isComplete: boolean): Promise<void>;
+  onDone?(isComplete: boolean): Promise<void>;
 }
 
 export function VaultActionForm({ context, objects, action, onDone }: VaultActionFormProps): VNode {
@@ -59,6 +66,8 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
     setConfirming(false);
     setRefusals([]);
     void run(async () => {
+      if ("runOnce" in action) return action.runOnce(values.input, values.purpose).then(() => draft.discard());
+
       const failures: (readonly [VaultObject, AttestryError])[] = [];
       for (const [index, object] of objects.entries()) {
         setDoneCount(index);
@@ -69,7 +78,7 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
       }
       setRefusals(failures);
       if (failures.length === 0) draft.discard();
-      await onDone(failures.length === 0);
+      await onDone?.(failures.length === 0);
     });
   };
   const submit = (event: Event): void => {

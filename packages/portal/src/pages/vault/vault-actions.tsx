@@ -85,7 +85,8 @@ function createHoldActions(
   { vault, words: { actions: words } }: VaultContext,
   objects: readonly VaultObject[],
 ): VaultAction[] {
-  const options = optionsOf(objects.flatMap(({ holds }) => holds).filter((order) => !isDisclosureOrder(order)));
+  const ownHoldsOf = ({ holds, caseHolds = [] }: VaultObject) => holds.filter((order) => !caseHolds.includes(order));
+  const options = optionsOf(objects.flatMap(ownHoldsOf).filter((order) => !isDisclosureOrder(order)));
   const hold: VaultAction = {
     name: "hold",
     field: { label: words.order, hint: words.orderHint },
@@ -94,7 +95,8 @@ function createHoldActions(
   const release: VaultAction = {
     name: "release",
     field: { label: words.order, options },
-    run: async ({ id, holds }, order, purpose) => holds.includes(order) && vault.release(id, order, purpose),
+    run: async (object, order, purpose) =>
+      ownHoldsOf(object).includes(order) && vault.release(object.id, order, purpose),
   };
   return options.length === 0 ? [hold] : [hold, release];
 }

@@ -74,3 +74,5 @@ export function toQuery(fields: VaultSearchFields, cursor: string | null): Objec
     ...readCursor(cursor),
   };
 }
+
+export const partlyHeldHref = "/vault/cases?partly-held";

@@ -238,7 +238,7 @@ export const words = {
   vault: {
     classes: "Record classes",
     classesIntro:
-      "The minimum retention period of each class; no one can erase a record before it ends. Stored records keep the period that they were stored or moved with.",
+      "The minimum retention period of each class; no one can erase a record before it ends. A longer period also applies to stored records. None is kept for less time than it was stored or moved with.",
     name: "Class",
     retentionColumn: "Kept at least",
     forever: "Forever",

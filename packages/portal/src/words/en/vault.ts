@@ -87,6 +87,7 @@ export const words = {
     save: "Save the description",
   },
   disposal: {
+    checkHolds: "Before you approve, check the cases that are held only in part",
     heading: "Disposal",
     intro:
       "A record is due when its retention period is over, and it is not under a hold or in an open case. It is erased seven days after a custodian approves.",
@@ -117,6 +118,7 @@ export const words = {
     disposalAt: "It will be erased after",
     approvedText: "Until then a custodian can cancel the approval.",
     heldText: "It cannot be erased while there is a legal hold.",
+    heldInCase: (orders: string): string => `Placed on its case, and lifted on the case’s page: ${orders}`,
     heldBy: "Held by",
     retainedUntil: "It cannot be erased before",
     forever: "It can never be erased.",
@@ -164,15 +166,30 @@ export const words = {
     open: "Open",
     closed: "Closed",
     openText: "None of its exhibits can be erased while it is open.",
-    closedText: "Its exhibits become due for disposal when their retention ends. Reopening the case stops that.",
+    closedText:
+      "Its exhibits become due for disposal when their retention ends. A hold, or reopening the case, stops that.",
     close: "Close the case",
     reopen: "Reopen the case",
+    holds: "Legal holds",
+    notHeld: "The case as a whole has no legal hold.",
+    heldBy: (orders: string): string => `No exhibit can be erased, even if the case is closed. Held by: ${orders}`,
+    partlyHeld: "Find cases that are held only in part",
+    partlyHeldList: "In these cases, an order holds single exhibits, but not the whole case.",
+    partlyHeldText: (orders: string): string =>
+      `These orders hold single exhibits, and none that is filed later: ${orders}. If an order covers the whole case, hold the case.`,
     exhibits: "Exhibits",
     empty: "The case has no exhibits.",
     addMore: "Find records to select and file in this case",
     erased: "See what was erased from this case",
     remove: "Remove",
     removeFrom: (number: string): string => `Remove from case ${number}`,
+  },
+  remaining: {
+    text: "These copies are not erased with it. If they must go too, erase each one:",
+    same: "the same content",
+    redacted: "a redacted copy",
+    original: "the unredacted original",
+    incomplete: "Some stored data is damaged, so there may be further copies. Ask for an audit.",
   },
   elsewhere: {
     heading: "File a copy that was redacted elsewhere",
@@ -347,7 +364,7 @@ export const words = {
     },
     unfile: {
       title: "Take out of a case",
-      text: "The files stay stored, but that case no longer protects them from erasure.",
+      text: "The files stay stored, but that case no longer protects them from erasure. They keep the case’s legal holds.",
       submit: "Take them out",
     },
     officer: {
@@ -367,12 +384,22 @@ export const words = {
     },
     hold: {
       title: "Place a legal hold",
-      text: "The record cannot be erased until every hold on it is lifted.",
+      text: "The record cannot be erased until every hold on it is lifted. To hold a whole case, use the case’s page.",
       submit: "Place the hold",
     },
     release: {
       title: "Lift a legal hold",
       text: "Choose the order whose hold you want to lift.",
+      submit: "Lift the hold",
+    },
+    holdCase: {
+      title: "Hold the case",
+      text: "The hold covers every exhibit, also those that are filed later. An exhibit that leaves the case keeps the hold.",
+      submit: "Place the hold",
+    },
+    releaseCase: {
+      title: "Lift the case’s hold",
+      text: "Holds on single exhibits remain.",
       submit: "Lift the hold",
     },
     reclassify: {
@@ -407,7 +434,6 @@ export const words = {
     confirm: {
       parts: "Erased with it",
       paperReleases: "Its redacted copies are erased with it:",
-      releases: "Its redacted copies are not erased with it. If the order covers them, erase each one too:",
       title: "Erase permanently?",
       text: "No one can restore it: neither the agency nor its IT staff.",
       orderRead: "I have read the order, and it names this record.",

@@ -237,7 +237,7 @@ export const words: typeof en = {
   vault: {
     classes: "Clases de documentos",
     classesIntro:
-      "Cuánto tiempo se conservan como mínimo los documentos de cada clase, quienquiera que pida eliminarlos. Lo que ya está guardado conserva el plazo con el que se guardó o se cambió de clase, aunque aquí cambie.",
+      "Cuánto tiempo se conservan como mínimo los documentos de cada clase, quienquiera que pida eliminarlos. Un plazo más largo se aplica también a lo que ya está guardado. Nada se conserva menos que el plazo con el que se guardó o se cambió de clase.",
     name: "Clase",
     retentionColumn: "Se conserva al menos",
     forever: "Para siempre",

@@ -89,6 +89,7 @@ export const words: typeof en = {
     save: "Guardar la descripción",
   },
   disposal: {
+    checkHolds: "Antes de aprobar, revise los casos retenidos solo en parte",
     heading: "Eliminación",
     intro:
       "Un documento vence cuando termina su plazo de conservación y no lo guarda ninguna retención ni caso abierto. Se borra siete días después de que un custodio lo apruebe.",
@@ -119,6 +120,7 @@ export const words: typeof en = {
     disposalAt: "Se borrará después del",
     approvedText: "Hasta entonces un custodio puede retirar la aprobación.",
     heldText: "Nada puede borrarlo mientras una orden lo retenga.",
+    heldInCase: (orders) => `Se puso sobre su caso, y se levanta en la página del caso: ${orders}`,
     heldBy: "Retenido por",
     retainedUntil: "Nada puede borrarlo antes del",
     forever: "Nada puede borrarlo nunca.",
@@ -166,15 +168,30 @@ export const words: typeof en = {
     open: "Abierto",
     closed: "Cerrado",
     openText: "Ninguna de sus pruebas se puede borrar mientras esté abierto.",
-    closedText: "Sus pruebas vencen cuando termina su plazo de conservación. Reabrir el caso detiene su eliminación.",
+    closedText:
+      "Sus pruebas vencen cuando termina su plazo de conservación. Una retención legal, o reabrir el caso, detiene su eliminación.",
     close: "Cerrar el caso",
     reopen: "Reabrir el caso",
+    holds: "Retenciones legales",
+    notHeld: "El caso en su conjunto no tiene ninguna retención legal.",
+    heldBy: (orders) => `Ninguna prueba se puede borrar, aunque el caso esté cerrado. Retenido por: ${orders}`,
+    partlyHeld: "Buscar casos retenidos solo en parte",
+    partlyHeldList: "En estos casos, una orden retiene pruebas sueltas, pero no el caso entero.",
+    partlyHeldText: (orders) =>
+      `Estas órdenes retienen pruebas sueltas, y ninguna que se asigne después: ${orders}. Si una orden abarca el caso entero, retenga el caso.`,
     exhibits: "Pruebas",
     empty: "El caso no tiene pruebas.",
     addMore: "Buscar documentos para seleccionarlos y asignarlos a este caso",
     erased: "Ver lo que se borró de este caso",
     remove: "Quitar",
     removeFrom: (number: string): string => `Quitar del caso ${number}`,
+  },
+  remaining: {
+    text: "Estas copias no se borran con él. Si también deben borrarse, borre cada una:",
+    same: "el mismo contenido",
+    redacted: "una copia con partes ocultas",
+    original: "el original completo",
+    incomplete: "Hay datos guardados dañados, así que puede haber más copias. Pida una auditoría.",
   },
   elsewhere: {
     heading: "Archivar una copia con partes ocultas hecha con otro programa",
@@ -353,7 +370,7 @@ export const words: typeof en = {
     },
     unfile: {
       title: "Quitar de un caso",
-      text: "Siguen guardados, pero ese caso ya no los guarda.",
+      text: "Siguen guardados, pero ese caso ya no los guarda. Conservan las retenciones legales del caso.",
       submit: "Quitarlos",
     },
     officer: {
@@ -373,12 +390,22 @@ export const words: typeof en = {
     },
     hold: {
       title: "Poner una retención legal",
-      text: "Nada puede borrar el documento hasta que se levante toda retención sobre él.",
+      text: "Nada puede borrar el documento hasta que se levante toda retención sobre él. Para retener un caso entero, use la página del caso.",
       submit: "Poner la retención",
     },
     release: {
       title: "Levantar una retención legal",
       text: "Elija la orden cuya retención termina.",
+      submit: "Levantar la retención",
+    },
+    holdCase: {
+      title: "Retener el caso",
+      text: "La retención abarca todas las pruebas, también las que se asignen después. Una prueba que sale del caso conserva la retención.",
+      submit: "Poner la retención",
+    },
+    releaseCase: {
+      title: "Levantar la retención del caso",
+      text: "Las retenciones sobre pruebas sueltas se mantienen.",
       submit: "Levantar la retención",
     },
     reclassify: {
@@ -412,7 +439,6 @@ export const words: typeof en = {
     confirm: {
       parts: "Se borran con él",
       paperReleases: "Sus copias con partes ocultas se borran con él:",
-      releases: "Sus copias con partes ocultas no se borran con él. Si la orden las abarca, borre también cada una:",
       title: "¿Borrar para siempre?",
       text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el sistema.",
       orderRead: "Tengo la orden delante y nombra este documento.",
